@@ -18,12 +18,8 @@ set(SAMSA_GENERATED_DIR "${CMAKE_BINARY_DIR}/generated")
 file(MAKE_DIRECTORY "${SAMSA_GENERATED_DIR}") # a folder that is made later has another name in ccache's keys
 
 find_program(SAMSA_CCACHE ccache)
-find_program(SAMSA_ENV env)
 if(SAMSA_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  # Without the sloppiness ccache keeps nothing that was compiled with a precompiled header. With the other two a second
-  # checkout, in whatever folder, finds what the first one compiled.
-  set(CMAKE_CXX_COMPILER_LAUNCHER
-    "${SAMSA_ENV};CCACHE_SLOPPINESS=pch_defines,time_macros;CCACHE_BASEDIR=${PROJECT_SOURCE_DIR};CCACHE_NOHASHDIR=true;CCACHE_DEPEND=true;${SAMSA_CCACHE}")
+  set(CMAKE_CXX_COMPILER_LAUNCHER sh "${PROJECT_SOURCE_DIR}/app/compile" "${PROJECT_SOURCE_DIR}" "${SAMSA_CCACHE}")
   set(CMAKE_C_COMPILER_LAUNCHER "${SAMSA_CCACHE}")
 endif()
 find_program(SAMSA_MOLD mold)
