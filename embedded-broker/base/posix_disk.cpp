@@ -26,6 +26,18 @@ std::unexpected<Error> failed(std::string_view operation, std::string_view subje
     return std::unexpected<Error>(systemError(operation, subject, errno));
 }
 
+/// Without a new access time where the system allows that: a start reads tens of thousands of files, and the disk would
+/// have to write an inode for each.
+int openQuietly(const std::string& path, int flags) {
+    for (flags |= O_NOATIME;;) {
+        const int fd = ::open(path.c_str(), flags, 0600);
+        if (fd < 0 && errno == EPERM && (flags & O_NOATIME) != 0)
+            flags &= ~O_NOATIME; // somebody else owns the file
+        else if (fd >= 0 || errno != EINTR)
+            return fd;
+    }
+}
+
 class PosixFile final : public File {
 public:
     /// `writesSync`: opened with O_DSYNC.
@@ -223,10 +235,7 @@ public:
         case OpenMode::CreateNew: flags |= O_RDWR | O_CREAT | O_EXCL; break;
         case OpenMode::Truncate: flags |= O_RDWR | O_CREAT | O_TRUNC; break;
         }
-        int fd = -1;
-        do
-            fd = ::open(path.c_str(), flags, 0600);
-        while (fd < 0 && errno == EINTR);
+        const int fd = openQuietly(path, flags);
         if (fd < 0)
             return failed("open", path);
         return std::make_shared<PosixFile>(fd, path);
@@ -239,9 +248,15 @@ public:
     }
 
     Result<std::vector<DirectoryEntry>> list(const std::string& path) override {
-        DIR* directory = ::opendir(path.c_str());
-        if (directory == nullptr)
+        const int fd = openQuietly(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+        if (fd < 0)
             return failed("list", path);
+        DIR* directory = ::fdopendir(fd);
+        if (directory == nullptr) {
+            const auto failure = failed("list", path);
+            ::close(fd);
+            return failure;
+        }
         std::vector<DirectoryEntry> entries;
         errno = 0;
         while (const dirent* entry = ::readdir(directory)) {
@@ -277,8 +292,7 @@ public:
         const auto slash = path.rfind('/');
         if (errno != ENOENT || slash == std::string::npos || slash == 0)
             return failed("create directory", path);
-        if (auto parent = createDirectories(path.substr(0, slash)); !parent)
-            return parent;
+        TRY(createDirectories(path.substr(0, slash)));
         if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST)
             return failed("create directory", path);
         return {};

@@ -68,10 +68,11 @@ storage::LogManagerOptions logOptions(const BrokerConfig& config, const storage:
     options.journalGap =
         std::chrono::microseconds(333); // who sends one batch after the other waits longer for each answer
     options.directLogsMax = 0;
-    options.writeBackDelay = seconds(6);
+    options.writeBackDelay = seconds(10);
+    options.writeBackPace = microseconds(1600);
     // What is written is read through the page cache, which all brokers of the machine share; memory of our own only for the very tail.
     options.hotTailBytes = 1ULL << 20;
-    options.hotBytesAll = 32ULL << 20;
+    options.hotBytesAll = 64ULL << 20;
     options.durability = config.text("samsa.durability") == "none" ? storage::Durability::None : storage::Durability::Synced;
     options.retentionInterval = config.durationMs("log.retention.check.interval.ms");
     options.producerExpirationMs = config.number("producer.id.expiration.ms");

@@ -107,16 +107,14 @@ Result<BatchFilter::Outcome> BatchFilter::apply(const RecordBatchView& batch, co
     std::vector<bool> stay;
     std::uint64_t kept = 0;
     bool tombstones = false;
-    const auto judged = protocol::forEachRecord(batch, [&](const RecordView& record) {
+    TRY(protocol::forEachRecord(batch, [&](const RecordView& record) {
         // Control records have keys too; they say what they are, not whose they are.
         const bool stays = !discard && (control || keeps(batch, record));
         stay.push_back(stays);
         kept += stays ? 1 : 0;
         tombstones = tombstones || (stays && !record.value);
         return true;
-    });
-    if (!judged)
-        return std::unexpected(judged.error());
+    }));
     if (kept == 0) {
         if (!staysEmpty)
             return Outcome{Fate::Dropped, {}, 0};
@@ -143,7 +141,7 @@ Result<BatchFilter::Outcome> BatchFilter::apply(const RecordBatchView& batch, co
     Offset next = batch.baseOffset();
     std::size_t index = 0;
     bool rising = true;
-    const auto copied = protocol::forEachRecord(batch, [&](const RecordView& record) {
+    TRY(protocol::forEachRecord(batch, [&](const RecordView& record) {
         if (!stay[index++])
             return true;
         rising = record.offset >= next;
@@ -153,9 +151,7 @@ Result<BatchFilter::Outcome> BatchFilter::apply(const RecordBatchView& batch, co
             builder.appendAt(record.offset, record.timestamp, record.key, record.value, headers);
         }
         return rising;
-    });
-    if (!copied)
-        return std::unexpected(copied.error());
+    }));
     if (!rising)
         return fail(ErrorCode::Corrupt, "Offsets within a batch are out of order.");
     builder.coverUntil(batch.lastOffset()); // the sequence of the last record, which may be gone, stays known

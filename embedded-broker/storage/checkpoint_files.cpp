@@ -59,7 +59,7 @@ Result<std::vector<std::vector<std::string_view>>> decodeCheckpoint(std::string_
 std::string encodeOffsets(const OffsetMap& offsets) {
     std::string text = fmt::format("0\n{}\n", offsets.size());
     for (const auto& [tp, offset] : offsets)
-        text += fmt::format("{} {} {}\n", tp.topic, tp.partition, offset);
+        fmt::format_to(std::back_inserter(text), "{} {} {}\n", tp.topic, tp.partition, offset);
     return text;
 }
 
@@ -71,7 +71,8 @@ Result<OffsetMap> decodeOffsets(std::string_view text) {
         const auto offset = parseInt(words[2]);
         if (!partition || !offset || *partition < 0 || *partition > INT32_MAX)
             return fail(ErrorCode::Corrupt, "a checkpoint line is not 'topic partition offset'");
-        offsets[{std::string(words[0]), static_cast<PartitionIndex>(*partition)}] = *offset;
+        offsets.insert_or_assign(offsets.end(), {std::string(words[0]), static_cast<PartitionIndex>(*partition)},
+                                 *offset);
     }
     return offsets;
 }
@@ -184,10 +185,14 @@ Result<void> OffsetCheckpoint::raise(const TopicPartition& tp, Offset offset, co
     return store();
 }
 
-Result<void> OffsetCheckpoint::forget(const TopicPartition& tp) {
+Result<void> OffsetCheckpoint::forget(std::span<const TopicPartition> partitions) {
     const std::lock_guard lock(m_mutex);
-    m_changes[tp] = {++m_number, Kind::Forgotten, 0};
-    return m_offsets.erase(tp) > 0 || m_stale ? store() : Result<void>{};
+    std::size_t erased = 0;
+    for (const auto& tp : partitions) {
+        m_changes[tp] = {++m_number, Kind::Forgotten, 0};
+        erased += m_offsets.erase(tp);
+    }
+    return erased > 0 || m_stale ? store() : Result<void>{};
 }
 
 } // namespace broker::storage

@@ -10,6 +10,7 @@
 #include <map>
 #include <mutex>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -55,7 +56,8 @@ public:
     Result<void> lower(const TopicPartition& tp, Offset offset);
     /// Nothing when `gone` is set: the partition was deleted, and another one may have its name.
     Result<void> raise(const TopicPartition& tp, Offset offset, const std::atomic<bool>& gone);
-    Result<void> forget(const TopicPartition& tp);
+    Result<void> forget(std::span<const TopicPartition> partitions);
+    Result<void> forget(const TopicPartition& tp) { return forget({&tp, 1}); }
 
 private:
     enum class Kind : std::uint8_t { Lowered, Raised, Forgotten };

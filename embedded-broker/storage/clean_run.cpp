@@ -103,12 +103,10 @@ Result<bool> CleanRun::mapBatch(const RecordBatchView& batch) {
         (void)m_mapTransactions.onControl(batch, nullptr);
     } else if (!m_mapTransactions.onBatch(batch)) {
         bool full = false;
-        const auto read = protocol::forEachRecord(batch, [&](const protocol::RecordView& record) {
+        TRY(protocol::forEachRecord(batch, [&](const protocol::RecordView& record) {
             full = record.key && record.offset >= m_input.firstDirty && !m_map.put(*record.key, record.offset);
             return !full;
-        });
-        if (!read)
-            return std::unexpected(read.error());
+        }));
         if (full)
             return true;
     }

@@ -12,6 +12,8 @@ namespace {
 
 constexpr Duration kFullRetry = milliseconds(500);
 constexpr Duration kDeferredStep = milliseconds(20); // a few writes at a time, for the sake of the journal's
+constexpr std::size_t kNewLogsAtOnce = 128;          // likewise: each is a directory and two files
+constexpr std::size_t kRetirementsAtOnce = 2;        // the journal's jobs would queue behind thousands of them
 constexpr std::size_t kJournalLogBytesExtra = 256; // headers and a Create entry
 
 } // namespace
@@ -21,7 +23,8 @@ Flusher::Flusher(Scheduler& scheduler, DiskPool& pool, Journal& journal, Flusher
     , m_pool(pool)
     , m_journal(journal)
     , m_options(options)
-    , m_writeBackDelay(options.writeBackDelay)
+    , m_writeBackDelayMin(options.writeBackDelay / 8)
+    , m_writeBackDelayMax(options.writeBackDelay)
     , m_self(std::make_shared<Flusher*>(this)) {}
 
 Flusher::~Flusher() {
@@ -35,7 +38,7 @@ void Flusher::submit(std::uint64_t key, Task work, Task done) {
     auto job = std::make_shared<Job>();
     job->work = std::move(work);
     job->done = std::move(done);
-    m_jobs.push_back(job);
+    job->place = m_jobs.insert(m_jobs.end(), job);
     m_pool.submit(
         key,
         [job] {
@@ -58,9 +61,9 @@ void Flusher::runNow(const std::shared_ptr<Job>& job) {
 void Flusher::finish(const std::shared_ptr<Job>& job) {
     if (std::exchange(job->finished, true))
         return;
-    m_jobs.remove(job);
     auto done = std::move(job->done);
     job->work = nullptr;
+    m_jobs.erase(job->place);
     done();
 }
 
@@ -84,6 +87,7 @@ void Flusher::abandon() {
     m_queue.clear();
     m_writeBacks.clear();
     m_deferred.clear();
+    m_retirements.clear();
     m_lazy.clear();
 }
 
@@ -137,8 +141,8 @@ void Flusher::wantWriteBack(LogCore& log) {
         m_writeBacks.push_back(log.shared_from_this());
         armWriteBack(now + m_options.writeBackInterval);
     } else if (!std::exchange(log.writeBackDeferred, true)) {
-        m_lastDue = std::max(now + std::max(m_options.writeBackInterval, m_writeBackDelay / 8),
-                             std::min(m_lastDue + m_options.writeBackPace, now + m_writeBackDelay));
+        m_lastDue = std::max(now + std::max(m_options.writeBackInterval, m_writeBackDelayMin),
+                             std::min(m_lastDue + m_options.writeBackPace, now + m_writeBackDelayMax));
         m_deferred.emplace_back(m_lastDue, log.shared_from_this());
         armWriteBack(m_deferred.front().first);
     }
@@ -148,9 +152,9 @@ bool Flusher::mayWait(const LogCore& log) const {
     if (m_options.writeBackDelay == Duration{0} || !m_context->synced || log.metadataLog() ||
         log.pendingBytes >= m_options.deferBytesMax)
         return false;
-    // Appends that follow each other are one operation; the first one of a segment makes its file.
+    // Appends that follow each other are one operation.
     const auto* write = log.pending.size() == 1 ? std::get_if<WriteOp>(&log.pending.front()) : nullptr;
-    return write != nullptr && write->position > 0;
+    return write != nullptr && !write->creates;
 }
 
 void Flusher::trimHot(LogCore& log) {
@@ -181,8 +185,21 @@ void Flusher::makeRoom() {
 }
 
 void Flusher::retire(LogCore& log) {
-    enqueue(log);
+    m_retirements.push_back(log.shared_from_this());
     scheduleTurn();
+}
+
+void Flusher::startRetirements() {
+    while (!m_retirements.empty() && !m_context->failed && (m_retirementsRunning < kRetirementsAtOnce || m_draining)) {
+        const auto log = std::move(m_retirements.front());
+        m_retirements.pop_front();
+        if (log->queued || (log->pending.empty() && !log->laneJob))
+            continue; // it had other business with the disk, and goes with that
+        if (!log->full && laneMayRun(*log))
+            startLane(*log, false);
+        else
+            enqueue(*log);
+    }
 }
 
 void Flusher::resume(LogCore& log) {
@@ -239,6 +256,7 @@ void Flusher::turn() {
     m_turnPosted = false;
     if (m_context->failed)
         return;
+    startRetirements();
     std::vector<std::shared_ptr<LogCore>> soft;
     std::uint64_t softBytes = 0;
     for (auto& log : std::exchange(m_queue, {})) {
@@ -298,7 +316,8 @@ void Flusher::startLane(LogCore& log, bool sync, bool lazy) {
     const bool state = lazy && std::exchange(log.stateWanted, false);
     if (state)
         log.putStateForSync();
-    log.laneJob = LogCore::InFlight{log.logEnd, sync, log.progress.barrierNeeded(), lazy, state};
+    log.laneJob = LogCore::InFlight{log.logEnd, sync, log.progress.barrierNeeded(), lazy, state, log.retired};
+    m_retirementsRunning += log.retired ? 1 : 0;
     log.pendingBytes = 0;
     struct Work {
         std::vector<DiskOp> ops;
@@ -316,6 +335,9 @@ void Flusher::laneDone(LogCore& log, Lane::Outcome outcome, std::vector<DiskOp> 
     log.laneJob.reset();
     if (job.lazy)
         --m_lazyRunning;
+    m_retirementsRunning -= job.retires ? 1 : 0;
+    if (!m_retirements.empty())
+        scheduleTurn();
     if (!outcome.result) {
         // A deleted log has nothing that could be lost, whatever its disk says; but the journal is everybody's.
         if (outcome.syncFailed || (!log.retired && outcome.result.error().code != ErrorCode::NoSpace)) {
@@ -423,11 +445,13 @@ void Flusher::startWriteBack() {
     };
     auto items = std::make_shared<std::vector<Item>>();
     std::uint64_t bytes = 0;
+    std::size_t newLogs = 0;
     for (auto& log : std::exchange(m_writeBacks, {})) {
         log->writeBackQueued = false;
         if (log->pending.empty() || log->full || log->retired)
             continue;
-        if (!laneMayRun(*log)) {
+        if (!laneMayRun(*log) ||
+            (std::holds_alternative<MakeLogOp>(log->pending.front()) && ++newLogs > kNewLogsAtOnce)) {
             log->writeBackQueued = true;
             m_writeBacks.push_back(std::move(log));
             continue;
@@ -451,8 +475,12 @@ void Flusher::startWriteBack() {
         },
         [this, items, bytes] {
             m_writingBack -= bytes;
-            for (auto& item : *items)
+            for (auto& item : *items) {
+                if (std::exchange(item.log->trickle, m_trickle) != m_trickle)
+                    ++m_trickleLogs;
                 laneDone(*item.log, std::move(item.outcome), std::move(item.ops));
+            }
+            startTrickle();
         });
 }
 
@@ -497,6 +525,7 @@ Result<void> Flusher::drain(const std::vector<std::shared_ptr<LogCore>>& logs) {
     m_scheduler.cancel(std::exchange(m_releaseTimer, 0));
     for (const auto& log : std::exchange(m_lazy, {}))
         log->syncWanted = false;
+    startRetirements();
     for (int round = 0;; ++round) {
         while (!m_jobs.empty()) {
             const auto job = m_jobs.front();

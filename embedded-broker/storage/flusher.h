@@ -15,6 +15,9 @@
 //               go on through the journal meanwhile. A disk that gets some thousand writes at once keeps the journal
 //               waiting for 100 ms and more. So with patience a full journal file waits until its logs are written back
 //               in their own time, and the sync finds hardly anything to do
+//   trickle     each write leaves the file system an inode and often a block of extents to write later. Those of
+//               thousands of logs at once keep the journal waiting for half a second, so the file system is synced
+//               after every few hundred logs. Nothing relies on these syncs
 //   memory      what waits for its turn does so in memory, within the limit for all logs: beyond it what is on disk
 //               leaves first, and then whoever has waited longest is written
 
@@ -43,6 +46,7 @@ struct FlusherOptions {
     std::uint64_t writeBackBytes = 2U << 20;        ///< pending bytes of a log that do not wait for the interval
     std::size_t lazySyncsAtOnce = 2;
     std::size_t groupLogsMin = 24; ///< from so many logs on that wait for a lazy sync, they get one together
+    std::size_t trickleLogs = 256; ///< written since the file system was last synced
     /// From the start of one journal job to the start of the next, on average: what comes meanwhile shares a sync. A
     /// busy broker would otherwise sync as often as its disk can, and the syncs would take the processor from the
     /// appends.
@@ -91,6 +95,7 @@ private:
         bool finished = false; ///< loop thread only
         Task work;
         Task done;
+        std::list<std::shared_ptr<Job>>::iterator place; ///< in m_jobs
     };
     void submit(std::uint64_t key, Task work, Task done);
     void runNow(const std::shared_ptr<Job>& job);
@@ -103,12 +108,14 @@ private:
     [[nodiscard]] bool journalWaits();
     void startJournalFill();
     void startJournal(std::vector<std::shared_ptr<LogCore>> logs);
+    void startRetirements();
     void startWriteBack();
     void startLazySyncs();
     struct Group;
     /// Takes what waits for a lazy sync, if it is many and the disk can do that. False: one at a time.
     bool startGroup();
     void runGroup(Group& group) const;
+    void startTrickle();
     void watchFileSystem(const LogRoot& root);
     [[nodiscard]] std::shared_ptr<FileSystem> fileSystemOf(const LogRoot& root) const;
     /// A sync failed, and will not say so again: from now on each file is asked.
@@ -151,6 +158,8 @@ private:
     std::vector<std::shared_ptr<LogCore>> m_queue;      ///< have something that is not durable
     std::vector<std::shared_ptr<LogCore>> m_writeBacks; ///< have operations pending
     std::deque<std::pair<Instant, std::shared_ptr<LogCore>>> m_deferred; ///< and these some that may wait until then
+    std::deque<std::shared_ptr<LogCore>> m_retirements;                  ///< wait for their turn to go
+    std::size_t m_retirementsRunning = 0;
     std::list<std::shared_ptr<LogCore>> m_lazy;         ///< want a sync
     std::array<std::vector<std::weak_ptr<LogCore>>, 2>
         m_journaled;                                  ///< got entries in this journal file since it was begun
@@ -173,7 +182,12 @@ private:
     Instant m_journalBegan{};                  ///< the file that is in use
     std::deque<std::weak_ptr<LogCore>> m_warm; ///< have batches in memory that are on disk, too
     std::uint64_t m_writingBack = 0;           ///< bytes of the write-backs under way
-    Duration m_writeBackDelay;                 ///< shorter while the journal is soon full
+    Duration m_writeBackDelayMin;              ///< shorter while journal files are soon full
+    Duration m_writeBackDelayMax;              ///< shorter while they could not grow to hold so much
+    std::uint64_t m_journalEnd = 0;            ///< of the file that is in use
+    std::uint64_t m_trickle = 1;
+    std::size_t m_trickleLogs = 0;
+    bool m_trickleRunning = false;
     Instant m_lastDue{};                       ///< the latest turn that was given to a log that can wait
     Instant m_journalNext{};           ///< the next job does not start before
     bool m_journalFillRunning = false; ///< or was until a moment ago

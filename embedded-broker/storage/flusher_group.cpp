@@ -12,6 +12,28 @@
 
 namespace broker::storage {
 
+namespace {
+
+/// The kernel reports a lost write once, and a sync that was already queued behind the failed one would succeed.
+class FailsForGood final : public FileSystem {
+public:
+    explicit FailsForGood(std::shared_ptr<FileSystem> inner)
+        : m_inner(std::move(inner)) {}
+    Result<void> sync() override {
+        const std::lock_guard lock(m_mutex);
+        if (m_outcome)
+            m_outcome = m_inner->sync();
+        return m_outcome;
+    }
+
+private:
+    std::shared_ptr<FileSystem> m_inner;
+    std::mutex m_mutex; ///< guards m_outcome; held during a sync
+    Result<void> m_outcome;
+};
+
+} // namespace
+
 struct Flusher::Group {
     struct Item {
         std::shared_ptr<LogCore> log;
@@ -29,7 +51,27 @@ void Flusher::watchFileSystem(const LogRoot& root) {
         if (known == &root)
             return;
     auto* able = dynamic_cast<FileSystems*>(&m_context->disk);
-    m_fileSystems.emplace_back(&root, able != nullptr ? able->fileSystemOf(root.path) : nullptr);
+    auto fileSystem = able != nullptr ? able->fileSystemOf(root.path) : nullptr;
+    m_fileSystems.emplace_back(&root, fileSystem ? std::make_shared<FailsForGood>(std::move(fileSystem)) : nullptr);
+}
+
+void Flusher::startTrickle() {
+    if (m_trickleRunning || m_draining || !m_context->synced || m_trickleLogs < m_options.trickleLogs)
+        return;
+    m_trickleRunning = true;
+    m_trickleLogs = 0;
+    ++m_trickle;
+    submit(
+        keyOf(PoolKey::GroupSync),
+        [fileSystems = m_fileSystems] {
+            for (const auto& [root, fileSystem] : fileSystems)
+                if (fileSystem)
+                    static_cast<void>(fileSystem->sync()); // a failure is reported to the next sync that counts
+        },
+        [this] {
+            m_trickleRunning = false;
+            startTrickle();
+        });
 }
 
 std::shared_ptr<FileSystem> Flusher::fileSystemOf(const LogRoot& root) const {

@@ -114,6 +114,8 @@ void Flusher::journalDone(const std::vector<std::shared_ptr<LogCore>>& logs, con
     if (place && place->file != m_journalFile) {
         wantRelease(static_cast<std::size_t>(std::exchange(m_journalFile, place->file)));
     }
+    if (place)
+        m_journalEnd = place->end;
     releaseJournalFiles();
     if (!m_queue.empty())
         scheduleTurn();
@@ -146,10 +148,14 @@ void Flusher::wantRelease(std::size_t slot) {
         m_releaseTimer, 0)); // the other file's, which has been free since, or it would not be in use again
     const auto now = m_scheduler.now();
     const auto lasted = now - std::exchange(m_journalBegan, now);
-    if (constexpr std::size_t kMany = 1000; m_journalNeeded[slot] >= kMany && lasted < 2 * m_options.writeBackDelay)
-        m_journal.lengthen();
-    m_writeBackDelay = std::min(m_options.writeBackDelay, lasted / 2);
-    if (m_draining || m_writeBackDelay < m_options.writeBackInterval ||
+    // Few logs are written before the next file is full. Thousands take their time, and the file grows meanwhile.
+    const std::chrono::duration<double> untilGrown =
+        lasted * (static_cast<double>(m_journal.grownFileBytes()) /
+                  static_cast<double>(std::max<std::uint64_t>(m_journalEnd, 1)));
+    m_writeBackDelayMin = std::min(m_options.writeBackDelay, lasted / 2) / 8;
+    m_writeBackDelayMax = untilGrown < m_options.writeBackDelay ? std::chrono::duration_cast<Duration>(untilGrown)
+                                                                : m_options.writeBackDelay;
+    if (m_draining || m_writeBackDelayMax < m_options.writeBackInterval ||
         m_journalNeeded[slot] < m_options.groupLogsMin) {
         for (const auto& weak : std::exchange(m_journaled[slot], {}))
             if (const auto log = weak.lock(); log && log->progress.journaledEnd(slot) >= 0)

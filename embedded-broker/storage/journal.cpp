@@ -232,6 +232,7 @@ std::size_t Journal::encode(std::span<const JournalEntry> entries, std::uint64_t
 }
 
 Result<Journal::Place> Journal::append(std::span<const JournalEntry> entries) {
+    const std::lock_guard appending(m_appending);
     std::unique_lock lock(m_mutex);
     // A Fresh entry may be the first one of all.
     m_filled.wait(lock, [this] { return !m_slots[static_cast<std::size_t>(m_active)].filling; });
@@ -256,12 +257,16 @@ Result<Journal::Place> Journal::append(std::span<const JournalEntry> entries) {
     auto& slot = m_slots[static_cast<std::size_t>(m_active)];
     const auto from = slot.end - m_held;
     const auto held = encode(entries, bytes);
-    if (auto written = slot.file->writeAt(from, std::as_bytes(std::span(m_blocks))); !written) {
+    lock.unlock(); // nobody else changes the active slot
+    const auto written = slot.file->writeAt(from, std::as_bytes(std::span(m_blocks)));
+    const auto synced = written ? slot.file->sync() : written;
+    lock.lock();
+    if (!written) {
         // Where writes sync, this was the sync. Its first block has entries that others rely on.
         m_syncFailed = written.error().code != ErrorCode::NoSpace;
         return std::unexpected(written.error());
     }
-    if (auto synced = slot.file->sync(); !synced) {
+    if (!synced) {
         m_syncFailed = true;
         return std::unexpected(synced.error());
     }
@@ -270,7 +275,7 @@ Result<Journal::Place> Journal::append(std::span<const JournalEntry> entries) {
     m_held = held % sizeof(Block);
     if (m_blocks.size() > 1 && m_held > 0)
         m_blocks.front() = m_blocks.back();
-    return Place{m_active, slot.generation, wantsFill()};
+    return Place{m_active, slot.generation, slot.end, wantsFill()};
 }
 
 void Journal::release(int file) {
@@ -278,11 +283,6 @@ void Journal::release(int file) {
     auto& slot = m_slots[static_cast<std::size_t>(file)];
     if (file != m_active)
         slot.inUse = false;
-}
-
-void Journal::lengthen() {
-    const std::lock_guard lock(m_mutex);
-    m_fileBytes = m_fileBytesMax;
 }
 
 bool Journal::syncFailed() {

@@ -19,7 +19,7 @@
 // again with each entry: the cache would cost a quarter more processor time, and keep 64 MB in memory that nobody
 // reads. A file that is full while the other is still needed gets longer, up to a limit: slower, and better than a sync
 // of every segment.
-// Any thread; the mutex guards all state.
+// Any thread.
 
 #include "embedded-broker/base/disk.h"
 #include "embedded-broker/base/ids.h"
@@ -72,6 +72,7 @@ public:
     struct Place {
         int file = 0;
         std::uint64_t generation = 0;
+        std::uint64_t end = 0;   ///< of the entries in that file
         bool fillWanted = false; ///< fillAhead() has something to do
     };
     /// Writes and syncs. OutOfRange when the active file is as long as it may get and the other one is in use;
@@ -83,9 +84,8 @@ public:
     void fillAhead();
     /// Nothing in this file is needed any more. Then fillAhead() may have something to do.
     void release(int file);
-    /// The next files are some times as long: who writes to thousands of logs can then write to each of them less
-    /// often.
-    void lengthen();
+    /// How long a file may be planned to grow while the other one is needed; it can take twice as much.
+    [[nodiscard]] std::uint64_t grownFileBytes() const { return m_fileBytesMax; }
     [[nodiscard]] bool syncFailed();
 
 private:
@@ -115,9 +115,10 @@ private:
 
     Disk& m_disk;
     std::string m_directory;
-    std::uint64_t m_fileBytes;
-    std::uint64_t m_fileBytesMax;
-    std::mutex m_mutex;
+    const std::uint64_t m_fileBytes;
+    const std::uint64_t m_fileBytesMax;
+    std::mutex m_appending; ///< held during append(); guards m_blocks and m_held
+    std::mutex m_mutex;     ///< guards the rest; not held while entries are written, for the loop takes it too
     std::condition_variable m_filled;
     std::array<Slot, 2> m_slots;
     int m_active = 0;

@@ -30,10 +30,23 @@ LogRoot::LogRoot(Disk& disk, std::string directory)
     , logStarts(disk, fmt::format("{}/{}", path, kLogStartFile))
     , cleaned(disk, fmt::format("{}/{}", path, kCleanerFile)) {}
 
+void LogRoot::forgetSoon(TopicPartition tp) {
+    const std::lock_guard lock(m_mutex);
+    m_deleted.push_back(std::move(tp));
+}
+
 Result<void> LogRoot::forget(const TopicPartition& tp) {
+    // One at a time: a partition that is taken along must be gone before its own lane lets a namesake begin.
+    const std::lock_guard forgetting(m_forgetting);
+    std::vector<TopicPartition> partitions;
+    {
+        const std::lock_guard lock(m_mutex);
+        partitions.swap(m_deleted);
+    }
+    partitions.push_back(tp);
     Result<void> result;
     for (auto* checkpoint : {&recoveryPoints, &highWatermarks, &logStarts, &cleaned})
-        if (auto forgotten = checkpoint->forget(tp); result)
+        if (auto forgotten = checkpoint->forget(partitions); result)
             result = std::move(forgotten);
     return result;
 }
@@ -331,12 +344,9 @@ Result<void> Lane::perform(SwapOp& op) {
                 return {};
             }
         }
-        if (auto raised = m_root.recoveryPoints.raise(op.tp, op.recoveryPoint, *op.gone); !raised)
-            return raised;
-        if (auto renamed = renameAll(".cleaned", ".swap", kIndexesThenLog); !renamed)
-            return renamed;
-        if (auto synced = syncDirectory(); !synced)
-            return synced;
+        TRY(m_root.recoveryPoints.raise(op.tp, op.recoveryPoint, *op.gone));
+        TRY(renameAll(".cleaned", ".swap", kIndexesThenLog));
+        TRY(syncDirectory());
         op.step = 2;
     }
     if (op.step < 3) {
@@ -349,8 +359,7 @@ Result<void> Lane::perform(SwapOp& op) {
             if (auto removed = m_disk.remove(op.stem + ".txnindex"); !removed && removed.error().code != ErrorCode::NotFound)
                 return removed;
         }
-        if (auto synced = syncDirectory(); !synced)
-            return synced;
+        TRY(syncDirectory());
         op.step = 3;
     }
     TRY(renameAll(".swap", "", kLogThenIndexes));

@@ -51,6 +51,7 @@ struct WriteOp {
     std::uint64_t position = 0;
     std::vector<Slice> pieces;
     std::uint64_t bytes = 0;
+    bool creates = false; ///< the file is not there yet
 };
 struct TruncateOp {
     std::shared_ptr<SegmentFile> file;
@@ -119,6 +120,9 @@ struct LogRoot {
     LogRoot(Disk& disk, std::string directory);
     /// Takes a partition out of all checkpoints: another one of the same name must not inherit them. Blocking.
     Result<void> forget(const TopicPartition& tp);
+    /// The next forget() takes this one along, so that a topic of thousands of partitions does not cost as many
+    /// rewrites of each checkpoint. Never waits for the disk.
+    void forgetSoon(TopicPartition tp);
     /// Of the pool, for jobs that write its checkpoints.
     [[nodiscard]] std::uint64_t checkpointKey() const { return std::hash<std::string>{}(path); }
 
@@ -129,6 +133,11 @@ struct LogRoot {
     OffsetCheckpoint highWatermarks;
     OffsetCheckpoint logStarts;
     OffsetCheckpoint cleaned;
+
+private:
+    std::mutex m_forgetting; ///< held during forget()
+    std::mutex m_mutex;      ///< guards m_deleted
+    std::vector<TopicPartition> m_deleted;
 };
 
 class Lane {

@@ -6,6 +6,7 @@
 #include "embedded-broker/storage/flusher.h"
 #include "embedded-broker/storage/log_core.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <limits>
 #include <unordered_map>
@@ -90,7 +91,9 @@ std::expected<Checked, AppendFailure> takeClientBatch(const Slice& from, std::si
 void keep(LogCore& core, Checked& batch, Offset base, LeaderEpoch epoch) {
     const auto size = batch.header.size();
     const auto own = size <= kCopyWholeBytes ? size : kBatchHeaderBytes;
-    std::vector<std::byte> head(batch.bytes.data(), batch.bytes.data() + own);
+    auto memory = std::make_shared_for_overwrite<std::byte[]>(own);
+    const std::span head(memory.get(), own);
+    std::ranges::copy(batch.bytes.bytes().first(own), head.begin());
     stampOffsetAndEpoch(head, base, epoch);
     auto rest = batch.bytes.sub(own, size - own);
     auto& header = batch.header;
@@ -103,7 +106,7 @@ void keep(LogCore& core, Checked& batch, Offset base, LeaderEpoch epoch) {
     }
     header.baseOffset = base;
     header.leaderEpoch = epoch;
-    core.store(header, Slice::take(std::move(head)), std::move(rest), batch.marker);
+    core.store(header, Slice(std::move(memory), head), std::move(rest), batch.marker);
 }
 
 /// Several batches of one producer in one append are checked one after the other, before any of them is kept.
@@ -175,7 +178,8 @@ std::expected<AppendInfo, AppendFailure> Log::appendAsLeader(const Slice& batche
             if (fromClient && header.transactional())
                 if (auto refused = core.producers.checkFirst(header))
                     return Refused(std::move(*refused));
-            staged.apply(header);
+            if (at < batches.size())
+                staged.apply(header);
         }
         checked.push_back(std::move(*batch));
     }

@@ -97,7 +97,7 @@ Segment& LogCore::addSegment(Offset base) {
     segment->createdMs = context.scheduler.wallNow();
     segment->file = std::make_shared<SegmentFile>(context.disk, segment->path(directory, ".log"), true);
     // An empty write makes the file: a partition's directory always has its active segment.
-    pending.emplace_back(WriteOp{segment->file, 0, {}, 0});
+    pending.emplace_back(WriteOp{segment->file, 0, {}, 0, true});
     auto& placed = segments[base];
     placed = std::move(segment);
     return *placed;

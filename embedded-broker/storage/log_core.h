@@ -131,6 +131,7 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
         bool clearsBarrier = false;
         bool lazy = false;
         bool withState = false; ///< epochs, indexes and snapshot of `end` go with it
+        bool retires = false;   ///< the log was retired when it began
     };
     std::optional<InFlight> laneJob;
     std::optional<InFlight> journalJob;
@@ -139,6 +140,7 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
     bool writeBackQueued = false;               ///< in its list of what is not written
     bool writeBackDeferred = false;             ///< in its list of what may wait for more
     bool warm = false;                          ///< in its list of those that hold in memory what is on disk
+    std::uint64_t trickle = 0;                  ///< number of the flusher's trickle sync after its last write-back
     bool journalUnsure = false;                 ///< the journal may hold entries of it that nobody was told of
     bool syncWanted = false;                    ///< in its list of lazy syncs
     bool stateWanted = false;                   ///< the next lazy sync also writes epochs, indexes, snapshot: a checkpoint is due

@@ -15,12 +15,13 @@ struct Found {
     std::vector<Offset> logs;
     std::set<Offset> snapshots;
     std::set<Offset> txnIndexes;
+    std::vector<Offset> indexes;        ///< once for each .index and .timeindex
     std::vector<std::string> leftovers; ///< temporary files and indexes without a log
 };
 
 Found look(const LogCore& core, const std::vector<DirectoryEntry>& entries) {
     Found found;
-    std::vector<std::pair<Offset, std::string>> indexes;
+    std::vector<std::pair<Offset, std::string_view>> indexes;
     for (const auto& entry : entries) {
         const std::string_view name = entry.name;
         if (const auto log = offsetOf(name, ".log"))
@@ -32,15 +33,15 @@ Found look(const LogCore& core, const std::vector<DirectoryEntry>& entries) {
         else if (const auto txn = offsetOf(name, ".txnindex")) {
             found.txnIndexes.insert(*txn);
             indexes.emplace_back(*txn, entry.name);
-        } else if (const auto index = offsetOf(name, ".index"))
-            indexes.emplace_back(*index, entry.name);
-        else if (const auto time = offsetOf(name, ".timeindex"))
-            indexes.emplace_back(*time, entry.name);
+        } else if (const auto index = offsetOf(name, name.ends_with(".index") ? ".index" : ".timeindex")) {
+            found.indexes.push_back(*index);
+            indexes.emplace_back(*index, name);
+        }
     }
     std::ranges::sort(found.logs);
     for (const auto& [base, name] : indexes) {
         if (!std::ranges::binary_search(found.logs, base))
-            found.leftovers.push_back(core.directory + "/" + name);
+            found.leftovers.push_back(fmt::format("{}/{}", core.directory, name));
     }
     return found;
 }
@@ -145,16 +146,14 @@ Result<Offset> endOfWhole(LogCore& core, Segment& segment) {
     if (!segment.offsets.entries().empty())
         from = segment.offsets.entries().back().position;
     bool first = true;
-    auto scanned = core.scan(segment, from, [&](const BatchHeader& header, std::uint64_t) {
+    TRY(core.scan(segment, from, [&](const BatchHeader& header, std::uint64_t) {
         if (!std::exchange(first, false) || from == 0)
             segment.bytesSinceEntry += header.size();
         else
             segment.bytesSinceEntry = header.size();
         end = header.nextOffset();
         return true;
-    });
-    if (!scanned)
-        return std::unexpected(scanned.error());
+    }));
     if (segment.size > 0) {
         const auto head = core.readRange(segment, 0, kBatchHeaderBytes);
         if (const auto header = head ? parseBatchHeader(head->bytes()) : std::nullopt)
@@ -193,7 +192,9 @@ Result<LoadReport> readLog(LogCore& core, const LoadInput& input) {
     bool whole = false;
     // The quorum's log is small, and its readers do not wait: all of it is looked at now.
     const bool trustsStop = input.clean && !input.checkAll && !core.metadataLog();
-    if (trustsStop) {
+    if (trustsStop && core.active().size == 0 && std::ranges::count(found.indexes, core.active().base) == 2) {
+        whole = core.active().indexLoaded = true; // the indexes of nothing need not be read
+    } else if (trustsStop) {
         const auto end = endOfWhole(core, core.active());
         whole = end.has_value();
         if (whole)

@@ -111,11 +111,9 @@ Result<void> completeSwaps(LogCore& core) {
     TRY(disk.syncDirectory(core.directory));
     // In this order: as long as the .log is a .swap its indexes are.
     for (const auto base : swaps.logs)
-        if (auto renamed = disk.rename(nameOf(base, ".log.swap"), nameOf(base, ".log")); !renamed)
-            return renamed;
+        TRY(disk.rename(nameOf(base, ".log.swap"), nameOf(base, ".log")));
     for (const auto& [base, suffix] : swaps.indexes)
-        if (auto renamed = disk.rename(nameOf(base, suffix) + ".swap", nameOf(base, suffix)); !renamed)
-            return renamed;
+        TRY(disk.rename(nameOf(base, suffix) + ".swap", nameOf(base, suffix)));
     return disk.syncDirectory(core.directory);
 }
 

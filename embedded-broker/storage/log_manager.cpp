@@ -15,10 +15,14 @@ namespace {
 
 constexpr std::uint64_t kWorthReturning = 4ULL << 20; ///< bytes that left the memory at one checkpoint
 /// One of many logs that is written to all the time, and gets little, need not write four small files a minute: a start
-/// looks at so much of it again.
-constexpr std::uint64_t kWorthState = 256U << 10;
+/// looks at so much of it again. From 256 KB to 1 MB, so that logs that fill alike are not all due in the same minute.
+std::uint64_t bytesWorthState(const LogCore& core) {
+    constexpr std::uint64_t kSteps = 49;
+    return (256U << 10) + core.laneKey % kSteps * (16U << 10);
+}
 constexpr std::size_t kCheckpointLogs =
-    256; ///< at once: the small files of thousands would keep the journal waiting for the disk
+    128; ///< at once: the small files of thousands would keep the journal waiting for the disk
+constexpr std::size_t kFewLogs = 256; ///< up to so many get every checkpoint, however little they took
 constexpr std::size_t kEveryLog = std::numeric_limits<std::size_t>::max();
 constexpr std::uint64_t kBrokerEpochPoolKey = 0x6570'6f63'6800'0000; ///< of the pool: these writes wait for nobody else
 
@@ -135,8 +139,11 @@ Result<void> LogManager::Impl::retire(const TopicPartition& tp, std::string_view
         const auto swap = std::exchange(core->swap, std::nullopt);
         swap->done(false);
     }
-    if (removeAll)
+    if (removeAll) {
         core->pending.clear();
+        if (core->nextRoot == nullptr) // else its lane may end in another directory
+            core->root->forgetSoon(tp);
+    }
     if (m_flusher.replayable(*core))
         core->pending.emplace_back(BarrierOp{tp, 0, true, core->journalKey(), removeAll});
     auto directory = core->uniqueDirectory(*core->root, suffix);
@@ -152,11 +159,12 @@ Result<void> LogManager::Impl::retire(const TopicPartition& tp, std::string_view
 // --- checkpoints and the end ----------------------------------------------------------------------------------------
 
 void LogManager::Impl::armCheckpoint() {
-    const auto steps = std::max<std::size_t>((m_logs.size() + kCheckpointLogs - 1) / kCheckpointLogs, 1);
-    m_checkpointTimer = m_seams.scheduler.after(m_options.checkpointInterval / steps, [alive = m_alive] {
+    const auto portion = m_logs.size() <= kFewLogs ? kFewLogs : kCheckpointLogs;
+    const auto steps = std::max<std::size_t>((m_logs.size() + portion - 1) / portion, 1);
+    m_checkpointTimer = m_seams.scheduler.after(m_options.checkpointInterval / steps, [alive = m_alive, portion] {
         if (!*alive)
             return;
-        (*alive)->checkpoint(kCheckpointLogs);
+        (*alive)->checkpoint(portion);
         (*alive)->armCheckpoint();
     });
 }
@@ -184,13 +192,13 @@ void LogManager::Impl::retainFrom(const TopicPartition& first) {
 }
 
 void LogManager::Impl::checkpoint(std::size_t logsMax) {
-    const bool all = logsMax == kEveryLog || m_logs.size() <= kCheckpointLogs;
+    const bool all = logsMax == kEveryLog || m_logs.size() <= kFewLogs;
     auto at = m_checkpointed ? m_logs.upper_bound(*m_checkpointed) : m_logs.begin();
     for (; at != m_logs.end() && logsMax > 0; ++at, --logsMax) {
         auto& core = *at->second->core();
         const bool busy = core.logEnd != core.endAtCheckpoint;
         m_checkpointFreed += core.dropIdleHot();
-        if (!all && busy && !core.metadataLog() && core.bytesSinceState < kWorthState)
+        if (!all && busy && !core.metadataLog() && core.bytesSinceState < bytesWorthState(core))
             continue;
         if (core.progress.checkpointable() < core.logEnd || core.epochsDirty || core.progress.journaled())
             m_flusher.wantSync(core, true);

@@ -165,7 +165,7 @@ Result<void> LogManager::Impl::loadLogs(const std::map<JournalKey, JournaledPart
         return found == journaled.end() ? nullptr : &found->second;
     };
     // Files are opened and read side by side; what is shared, the journal's part among it, comes after.
-    auto read = parallelFor(all.size(), threadsToOpen(m_seams.disk), [&](std::size_t i) -> Result<void> {
+    TRY(parallelFor(all.size(), threadsToOpen(m_seams.disk), [&](std::size_t i) -> Result<void> {
         auto& found = all[i];
         auto& core = *found.core;
         const auto text = readWholeFile(m_seams.disk, core.directory + "/partition.metadata");
@@ -183,9 +183,7 @@ Result<void> LogManager::Impl::loadLogs(const std::map<JournalKey, JournaledPart
         else
             found.report = TRY(report);
         return {};
-    });
-    if (!read)
-        return read;
+    }));
     for (auto& found : all) {
         if (found.input.checkAll) { // one damaged log must not keep the broker from starting
             found.core = coreFor(*found.core->root, found.core->tp, found.core->topicId);
@@ -201,11 +199,9 @@ Result<void> LogManager::Impl::loadLogs(const std::map<JournalKey, JournaledPart
                 setAside(*found.core->root, found.core->tp);
                 continue;
             }
-            if (auto made = recreate(found, known->first.topicId, known->second); !made)
-                return made;
+            TRY(recreate(found, known->first.topicId, known->second));
         }
-        if (auto taken = takeIn(found); !taken)
-            return taken;
+        TRY(takeIn(found));
     }
     // Directories that a power cut took, though their first records were acknowledged.
     for (const auto& [key, partition] : journaled) {
@@ -213,10 +209,8 @@ Result<void> LogManager::Impl::loadLogs(const std::map<JournalKey, JournaledPart
         if (partition.topic.empty() || m_logs.contains(tp))
             continue;
         Found found{coreFor(*m_roots.front(), tp, key.topicId), inputFor(*m_roots.front(), tp), {}, false};
-        if (auto made = recreate(found, key.topicId, partition); !made)
-            return made;
-        if (auto taken = takeIn(found); !taken)
-            return taken;
+        TRY(recreate(found, key.topicId, partition));
+        TRY(takeIn(found));
     }
     m_configs.clear();
     return {};
@@ -372,16 +366,14 @@ Result<void> LogManager::Impl::settle() {
         cores.push_back(log->core().get());
     const auto threads = threadsToOpen(m_seams.disk);
     if (m_syncsDoubted) {
-        auto again = parallelFor(cores.size(), threads, [&](std::size_t i) -> Result<void> {
+        TRY(parallelFor(cores.size(), threads, [&](std::size_t i) -> Result<void> {
             auto& core = *cores[i];
             if (core.progress.recoveryPoint() >= core.logEnd)
                 return {};
             // First what is pending: a file may go, and another take its name.
             const auto written = writeFound(core, false);
             return written ? rewriteTail(core) : written;
-        });
-        if (!again)
-            return again;
+        }));
     }
     // What a killed process left in the page cache is read back as if it were on disk; a power cut could still take it:
     // segments, the small files of each log, its directory's entries, and the directory itself. Of thousands one by
@@ -398,7 +390,7 @@ Result<void> LogManager::Impl::settle() {
                 return synced;
         }
     }
-    auto synced = parallelFor(cores.size(), threads, [&](std::size_t i) -> Result<void> {
+    TRY(parallelFor(cores.size(), threads, [&](std::size_t i) -> Result<void> {
         auto& core = *cores[i];
         if (!m_clean && !atOnce) {
             for (const auto* name : {"/partition.metadata", "/leader-epoch-checkpoint"}) {
@@ -408,9 +400,7 @@ Result<void> LogManager::Impl::settle() {
         }
         // Where there are records, each file is asked for itself: it says what the kernel lost of it.
         return !atOnce || core.progress.recoveryPoint() < core.logEnd ? writeFound(core, true) : Result<void>{};
-    });
-    if (!synced)
-        return synced;
+    }));
     if (!m_clean) {
         for (const auto& root : m_roots) {
             TRY(m_seams.disk.syncDirectory(root->path));

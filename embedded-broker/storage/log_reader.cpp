@@ -276,12 +276,10 @@ Result<void> LogCore::walk(Offset from, Offset to, const std::function<bool(cons
                 continue;
             position = located->position;
         }
-        auto scanned = scan(segment, position, [&](const BatchHeader& header, std::uint64_t where) {
+        TRY(scan(segment, position, [&](const BatchHeader& header, std::uint64_t where) {
             more = header.baseOffset < to && each(header, segment, where);
             return more;
-        });
-        if (!scanned)
-            return scanned;
+        }));
     }
     return {};
 }

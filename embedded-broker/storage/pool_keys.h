@@ -15,6 +15,7 @@ enum class PoolKey : std::uint64_t {
     Check,
     ColdRead, ///< one for all logs, so that readers cannot take every thread from the syncs
     Move,
+    Removal,
 };
 constexpr std::uint64_t keyOf(PoolKey key) {
     return static_cast<std::uint64_t>(key);

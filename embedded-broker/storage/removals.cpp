@@ -1,13 +1,13 @@
 #include "embedded-broker/storage/removals.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/storage/pool_keys.h"
 
 #include <utility>
 
 namespace broker::storage {
 namespace {
 
-constexpr std::uint64_t kRemovalKeyOfPool = 0x53544F5241474534;
 constexpr Duration kRetry = seconds(60);
 
 } // namespace
@@ -34,7 +34,7 @@ void Removals::next() {
     m_running = true;
     auto removed = std::make_shared<Result<void>>();
     m_pool.submit(
-        kRemovalKeyOfPool,
+        keyOf(PoolKey::Removal),
         [removed, &disk = m_disk, directory = m_waiting.front()] { *removed = disk.removeTree(directory); },
         [removed, self = m_self] {
             if (!*self)

@@ -65,16 +65,14 @@ Result<bool> TimestampSearch::findBatch() {
             continue;
         std::optional<std::pair<BatchHeader, std::uint64_t>> found;
         const auto from = segment.offsets.positionFor(segment.times.offsetBefore(*m_timestamp));
-        const auto scanned = core.scan(segment, from, [&](const BatchHeader& header, std::uint64_t position) {
+        TRY(core.scan(segment, from, [&](const BatchHeader& header, std::uint64_t position) {
             if (header.baseOffset >= upTo)
                 return false;
             if (header.maxTimestamp < *m_timestamp || header.nextOffset() <= std::max(m_next, core.logStart))
                 return true;
             found.emplace(header, position);
             return false;
-        });
-        if (!scanned)
-            return std::unexpected(scanned.error());
+        }));
         if (found)
             return take(segment, found->first, found->second);
     }
@@ -93,10 +91,8 @@ Result<bool> TimestampSearch::findLargest() {
     }
     if (!best)
         return false;
-    const auto located = core.locate(*best, best->maxTimestampOffset);
-    if (!located)
-        return std::unexpected(located.error());
-    return *located ? take(*best, (*located)->header, (*located)->position) : Result<bool>(false);
+    const auto located = TRY(core.locate(*best, best->maxTimestampOffset));
+    return located ? take(*best, located->header, located->position) : Result<bool>(false);
 }
 
 Result<bool> TimestampSearch::take(Segment& segment, const BatchHeader& header, std::uint64_t position) {

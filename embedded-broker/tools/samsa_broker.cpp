@@ -189,6 +189,10 @@ void raiseDescriptorLimit() {
         limit.rlim_cur = limit.rlim_max;
         setrlimit(RLIMIT_NOFILE, &limit);
     }
+    // Once there are threads, each doubling of the table of descriptors stops them all for some ten milliseconds.
+    constexpr rlim_t kTableSize = 16'384;
+    if (const int last = ::fcntl(STDERR_FILENO, F_DUPFD, std::min(limit.rlim_cur, kTableSize) - 1); last >= 0)
+        ::close(last);
 }
 
 log::Level levelOf(const std::string& text) {

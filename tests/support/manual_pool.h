@@ -18,6 +18,8 @@ public:
         m_jobs[key].push_back({std::move(work), std::move(done)});
     }
     [[nodiscard]] bool idle() const { return m_jobs.empty(); }
+    /// How many keys have a job: so many threads of a real pool would be asked for.
+    [[nodiscard]] std::size_t busyKeys() const { return m_jobs.size(); }
     /// Runs the first job of the `index`-th key (of those that have one). False when there is none.
     bool runOne(std::size_t index = 0) {
         if (m_jobs.empty())

@@ -22,16 +22,26 @@ LogManagerOptions smallJournal() {
 }
 
 struct ManyLogs {
-    explicit ManyLogs(const LogManagerOptions& options = smallJournal())
-        : rig(options) {}
+    explicit ManyLogs(const LogManagerOptions& options = smallJournal(), int logCount = kLogs)
+        : rig(options)
+        , count(logCount) {}
     StorageRig rig;
+    int count;
     std::vector<std::shared_ptr<Log>> logs;
 
     void open() {
         QVERIFY(rig.open());
-        for (int i = 0; i < kLogs; ++i)
+        for (int i = 0; i < count; ++i)
             logs.push_back(rig.create("orders", i));
         rig.settle();
+    }
+    void wait(Duration duration) {
+        constexpr Duration kStep = milliseconds(20);
+        for (; duration > Duration{0}; duration -= kStep)
+            rig.advance(kStep);
+    }
+    [[nodiscard]] long filesEndingIn(std::string_view suffix) {
+        return std::ranges::count_if(rig.disk.files(), [&](const auto& path) { return path.ends_with(suffix); });
     }
     /// One batch for each, made durable together.
     void write(LeaderEpoch epoch = 0) {
@@ -102,6 +112,108 @@ private slots:
         QVERIFY(many.rig.open());
         for (int i = 0; i < kLogs; ++i)
             QCOMPARE(many.rig.log("orders", i)->logEndOffset(), Offset{kRounds + 1});
+    }
+
+    /// The journal's first files are small and soon full. Writing all logs for each of them would be the cliff again.
+    void aYoungJournalGrowsRatherThanHurryingItsLogs() {
+        LogManagerOptions options;
+        options.directLogsMax = 0;
+        options.writeBackDelay = seconds(10);
+        options.writeBackPace = milliseconds(100);
+        ManyLogs many(options);
+        many.open();
+        many.wait(milliseconds(100));
+        int writes = 0;
+        many.rig.disk.onWrite(
+            [&](const std::string& path, std::span<const Slice>) { writes += path.ends_with(".log") ? 1 : 0; });
+        constexpr int kRounds = 50; // 5 MB in five seconds: the first file is full after one
+        for (int round = 0; round < kRounds; ++round) {
+            for (const auto& log : many.logs)
+                QVERIFY(log->appendAsLeader(makeBatch({.valueBytes = 1000}), 0));
+            many.wait(milliseconds(100));
+        }
+        many.rig.disk.onWrite({});
+        QVERIFY2(writes > 0 && writes <= kRounds, std::to_string(writes).c_str()); // at their pace
+        auto random = makeSeededRandom(8);
+        many.rig.powerCut(*random);
+        QVERIFY(many.rig.open());
+        for (int i = 0; i < kLogs; ++i)
+            QCOMPARE(many.rig.log("orders", i)->logEndOffset(), Offset{kRounds});
+    }
+
+    /// What the file system has to write for thousands of new directories would otherwise reach the disk all at once.
+    void newLogsAreMadeAndSyncedInPortions() {
+        constexpr int kMany = 600;
+        ManyLogs many({}, kMany);
+        many.open();
+        many.rig.advance(milliseconds(60));
+        const auto made = many.filesEndingIn("/partition.metadata");
+        QVERIFY2(made > 0 && made < kMany / 4, std::to_string(made).c_str());
+        many.wait(seconds(1));
+        QCOMPARE(many.filesEndingIn("/partition.metadata"), kMany);
+        auto random = makeSeededRandom(9);
+        many.rig.powerCut(*random);
+        QVERIFY(many.rig.open());
+        QVERIFY(many.rig.manager->logs().size() >= 512);
+    }
+
+    /// Deleting must neither rewrite the checkpoints for each partition nor fill the pool that the journal needs.
+    void deletingManyLogsHoldsUpNoOtherLog() {
+        ManyLogs many;
+        many.open();
+        const auto other = many.rig.create("other", 0, 2);
+        many.write();
+        many.rig.manager->writeCheckpoints();
+        many.wait(milliseconds(100));
+        int rewrites = 0;
+        many.rig.disk.onWrite([&](const std::string& path, std::span<const Slice>) {
+            rewrites += path.contains("-offset-checkpoint") ? 1 : 0;
+        });
+        for (int i = 0; i < kLogs; ++i)
+            QVERIFY(many.rig.manager->deleteLog({"orders", i}));
+        many.rig.scheduler->run();
+        QVERIFY(many.rig.pool->busyKeys() <= 2);
+        QVERIFY(other->appendAsLeader(makeBatch(), 0));
+        many.rig.settle();
+        QCOMPARE(other->syncedEndOffset(), Offset{1});
+        many.rig.disk.onWrite({});
+        QCOMPARE(rewrites, 2); // recovery points and high watermarks
+        QCOMPARE(many.filesEndingIn("/partition.metadata"), 1);
+        auto random = makeSeededRandom(2);
+        many.rig.powerCut(*random);
+        QVERIFY(many.rig.open());
+        QCOMPARE(many.rig.manager->logs().size(), std::size_t{1});
+    }
+
+    void aStopFinishesTheDeletionsThatWait() {
+        ManyLogs many;
+        many.open();
+        many.write();
+        for (int i = 0; i < kLogs; ++i)
+            QVERIFY(many.rig.manager->deleteLog({"orders", i}));
+        QVERIFY(many.rig.manager->shutdown(1));
+        many.rig.kill();
+        QVERIFY(many.rig.open());
+        QVERIFY(many.rig.manager->logs().empty());
+    }
+
+    /// The kernel reports a lost write once. If a sync that nothing waits for hears of it, the next one must not count.
+    void aFailureOfTheFileSystemIsNotForgotten() {
+        constexpr int kMany = 256;
+        LogManagerOptions options;
+        options.directLogsMax = 0;
+        ManyLogs many(options, kMany);
+        many.open();
+        many.wait(milliseconds(200));
+        many.write();
+        many.wait(milliseconds(20));
+        many.rig.disk.failNextSync();
+        many.wait(milliseconds(100)); // they are written back
+        QVERIFY(!many.rig.fatal);
+        const auto before = many.rig.disk.syncs();
+        many.rig.manager->writeCheckpoints();
+        many.rig.settle();
+        QVERIFY2(many.rig.disk.syncs() - before >= kMany, "each log is asked by itself");
     }
 
     /// What waits for its turn to be written does so in memory. There is a limit for all logs together, however many of

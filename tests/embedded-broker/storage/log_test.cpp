@@ -496,6 +496,33 @@ private slots:
         QVERIFY((logs == std::vector<std::string>{"/data/1/orders-0/00000000000000000030.log"}));
     }
 
+    /// KAFKA-20732: after an election, retention by size deleted segments that were within the limit. That takes tiered
+    /// storage, which this engine lacks; what a new leader cut off and fetched again must not count twice here either.
+    void anElectionDoesNotChangeWhatRetentionCounts() {
+        StorageRig rig;
+        rig.config.segmentBytes = 1000;
+        rig.config.retentionMs = -1;
+        const auto batch = makeBatch({.valueBytes = 200});
+        rig.config.retentionBytes = static_cast<std::int64_t>(30 * batch.size());
+        QVERIFY(rig.open());
+        auto log = rig.create();
+        for (int i = 0; i < 30; ++i)
+            QVERIFY(log->appendAsLeader(batch, 0));
+        rig.settle();
+        QVERIFY(log->truncateTo(10));
+        for (Offset offset = 10; offset < 30; ++offset)
+            QVERIFY(log->appendAsFollower(makeBatch({.valueBytes = 200, .baseOffset = offset, .epoch = 1})));
+        log->assignEpochStart(2, 30);
+        rig.advance(milliseconds(60));
+        log->setHighWatermark(30);
+        rig.manager->applyRetention();
+        QCOMPARE(log->logStartOffset(), Offset{0});
+        for (int i = 0; i < 3; ++i) // one segment more
+            QVERIFY(log->appendAsLeader(batch, 2));
+        rig.manager->applyRetention();
+        QCOMPARE(log->logStartOffset(), Offset{3});
+    }
+
     void fullDisk() {
         StorageRig rig;
         QVERIFY(rig.open());
