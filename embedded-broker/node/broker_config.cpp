@@ -272,10 +272,8 @@ Result<BrokerConfig> BrokerConfig::parse(std::string_view propertiesText, Config
                    "any client could impersonate a node.");
     TRY(security::Authorizer::parseSuperUsers(config.text("super.users")));
 
-    auto advertised = parseListeners("advertised.listeners", config.text("advertised.listeners"));
-    if (!advertised)
-        return std::unexpected(advertised.error());
-    for (const auto& listener : *advertised) {
+    auto advertised = TRY(parseListeners("advertised.listeners", config.text("advertised.listeners")));
+    for (const auto& listener : advertised) {
         if (isEverywhere(listener.endpoint.host))
             return bad(fmt::format("advertised.listeners has \"{}://{}\", which no client can connect to.", listener.name, listener.endpoint.toString()));
         if (!std::ranges::any_of(config.listeners, [&](const auto& l) { return l.name == listener.name; }))
@@ -284,8 +282,8 @@ Result<BrokerConfig> BrokerConfig::parse(std::string_view propertiesText, Config
     for (const auto& listener : config.listeners) {
         if (config.isControllerListener(listener.name))
             continue;
-        const auto said = std::ranges::find(*advertised, listener.name, &NamedListener::name);
-        if (said != advertised->end()) {
+        const auto said = std::ranges::find(advertised, listener.name, &NamedListener::name);
+        if (said != advertised.end()) {
             config.advertised.push_back(*said);
             config.advertised.back().protocol = listener.protocol;
             continue;

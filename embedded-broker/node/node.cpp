@@ -63,30 +63,25 @@ public:
             m_logs->forgetBrokerEpoch(); // what was acknowledged may be gone: the next start must not claim otherwise
             fatal(error);
         });
-        if (const auto opened = m_logs->open(); !opened)
-            return opened;
+        TRY(m_logs->open());
         m_context.reset(new handlers::BrokerContext{.scheduler = m_seams.scheduler,
                                                     .random = m_seams.random,
                                                     .table = m_table,
                                                     .settings = brokerSettings(m_config, m_logs->clusterId())});
         m_context->logs = m_logs.get();
         m_context->checkPool = m_seams.checkPool != nullptr ? m_seams.checkPool : &m_seams.pool;
-        if (const auto loaded = m_security.load(m_config, m_seams.disk, m_seams.makeTls); !loaded)
-            return loaded;
+        TRY(m_security.load(m_config, m_seams.disk, m_seams.makeTls));
         m_context->authorizer = m_security.authorizer();
-        if (const auto quorum = buildQuorum(); !quorum)
-            return quorum;
+        TRY(buildQuorum());
         if (m_config.isBroker)
             buildBroker();
         applyQuotaSettings(m_config, m_topicConfigs, *m_context);
         if (m_config.isController)
-            if (const auto built = buildController(); !built)
-                return built;
+            TRY(buildController());
         if (const auto listening = m_socketServer->open([this] { return m_follower->started(); }); !listening)
             return listening;
         m_metadataEndAtStart = m_raftLog->endOffset();
-        if (const auto started = m_raft->start(); !started)
-            return started;
+        TRY(m_raft->start());
         if (isEmptied(m_config, m_seams.disk))
             watchFilling();
         if (m_config.isBroker)
@@ -125,8 +120,7 @@ private:
             metadataLog, m_seams.disk, m_seams.pool, m_seams.scheduler,
             raft::SnapshotRetention{.bytes = m_config.number("metadata.max.retention.bytes"),
                                     .ms = m_config.number("metadata.max.retention.ms")});
-        if (const auto loaded = m_raftLog->loadSnapshot(); !loaded)
-            return loaded;
+        TRY(m_raftLog->loadSnapshot());
 
         m_wire.clusterId = m_logs->clusterId();
         m_wire.listener = m_config.controllerListenerNames.front();
@@ -135,13 +129,11 @@ private:
         options.directoryId = directory.value_or(Uuid{});
         const bool doubted = m_logs->metadataDamaged() && storedVoterCount() >= 3; // with fewer nobody else has it
         if (doubted)
-            if (const auto noted = noteEmptied(m_config, m_seams.disk); !noted)
-                return noted;
+            TRY(noteEmptied(m_config, m_seams.disk));
         options.emptied = isEmptied(m_config, m_seams.disk);
         m_store = std::make_unique<raft::FileElectionStore>(m_seams.disk, m_seams.pool, metadataLog->directory(),
                                                             options.voters);
-        if (const auto cut = cutUnknownEpochs(*metadataLog, doubted); !cut)
-            return cut;
+        TRY(cutUnknownEpochs(*metadataLog, doubted));
         m_transport = std::make_unique<QuorumTransport>(quorumNetwork(), m_seams.scheduler, m_wire,
                                                         m_config.durationMs("controller.quorum.request.timeout.ms"), m_security.linkSecret());
         m_transport->onFact([this](NodeId node, PeerChannel::Fact fact) { peerFact(node, fact); });
@@ -274,7 +266,8 @@ private:
                      "the metadata log has records of epoch {} from offset {} on, which may be wrong (the quorum was "
                      "in epoch {}): fetching them again",
                      log.latestEpoch(), end, state->epoch);
-        return log.truncateTo(end);
+        TRY(log.truncateTo(end));
+        return m_raftLog->loadSnapshot(); // the log may end before it now
     }
 
     void buildBroker() {

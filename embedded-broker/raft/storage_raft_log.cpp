@@ -59,7 +59,7 @@ Result<std::vector<Batch>> parseBatches(const Slice& bytes) {
         if (batch.control)
             batch.voters = TRY(readVoterRecords(*view));
         const bool shared = view->codec() == protocol::Codec::None;
-        auto read = protocol::forEachRecord(*view, [&](const protocol::RecordView& record) {
+        TRY(protocol::forEachRecord(*view, [&](const protocol::RecordView& record) {
             if (!record.value)
                 batch.records.emplace_back();
             else if (shared)
@@ -67,9 +67,7 @@ Result<std::vector<Batch>> parseBatches(const Slice& bytes) {
             else
                 batch.records.push_back(Slice::copy(*record.value));
             return true;
-        });
-        if (!read)
-            return std::unexpected(read.error());
+        }));
         batches.push_back(std::move(batch));
     }
     return batches;
@@ -102,6 +100,14 @@ Result<void> StorageRaftLog::loadSnapshot() {
     // As Kafka: also when the log has more, but of a history that ended before the snapshot's.
     const bool behind = latest && (m_log->logEndOffset() < latest->offset || lastEpoch() < latest->epoch);
     if (m_log->logStartOffset() == 0 && !behind) {
+        if (latest && latest->offset > 0) {
+            auto snapshot = raft::readSnapshot(m_disk, {m_log->directory() + "/" + snapshotName(*latest), *latest});
+            if (snapshot) {
+                m_snapshot = std::move(*snapshot);
+                return {};
+            }
+            log::warning("raft", "Replaying the whole metadata log: {}", snapshot.error().message);
+        }
         if (m_files.all().contains(0)) {
             auto bootstrap = TRY(raft::readSnapshot(m_disk, {m_log->directory() + "/" + snapshotName({}), {}}));
             m_bootstrapVoters = std::move(bootstrap.voters);

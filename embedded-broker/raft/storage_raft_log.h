@@ -29,8 +29,8 @@ Result<std::vector<Batch>> parseBatches(const Slice& bytes);
 class StorageRaftLog final : public RaftLog {
 public:
     StorageRaftLog(std::shared_ptr<storage::Log> log, Disk& disk, DiskPool& pool, Scheduler& scheduler, SnapshotRetention retention = {});
-    /// Reads the snapshot that a log whose beginning was cut needs; a log that ends before its snapshot continues behind it. Blocking, at
-    /// start. Corrupt when the log has no beginning and no snapshot stands for it.
+    /// Reads the latest snapshot; a log that ends before it continues behind it. Blocking, at start. A damaged one is
+    /// ignored while the log is complete. Corrupt when the log has no beginning and no snapshot stands for it.
     Result<void> loadSnapshot();
     /// The latest voter set on disk; empty in a static quorum. Reads the whole log; call it before takeSnapshot().
     Result<VoterSet> storedVoters();

@@ -76,7 +76,7 @@ Slice buildVotersBatch(WallMs now, const VoterSet& voters, bool withVersion) {
 
 Result<VoterSet> readVoterRecords(const protocol::RecordBatchView& batch) {
     Result<VoterSet> voters;
-    const auto read = protocol::forEachRecord(batch, [&](const protocol::RecordView& record) {
+    TRY(protocol::forEachRecord(batch, [&](const protocol::RecordView& record) {
         const auto type = protocol::controlRecordType(record.key);
         const Bytes value = record.value.value_or(Bytes{});
         if (type == protocol::ControlRecordType::KRaftVoters) {
@@ -86,9 +86,7 @@ Result<VoterSet> readVoterRecords(const protocol::RecordBatchView& batch) {
                 voters = std::unexpected(known.error());
         }
         return voters.has_value();
-    });
-    if (!read)
-        return std::unexpected(read.error());
+    }));
     return voters;
 }
 

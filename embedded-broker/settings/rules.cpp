@@ -232,8 +232,7 @@ Result<void> checkBrokerUpdate(const Values& changed, const BrokerLayers& before
                 "max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides property is set.");
         for (const auto& limits : kGroupLimits)
             if (name == fmt::format("group.{}", limits.name))
-                if (const auto fits = withinLimits(name, *number, limits, before); !fits)
-                    return fits;
+                TRY(withinLimits(name, *number, limits, before));
     }
     if (changed.contains("log.cleaner.dedupe.buffer.size") || changed.contains("log.cleaner.threads"))
         if (const auto threads = wholeNumber(after("log.cleaner.threads")).value_or(1);
@@ -241,8 +240,7 @@ Result<void> checkBrokerUpdate(const Values& changed, const BrokerLayers& before
             (1 << 20) + 1)
             return bad("log.cleaner.dedupe.buffer.size must be at least 1MB per cleaner thread.");
     if (const auto overrides = changed.find("max.connections.per.ip.overrides"); overrides != changed.end())
-        if (const auto checked = checkOverrides(overrides->second); !checked)
-            return checked;
+        TRY(checkOverrides(overrides->second));
     if (const auto cordoned = changed.find("cordoned.log.dirs"); cordoned != changed.end() && cordoned->second != "*") {
         const bool several = before.file != nullptr && before.file->contains("log.dirs");
         const auto dirs = splitList(valueOf(several ? "log.dirs" : "log.dir", before));

@@ -91,15 +91,25 @@ private slots:
         QVERIFY(!readSnapshot(disk, {path, {2, 20}}));
     }
 
-    void aLogThatHasEverythingNeedsNone() {
+    /// Otherwise a start would replay up to metadata.max.retention.bytes.
+    void aCompleteLogStartsFromItsSnapshotIfThatIsIntact() {
         tests::StorageRig rig;
         QVERIFY(rig.open());
         StorageRaftLog log(rig.create(), rig.disk, *rig.pool, *rig.scheduler);
         QVERIFY(log.append(1, 1000, values(5)));
         rig.settle();
-        rig.disk.setContent(std::string(tests::StorageRig::kDir) + "/orders-0/00000000000000000003-0000000001.checkpoint", snapshotOf({"a"}));
+        const auto path = std::string(tests::StorageRig::kDir) + "/orders-0/00000000000000000005-0000000001.checkpoint";
+        std::string content = snapshotOf({"a"});
+        rig.disk.setContent(path, content);
+        QVERIFY(log.loadSnapshot());
+        const auto snapshot = log.takeSnapshot();
+        QVERIFY(snapshot);
+        QCOMPARE(snapshot->nextOffset, Offset{5});
+        content[content.size() / 2] ^= 1;
+        rig.disk.setContent(path, content);
         QVERIFY(log.loadSnapshot());
         QVERIFY(!log.takeSnapshot());
+        QCOMPARE(log.startOffset(), Offset{0});
     }
 
     void aCutLogBeginsWithItsSnapshot() {
