@@ -101,6 +101,10 @@ void Writer::records(const Records& v, bool flexible) {
         int32(static_cast<std::int32_t>(size));
     if (size == 0)
         return;
+    // A part of its own costs more than a copy of few bytes.
+    if (constexpr std::uint64_t kCopiedBytesMax = 512; size <= kCopiedBytesMax)
+        if (const Slice small = v.slice(); !small.empty())
+            return raw(small.bytes());
     flush();
     m_payload.append(v.payload);
 }

@@ -10,6 +10,7 @@ namespace broker::replication {
 namespace {
 constexpr Duration kBackoffMin = milliseconds(20);
 constexpr Duration kBackoffMax = milliseconds(500);
+constexpr std::size_t kProposalsARequest = 1000; ///< a few milliseconds of the controller's loop
 
 AlterIsrResult meaning(std::int16_t code) {
     switch (static_cast<protocol::KafkaError>(code)) {
@@ -54,7 +55,9 @@ void AlterPartitionSender::withdraw(const Key& key) {
 void AlterPartitionSender::send() {
     if (m_inFlight || m_waiting.empty())
         return;
-    auto asked = std::exchange(m_waiting, {});
+    std::map<Key, IsrProposal> asked;
+    while (!m_waiting.empty() && asked.size() < kProposalsARequest)
+        asked.insert(asked.end(), m_waiting.extract(m_waiting.begin()));
     protocol::AlterPartitionRequest request;
     request.brokerId = m_seams.self;
     request.brokerEpoch = m_seams.selfEpoch();

@@ -5,15 +5,22 @@
 #include "embedded-broker/base/uuid.h"
 #include "embedded-broker/protocol/messages/fetch_request.h"
 
-#include <map>
-#include <set>
+#include <limits>
+#include <optional>
+#include <unordered_map>
 #include <utility>
+#include <vector>
 
 namespace broker::replication {
 
 class FetchSession {
 public:
     using Key = std::pair<Uuid, PartitionIndex>;
+    struct KeyHash {
+        std::size_t operator()(const Key& key) const noexcept {
+            return std::hash<Uuid>{}(key.first) + static_cast<std::size_t>(key.second);
+        }
+    };
     struct Want {
         Offset offset = 0;
         LeaderEpoch currentLeaderEpoch = kNoEpoch;
@@ -26,23 +33,31 @@ public:
     /// From now on this is wanted; said in the next request if it is news.
     void want(const Key& key, const Want& want);
     void forget(const Key& key);
-    [[nodiscard]] bool wantsAny() const { return !m_wanted.empty(); }
-    [[nodiscard]] bool hasUpdates() const { return !m_changed.empty() || !m_forgotten.empty() || m_epoch == 0; }
+    [[nodiscard]] bool wantsAny() const { return m_wanted > 0; }
+    [[nodiscard]] bool hasUpdates() const { return m_updates > 0 || m_epoch == 0; }
 
-    /// Fills session id and epoch, topics and forgotten topics.
-    void write(protocol::FetchRequest& request);
+    /// Fills session id and epoch, topics and forgotten topics. Of the partitions that are new to the session, those
+    /// beyond `additionsMax` are left for the next request.
+    void write(protocol::FetchRequest& request, std::size_t additionsMax = std::numeric_limits<std::size_t>::max());
     /// The answer named this session. A full request's answer opens it (0 = the leader keeps none: each request is full).
     void answered(std::int32_t sessionId);
     /// Start over: the connection closed, or the leader lost or refused the session.
     void reset();
 
 private:
+    struct Entry {
+        std::optional<Want> want; ///< nothing: the leader is to forget it
+        bool inSession = false;   ///< the leader has it in its session, or will when it answers
+        bool changed = false;     ///< since the last request
+    };
+    void markChanged(const Key& key, Entry& entry);
+
     std::int32_t m_id = 0;
     std::int32_t m_epoch = 0; ///< of the next request; 0 = full
-    std::map<Key, Want> m_wanted;
-    std::set<Key> m_changed;
-    std::set<Key> m_inSession; ///< what the leader has in its session, or will when it answers
-    std::set<Key> m_forgotten; ///< of those
+    std::unordered_map<Key, Entry, KeyHash> m_entries;
+    std::size_t m_wanted = 0;   ///< entries with a want
+    std::size_t m_updates = 0;  ///< entries that changed
+    std::vector<Key> m_changed; ///< their keys, and some of entries that are gone since
 };
 
 } // namespace broker::replication

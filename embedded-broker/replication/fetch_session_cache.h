@@ -10,7 +10,6 @@
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/replication/purgatory.h"
 
-#include <map>
 #include <memory>
 #include <string>
 #include <unordered_map>
@@ -23,6 +22,12 @@ struct SessionKey {
     std::string topic; ///< empty when ids are used
     PartitionIndex partition = 0;
     auto operator<=>(const SessionKey&) const = default;
+    struct Hash {
+        std::size_t operator()(const SessionKey& key) const noexcept {
+            return (key.topic.empty() ? std::hash<Uuid>{}(key.topicId) : std::hash<std::string>{}(key.topic)) +
+                   static_cast<std::size_t>(key.partition);
+        }
+    };
 };
 
 struct SessionPartition final : FetchMember {
@@ -41,7 +46,7 @@ struct ServerFetchSession final : FetchSet {
     bool usesTopicIds = false;
     bool privileged = false; ///< a follower's: not evicted for consumers
     Instant lastUsed;
-    std::map<SessionKey, SessionPartition> partitions;
+    std::unordered_map<SessionKey, SessionPartition, SessionKey::Hash> partitions;
     metadata::ImagePtr image; ///< by which the partitions were allowed that are not listed
 
     /// Wanted from now on; listed for the next look.

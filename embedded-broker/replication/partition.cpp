@@ -144,7 +144,7 @@ void Partition::appended() {
     tell(Notice::Now, Notice::None); // followers may have it before it is on our disk
 }
 
-void Partition::enqueue(std::deque<Waiter>& queue, Waiter waiter) {
+void Partition::enqueue(std::list<Waiter>& queue, Waiter waiter) {
     auto at = queue.end();
     while (at != queue.begin() && std::prev(at)->end > waiter.end)
         --at;

@@ -11,9 +11,9 @@
 #include "embedded-broker/replication/refused_batches.h"
 #include "embedded-broker/storage/log.h"
 
-#include <deque>
 #include <expected>
 #include <functional>
+#include <list>
 #include <memory>
 #include <vector>
 
@@ -136,7 +136,7 @@ private:
     void watchLag();
     void failWaiters(ReplicaError error);
     void send(const std::optional<IsrProposal>& proposal);
-    static void enqueue(std::deque<Waiter>& queue, Waiter waiter);
+    static void enqueue(std::list<Waiter>& queue, Waiter waiter);
 
     Seams m_seams;
     TopicPartition m_tp;
@@ -145,8 +145,8 @@ private:
     Role m_role = Role::Offline;
     IsrCore m_isr;
     Offset m_highWatermark = 0;
-    std::deque<Waiter> m_waitCommitted; ///< by end, ascending
-    std::deque<Waiter> m_waitSynced;    ///< by end, ascending
+    std::list<Waiter> m_waitCommitted; ///< by end, ascending
+    std::list<Waiter> m_waitSynced;    ///< by end, ascending
     std::vector<Deletion> m_deletions;
     RefusedBatches m_refused;
     FetchMember m_watchers;                ///< head of the list of those who fetch from here

@@ -14,6 +14,7 @@ using Code = protocol::KafkaError;
 
 namespace {
 constexpr std::string_view kFetcherLog = "fetcher";
+constexpr std::size_t kAdditionsARequest = 1000;         ///< the leader may have to open a log for each
 constexpr Duration kThrottleRecheck = milliseconds(250); ///< the throttle may be raised or lifted meanwhile
 
 /// First and last offset of the first batch; huge ones when there is no whole header in the first piece (append will
@@ -212,10 +213,10 @@ void ReplicaFetcher::send() {
     request.maxWaitMs = static_cast<std::int32_t>(toMs(m_settings.waitMax));
     request.minBytes = m_settings.minBytes;
     request.maxBytes = m_settings.responseBytesMax;
-    m_session.write(request);
+    m_session.write(request, m_sessionless ? std::numeric_limits<std::size_t>::max() : kAdditionsARequest);
     // A full request opens the session in its answer; until then no second one can refer to it, so it must not wait.
     m_idleSent = request.sessionEpoch > 0;
-    if (!m_idleSent && !m_sessionless)
+    if (m_idleSent ? m_session.hasUpdates() : !m_sessionless) // nor one that had to leave partitions for the next
         request.maxWaitMs = 0;
     ++m_inFlight;
     ++m_sent;

@@ -17,8 +17,8 @@
 #include "embedded-broker/replication/partition.h"
 #include "embedded-broker/replication/replication_throttle.h"
 
-#include <map>
 #include <memory>
+#include <unordered_map>
 #include <vector>
 
 namespace broker::replication {
@@ -97,7 +97,7 @@ private:
     NodeId m_leader;
     FetcherSettings m_settings;
     FetchSession m_session;
-    std::map<Key, State> m_states;
+    std::unordered_map<Key, State, FetchSession::KeyHash> m_states;
     std::size_t m_unsynced = 0;      ///< partitions with a syncTarget that are waited for
     std::vector<Key> m_unsyncedKeys; ///< those, and some that are synced by now
     TimerId m_syncTimer = 0;

@@ -96,6 +96,7 @@ void ReplicaManager::append(AppendRequest request, AppendDone done) {
         Offset end = 0;
     };
     std::vector<Wait> waits;
+    waits.reserve(request.entries.size());
     for (std::size_t i = 0; i < request.entries.size(); ++i) {
         auto& outcome = pending->outcomes[i];
         const auto partition = find(request.entries[i].tp);
@@ -116,6 +117,7 @@ void ReplicaManager::append(AppendRequest request, AppendDone done) {
     if (waits.empty())
         return pending->finish();
     pending->waiting = waits.size();
+    pending->where.reserve(waits.size());
     for (const auto& wait : waits)
         pending->where.emplace_back(wait.partition, wait.index);
     // acks=1 waits for our own disk alone, however long that takes: nobody else can make it time out.

@@ -119,9 +119,10 @@ private slots:
         QVERIFY2(read.error().message.find("too many") != std::string::npos, read.error().message.c_str());
     }
 
-    void recordsAreNotCopied() {
+    void largeRecordsAreNotCopied() {
         ProduceRequest request;
-        request.topicData.emplace_back().partitionData.emplace_back().records = Records(Slice::copy("batch bytes"));
+        request.topicData.emplace_back().partitionData.emplace_back().records =
+            Records(Slice::copy(std::string(1000, 'x')));
         Writer writer;
         request.encode(writer, 9);
         const Payload payload = writer.finish();

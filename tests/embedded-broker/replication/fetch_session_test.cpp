@@ -3,6 +3,7 @@
 #include "tests/support/test_registry.h"
 
 #include <QTest>
+#include <map>
 
 using namespace broker;
 using namespace broker::replication;
@@ -55,6 +56,58 @@ private slots:
         session.write(idle);
         QCOMPARE(idle.sessionEpoch, 2);
         QVERIFY(idle.topics.empty() && idle.forgottenTopicsData.empty());
+    }
+
+    void manyPartitionsJoinInPortions() {
+        FetchSession session;
+        for (int i = 0; i < 25; ++i)
+            session.want(key(i), {.offset = 0});
+        std::vector<std::size_t> sizes;
+        while (session.hasUpdates() && sizes.size() < 10) {
+            protocol::FetchRequest request;
+            session.write(request, 10);
+            session.answered(77);
+            sizes.push_back(request.topics.at(0).partitions.size());
+            if (sizes.size() == 1)
+                session.want(key(0), {.offset = 1}); // an acknowledgement is never postponed
+        }
+        QCOMPARE(sizes, (std::vector<std::size_t>{10, 11, 5}));
+    }
+
+    void theLeaderEndsUpWithWhatIsWanted() {
+        const auto random = makeSeededRandom(7);
+        FetchSession session;
+        std::map<PartitionIndex, Offset> wanted;
+        std::map<PartitionIndex, Offset> atLeader;
+        for (int step = 0; step < 20'000; ++step) {
+            const auto index = static_cast<PartitionIndex>(random->below(4));
+            const auto choice = random->below(20);
+            if (choice < 9) {
+                session.want(key(index), {.offset = wanted[index] = random->between(0, 2)});
+            } else if (choice < 15) {
+                session.forget(key(index));
+                wanted.erase(index);
+            } else if (choice == 15) {
+                session.reset();
+            } else {
+                const bool hadUpdates = session.hasUpdates();
+                protocol::FetchRequest request;
+                session.write(request);
+                session.answered(77);
+                if (request.sessionEpoch == 0)
+                    atLeader.clear();
+                else
+                    QCOMPARE(hadUpdates, !request.topics.empty() || !request.forgottenTopicsData.empty());
+                for (const auto& topic : request.topics)
+                    for (const auto& partition : topic.partitions)
+                        atLeader[partition.partition] = partition.fetchOffset;
+                for (const auto& topic : request.forgottenTopicsData)
+                    for (const PartitionIndex partition : topic.partitions)
+                        QCOMPARE(atLeader.erase(partition), std::size_t{1});
+                QVERIFY(atLeader == wanted && !session.hasUpdates());
+            }
+            QCOMPARE(session.wantsAny(), !wanted.empty());
+        }
     }
 
     /// A leader that is not told keeps the partition in its session, and answers every fetch at once with its error.
