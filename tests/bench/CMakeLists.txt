@@ -15,7 +15,7 @@ endif()
 find_package(OpenSSL 3.0 REQUIRED)
 # The same over our own codec: an engine's share of a latency.
 add_executable(wire-latency wire_latency.cpp ../scenarios/runner/kafka_link.cpp)
-target_link_libraries(wire-latency PRIVATE project_options project_warnings broker_protocol broker_security fmt::fmt OpenSSL::SSL Threads::Threads)
+target_link_libraries(wire-latency PRIVATE project_options project_warnings broker_node broker_net fmt::fmt OpenSSL::SSL Threads::Threads)
 
 # How long until a search shows something; tests/bench/window uses it.
 if(TARGET app_desktop)

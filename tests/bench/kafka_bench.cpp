@@ -1,19 +1,16 @@
-// kafka-bench: one client for every engine, so that figures are ratios of the same program. Over librdkafka.
+// kafka-bench MODE -b SERVERS -t TOPIC: one client for every engine, so that figures are ratios of the same program.
+// Over librdkafka. The modes:
 //
-//   kafka-bench first    -b SERVERS -t TOPIC                       ms until the first acks=all record of a new topic is
-//   acknowledged kafka-bench produce  -b SERVERS -t TOPIC --mb N [--size 1024]   MB/s, idempotent, acks=all kafka-bench
-//   consume  -b SERVERS -t TOPIC --mb N                 MB/s from the beginning kafka-bench latency  -b SERVERS -t
-//   TOPIC --rate N --seconds N   open loop: from the intended send time to the acknowledgement kafka-bench failover -b
-//   SERVERS -t TOPIC --seconds N [--fast]   the longest silence of each partition, one message every 2 ms each;
-//                                                                 what happens before --from (2 s) is told apart: that
-//                                                                 is the machine
-//   kafka-bench coordinator -b SERVERS -t TOPIC -g GROUP --seconds N     the longest time between two commits of a
-//   group, one every 5 ms;
-//                                                                 its first line names the group's coordinator; --debug
-//                                                                 cgrp,protocol: what librdkafka does meanwhile, on
-//                                                                 standard error
-//   kafka-bench topic    -b SERVERS -t TOPIC --partitions N [--replicas 3] [--time]      until each has a leader;
-//   --time: says how long it took kafka-bench delete   -b SERVERS -t TOPIC
+// - first: ms until the first acks=all record of a new topic is acknowledged
+// - produce --mb N [--size 1024]: MB/s, idempotent, acks=all
+// - consume --mb N: MB/s from the beginning
+// - latency --rate N --seconds N: open loop, from the intended send time to the acknowledgement
+// - failover --seconds N [--fast]: the longest silence of each partition, one message every 2 ms each. What happens
+//   before --from (2 s) is reported apart: that is the machine
+// - coordinator -g GROUP --seconds N: the longest time between two commits of a group, one every 5 ms. Its first line
+//   names the coordinator; --debug cgrp,protocol prints what librdkafka does meanwhile
+// - topic --partitions N [--replicas 3] [--time]: creates it, and waits until each partition has a leader
+// - delete
 #include <librdkafka/rdkafka.h>
 
 #include <algorithm>
@@ -144,13 +141,33 @@ int ledPartitions(rd_kafka_t* handle, const std::string& topic) {
     return led;
 }
 
+constexpr long kPartitionsARequest = 9000; // Apache Kafka refuses a request that makes 10,000 metadata records
+
+void growTopic(rd_kafka_t* handle, rd_kafka_queue_t* queue, const std::string& name, long partitions) {
+    char why[512];
+    auto* wanted = rd_kafka_NewPartitions_new(name.c_str(), static_cast<std::size_t>(partitions), why, sizeof why);
+    rd_kafka_CreatePartitions(handle, &wanted, 1, nullptr, queue);
+    rd_kafka_event_t* event = rd_kafka_queue_poll(queue, 120000);
+    if (event == nullptr)
+        die("no answer to CreatePartitions");
+    std::size_t count = 0;
+    const auto* topics = rd_kafka_CreatePartitions_result_topics(rd_kafka_event_CreatePartitions_result(event), &count);
+    if (const auto error = count > 0 ? rd_kafka_topic_result_error(topics[0]) : rd_kafka_event_error(event))
+        die(rd_kafka_err2str(error));
+    rd_kafka_event_destroy(event);
+    rd_kafka_NewPartitions_destroy(wanted);
+}
+
 int createTopic(const Arguments& arguments) {
     rd_kafka_conf_t* conf = rd_kafka_conf_new();
     set(conf, "bootstrap.servers", arguments.get("-b", ""));
     char why[512];
     rd_kafka_t* handle = rd_kafka_new(RD_KAFKA_PRODUCER, conf, why, sizeof why);
-    rd_kafka_NewTopic_t* topic = rd_kafka_NewTopic_new(arguments.get("-t", "bench").c_str(), static_cast<int>(arguments.number("--partitions", 6)),
-        static_cast<int>(arguments.number("--replicas", 3)), why, sizeof why);
+    const long partitions = arguments.number("--partitions", 6);
+    const std::string name = arguments.get("-t", "bench");
+    rd_kafka_NewTopic_t* topic =
+        rd_kafka_NewTopic_new(name.c_str(), static_cast<int>(std::min(partitions, kPartitionsARequest)),
+                              static_cast<int>(arguments.number("--replicas", 3)), why, sizeof why);
     rd_kafka_queue_t* queue = rd_kafka_queue_new(handle);
     ledPartitions(handle, "none"); // connected
     const auto begin = Clock::now();
@@ -165,6 +182,8 @@ int createTopic(const Arguments& arguments) {
     rd_kafka_event_destroy(event);
     if (error != RD_KAFKA_RESP_ERR_NO_ERROR && error != RD_KAFKA_RESP_ERR_TOPIC_ALREADY_EXISTS)
         die(rd_kafka_err2str(error));
+    for (long have = kPartitionsARequest; have < partitions; have += kPartitionsARequest)
+        growTopic(handle, queue, name, std::min(partitions, have + kPartitionsARequest));
     const double answered = seconds(Clock::now() - begin) * 1000;
     while (ledPartitions(handle, arguments.get("-t", "bench")) < arguments.number("--partitions", 6) &&
            seconds(Clock::now() - begin) < 120)

@@ -1,10 +1,18 @@
-// What our engine needs for an acknowledgement, without a client library's share in it: a sender and a receiver thread per broker that sleep when they have nothing
-// to do, and send without waiting for the answer before. `kafka-bench latency` takes the same measure through librdkafka. Not for Apache Kafka, which answers one
-// request of a connection after the other.
+// What an engine needs for an acknowledgement, with as little of a client in it as possible: one thread that sleeps
+// when it has nothing to do. `kafka-bench latency` takes the same measure through librdkafka.
 //
-//   wire-latency -b HOST:PORT[,...] -t TOPIC [--rate 5000] [--seconds 15] [--size 100]
+//   wire-latency -b HOST:PORT[,...] -t TOPIC [--rate 5000] [--seconds 15] [--size 100] [--in-flight N] [--linger MS]
+//                [--window SECONDS]
 //
-// Open loop, acks=all, idempotent, plaintext: from the time at which a message should be sent to its acknowledgement. What is due together goes in one request.
+// Open loop, acks=all, idempotent, plaintext: from the time at which a message should be sent to its acknowledgement.
+// What is due for a broker goes in one request. By default nothing waits for an earlier response, which does not suit
+// Apache Kafka: it handles one request of a connection at a time. `--in-flight 5 --linger 5` sends as Java's producer
+// does. --window also prints the latency of every so many seconds, which shows cliffs.
+// "late" is how long after a message was due the client itself woke up: a delay that no broker can be blamed for.
+#include "embedded-broker/net/event_loop.h"
+#include "embedded-broker/net/tcp_network.h"
+#include "embedded-broker/net/time_slice.h"
+#include "embedded-broker/node/peer_channel.h"
 #include "embedded-broker/protocol/messages/init_producer_id_request.h"
 #include "embedded-broker/protocol/messages/init_producer_id_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
@@ -15,15 +23,14 @@
 #include "tests/scenarios/runner/kafka_link.h"
 
 #include <algorithm>
-#include <chrono>
-#include <condition_variable>
 #include <cstdio>
 #include <deque>
 #include <fmt/format.h>
+#include <limits>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <random>
+#include <span>
 #include <string>
 #include <sys/prctl.h>
 #include <thread>
@@ -33,177 +40,228 @@ namespace {
 
 using namespace broker;
 using namespace broker::protocol;
-using Clock = std::chrono::steady_clock;
 using scenarios::KafkaLink;
+
+constexpr std::int16_t kProduceVersion = 9;
+constexpr std::size_t kBatchBytes = 16U << 10; // both as in Java's producer
+constexpr std::size_t kRequestBytes = 1U << 20;
+constexpr Duration kGiveUpAfter = seconds(60);
+constexpr long kWarmUpSeconds = 2; // for connections, caches and a JVM alike
 
 struct Plan {
     std::string topic;
-    std::int64_t producerId = -1;
-    std::int16_t producerEpoch = -1;
-    long rate = 5000;
+    ProducerId producerId = kNoProducerId;
+    ProducerEpoch producerEpoch = -1;
+    long rate = 0;
     long count = 0;
-    int partitions = 1;
-    std::size_t size = 100;
-    Clock::time_point begin;
-    [[nodiscard]] Clock::time_point due(long message) const { return begin + std::chrono::nanoseconds(1'000'000'000LL * message / rate); }
+    std::size_t size = 0;
+    long inFlightMax = 0;
+    Duration linger{0};
 };
 
-/// One broker's share: the messages whose partition it leads.
-class Lane {
+float inMs(Duration duration) {
+    return std::chrono::duration<float, std::milli>(duration).count();
+}
+
+std::string percentiles(std::span<const float> all) {
+    std::vector<float> known;
+    std::ranges::copy_if(all, std::back_inserter(known), [](float ms) { return ms >= 0; });
+    if (known.empty())
+        return "none";
+    std::ranges::sort(known);
+    const auto at = [&](double share) { return known[static_cast<std::size_t>(share * double(known.size() - 1))]; };
+    return fmt::format("p50 {:.2f} p95 {:.2f} p99 {:.2f} p99.9 {:.2f} max {:.2f}", at(0.5), at(0.95), at(0.99),
+                       at(0.999), known.back());
+}
+
+/// Message i goes to partition i modulo their number.
+class Load {
 public:
-    Lane(const Plan& plan, const std::string& host, std::uint16_t port) : m_plan(plan), m_link(host, port) {}
-    void lead(int partition) { m_sequences[partition] = 0; }
-    void start() {
-        m_sender = std::thread([this] { send(); });
-        m_receiver = std::thread([this] { receive(); });
+    Load(Plan plan, const MetadataResponse& metadata)
+        : m_plan(std::move(plan))
+        , m_value(m_plan.size, '\0')
+        , m_latencies(static_cast<std::size_t>(m_plan.count), -1) {
+        std::ranges::generate(m_value, [random = std::mt19937(1)]() mutable { return static_cast<char>(random()); });
+        for (const auto& node : metadata.brokers) {
+            auto& channel = m_brokers[node.nodeId].channel;
+            channel = std::make_unique<node::PeerChannel>(m_network, m_loop,
+                                                          Endpoint{node.host, static_cast<std::uint16_t>(node.port)},
+                                                          node::PeerChannel::Options{.clientId = "wire-latency"});
+            channel->probe();
+        }
+        m_partitions.resize(metadata.topics.at(0).partitions.size());
+        for (const auto& partition : metadata.topics.at(0).partitions) {
+            if (!m_brokers.contains(partition.leaderId))
+                throw std::runtime_error("a partition has no leader");
+            m_partitions.at(partition.partitionIndex).leader = &m_brokers[partition.leaderId];
+        }
     }
-    void join() {
-        m_sender.join();
-        m_receiver.join();
+
+    void run() {
+        m_loop.turn(Duration{0}); // reads the clock
+        m_begin = m_loop.now() + milliseconds(100);
+        m_loop.at(m_begin, [this] { produce(); });
+        m_loop.at(due(m_plan.count) + kGiveUpAfter, [this] { m_loop.stop(); });
+        m_loop.run();
     }
-    std::vector<std::pair<long, double>> latencies; ///< message and milliseconds; after join()
-    long failed = 0;
+
+    /// True when all were acknowledged.
+    [[nodiscard]] bool report(long windowSeconds) const {
+        const std::span all(m_latencies);
+        const auto window = static_cast<std::size_t>(windowSeconds * m_plan.rate);
+        for (std::size_t at = 0; window > 0 && at < all.size(); at += window)
+            fmt::print("  from {:3} s: {}\n", at / m_plan.rate,
+                       percentiles(all.subspan(at, std::min(window, all.size() - at))));
+        const long acknowledged = std::ranges::count_if(all, [](float ms) { return ms >= 0; });
+        fmt::print("wire_latency_ms {} acknowledged {} failed {} requests {}; late_ms {}\n",
+                   percentiles(all.subspan(std::min<std::size_t>(kWarmUpSeconds * m_plan.rate, all.size() / 2))),
+                   acknowledged, m_plan.count - acknowledged, m_requests, percentiles(m_late));
+        return acknowledged == m_plan.count;
+    }
 
 private:
-    struct Sent {
-        std::int32_t id = 0;
-        std::vector<long> messages;
+    struct Broker {
+        std::unique_ptr<node::PeerChannel> channel;
+        std::deque<PartitionIndex> waiting; ///< partitions with unsent messages, longest first
+        long inFlight = 0;
+    };
+    struct Partition {
+        Broker* leader = nullptr;
+        long produced = 0;
+        long sent = 0;
     };
 
-    void send() {
-        ::prctl(PR_SET_TIMERSLACK, 1UL);
-        std::mt19937 random(1);
-        std::string value(m_plan.size, '\0');
-        for (char& c : value)
-            c = static_cast<char>(random());
-        std::vector<long> mine;
-        for (long i = 0; i < m_plan.count; ++i)
-            if (m_sequences.contains(static_cast<int>(i % m_plan.partitions)))
-                mine.push_back(i);
-        for (std::size_t at = 0; at < mine.size();) {
-            std::this_thread::sleep_until(m_plan.due(mine[at]));
-            const auto now = Clock::now();
-            Sent sent;
-            std::map<int, std::unique_ptr<RecordBatchBuilder>> batches;
-            for (; at < mine.size() && m_plan.due(mine[at]) <= now; ++at) {
-                const int partition = static_cast<int>(mine[at] % m_plan.partitions);
-                auto& batch = batches[partition];
-                if (!batch)
-                    batch = std::make_unique<RecordBatchBuilder>(
-                        BatchOptions{.producerId = m_plan.producerId, .producerEpoch = m_plan.producerEpoch, .baseSequence = m_sequences[partition]});
-                batch->append(1, std::nullopt, asBytes(value));
-                ++m_sequences[partition];
-                sent.messages.push_back(mine[at]);
-            }
-            ProduceRequest request;
-            request.transactionalId.reset();
-            request.acks = -1;
-            request.timeoutMs = 30'000;
-            auto& data = request.topicData.emplace_back();
-            data.name = m_plan.topic;
-            for (auto& [partition, batch] : batches) {
-                auto& part = data.partitionData.emplace_back();
-                part.index = partition;
-                part.records = Records(batch->build());
-            }
-            {
-                // Before it is sent: the answer must find what it belongs to.
-                const std::lock_guard lock(m_mutex);
-                sent.id = m_link.send(request, kVersion);
-                m_sent.push_back(std::move(sent));
-            }
-            m_wake.notify_one();
-        }
-        const std::lock_guard lock(m_mutex);
-        m_over = true;
-        m_wake.notify_one();
+    [[nodiscard]] Instant due(long message) const {
+        return m_begin + std::chrono::nanoseconds(1'000'000'000LL * message / m_plan.rate);
+    }
+    [[nodiscard]] long firstUnsent(PartitionIndex index) const {
+        return index + m_partitions[index].sent * std::ssize(m_partitions);
     }
 
-    void receive() {
-        while (true) {
-            Sent sent;
-            {
-                std::unique_lock lock(m_mutex);
-                m_wake.wait(lock, [this] { return m_over || !m_sent.empty(); });
-                if (m_sent.empty())
-                    return;
-                sent = std::move(m_sent.front());
-                m_sent.pop_front();
-            }
-            const auto answer = m_link.receive<ProduceResponse>(sent.id, kVersion);
-            const auto now = Clock::now();
-            bool good = true;
-            for (const auto& topic : answer.responses)
-                for (const auto& partition : topic.partitionResponses)
-                    good = good && partition.errorCode == 0;
-            if (!good)
-                failed += static_cast<long>(sent.messages.size());
-            else
-                for (const long message : sent.messages)
-                    latencies.emplace_back(message, std::chrono::duration<double, std::milli>(now - m_plan.due(message)).count());
+    void produce() {
+        for (; m_next < m_plan.count && due(m_next) <= m_loop.now(); ++m_next) {
+            m_late.push_back(inMs(m_loop.now() - due(m_next)));
+            const auto index = static_cast<PartitionIndex>(m_next % std::ssize(m_partitions));
+            auto& partition = m_partitions[index];
+            if (partition.produced++ == partition.sent)
+                partition.leader->waiting.push_back(index);
         }
+        if (m_next < m_plan.count)
+            m_loop.at(due(m_next), [this] { produce(); });
+        for (auto& [id, broker] : m_brokers)
+            sendWhatIsReady(broker);
     }
 
-    static constexpr std::int16_t kVersion = 9;
-    const Plan& m_plan;
-    KafkaLink m_link;
-    std::map<int, std::int32_t> m_sequences;
-    std::mutex m_mutex; ///< guards m_sent and m_over
-    std::condition_variable m_wake;
-    std::deque<Sent> m_sent;
-    bool m_over = false;
-    std::thread m_sender, m_receiver;
+    void sendWhatIsReady(Broker& broker) {
+        while (!broker.waiting.empty() && broker.inFlight < m_plan.inFlightMax &&
+               (m_next == m_plan.count || due(firstUnsent(broker.waiting.front())) + m_plan.linger <= m_loop.now()))
+            send(broker);
+    }
+
+    void send(Broker& broker) {
+        ProduceRequest request;
+        request.transactionalId.reset();
+        request.acks = -1;
+        request.timeoutMs = static_cast<std::int32_t>(toMs(kGiveUpAfter));
+        auto& topic = request.topicData.emplace_back();
+        topic.name = m_plan.topic;
+        std::vector<long> messages;
+        for (auto left = broker.waiting.size(); left > 0 && messages.size() * m_plan.size < kRequestBytes; --left) {
+            auto& data = topic.partitionData.emplace_back();
+            data.index = broker.waiting.front();
+            broker.waiting.pop_front();
+            data.records = Records(takeBatch(data.index, messages));
+            if (m_partitions[data.index].sent < m_partitions[data.index].produced)
+                broker.waiting.push_back(data.index);
+        }
+        ++broker.inFlight;
+        ++m_requests;
+        broker.channel->call<ProduceResponse>(
+            request, kProduceVersion, kGiveUpAfter,
+            [this, &broker, messages = std::move(messages)](const Result<ProduceResponse>& response) {
+                --broker.inFlight;
+                record(messages, response);
+                sendWhatIsReady(broker);
+            });
+    }
+
+    Slice takeBatch(PartitionIndex index, std::vector<long>& messages) {
+        auto& partition = m_partitions[index];
+        RecordBatchBuilder batch({.producerId = m_plan.producerId,
+                                  .producerEpoch = m_plan.producerEpoch,
+                                  .baseSequence = static_cast<std::int32_t>(partition.sent)});
+        for (; partition.sent < partition.produced && batch.sizeInBytes() < kBatchBytes; ++partition.sent) {
+            messages.push_back(firstUnsent(index));
+            batch.append(m_loop.wallNow(), std::nullopt, asBytes(m_value));
+        }
+        return batch.build();
+    }
+
+    void record(const std::vector<long>& messages, const Result<ProduceResponse>& response) {
+        const bool good = response && std::ranges::all_of(response->responses.at(0).partitionResponses,
+                                                          [](const auto& each) { return each.errorCode == 0; });
+        if (good)
+            for (const long message : messages)
+                m_latencies[message] = inMs(m_loop.now() - due(message));
+        m_answered += std::ssize(messages);
+        if (m_answered == m_plan.count)
+            m_loop.stop();
+    }
+
+    Plan m_plan;
+    std::string m_value;
+    net::EventLoop m_loop;
+    net::TcpNetwork m_network{m_loop};
+    std::map<NodeId, Broker> m_brokers;
+    std::vector<Partition> m_partitions;
+    Instant m_begin;
+    long m_next = 0;
+    long m_answered = 0;
+    long m_requests = 0;
+    std::vector<float> m_latencies; ///< by message, in ms; negative: not acknowledged
+    std::vector<float> m_late;
 };
 
+InitProducerIdResponse initProducer(KafkaLink& link) {
+    InitProducerIdRequest request;
+    request.transactionalId.reset();
+    request.transactionTimeoutMs = 60'000;
+    for (int attempt = 0; attempt < 100; ++attempt) { // a new Apache Kafka broker has no block of ids yet
+        auto response = link.ask<InitProducerIdResponse>(request, 4);
+        if (response.errorCode == 0)
+            return response;
+        std::this_thread::sleep_for(milliseconds(100));
+    }
+    throw std::runtime_error("no producer id");
+}
+
 int measure(std::map<std::string, std::string> given) {
-    const auto number = [&](const char* name, long fallback) { return given.contains(name) ? std::stol(given[name]) : fallback; };
+    const auto number = [&](const char* name, long fallback) {
+        return given.contains(name) ? std::stol(given[name]) : fallback;
+    };
     const std::string first = given["-b"].substr(0, given["-b"].find(','));
     const auto colon = first.rfind(':');
     KafkaLink any(first.substr(0, colon), static_cast<std::uint16_t>(std::stoi(first.substr(colon + 1))));
     MetadataRequest ask;
     ask.topics->emplace_back().name = given["-t"];
     const auto metadata = any.ask<MetadataResponse>(ask, 9);
-    const auto& topic = metadata.topics.at(0);
-    if (topic.errorCode != 0)
+    if (metadata.topics.at(0).errorCode != 0)
         throw std::runtime_error("no such topic: make it with kafka-bench topic");
-    InitProducerIdRequest wanted;
-    wanted.transactionalId.reset();
-    wanted.transactionTimeoutMs = 60'000;
-    const auto producer = any.ask<InitProducerIdResponse>(wanted, 4);
-    if (producer.errorCode != 0)
-        throw std::runtime_error("no producer id");
-
-    Plan plan{.topic = given["-t"], .producerId = producer.producerId, .producerEpoch = producer.producerEpoch, .rate = number("--rate", 5000),
-        .partitions = static_cast<int>(topic.partitions.size()), .size = static_cast<std::size_t>(number("--size", 100)), .begin = {}};
-    plan.count = plan.rate * number("--seconds", 15);
-    std::map<int, std::unique_ptr<Lane>> lanes;
-    for (const auto& partition : topic.partitions) {
-        const auto node = std::ranges::find(metadata.brokers, partition.leaderId, &MetadataResponse::MetadataResponseBroker::nodeId);
-        if (node == metadata.brokers.end())
-            throw std::runtime_error("a partition has no leader");
-        auto& lane = lanes[node->nodeId];
-        if (!lane)
-            lane = std::make_unique<Lane>(plan, node->host, static_cast<std::uint16_t>(node->port));
-        lane->lead(partition.partitionIndex);
-    }
-    plan.begin = Clock::now() + std::chrono::milliseconds(100);
-    for (auto& [id, lane] : lanes)
-        lane->start();
-    std::vector<double> all;
-    long failed = 0, acknowledged = 0;
-    for (auto& [id, lane] : lanes) {
-        lane->join();
-        failed += lane->failed;
-        acknowledged += static_cast<long>(lane->latencies.size());
-        for (const auto& [message, ms] : lane->latencies)
-            if (message >= plan.rate * 2) // the first two seconds warm up connections, caches and a JVM alike
-                all.push_back(ms);
-    }
-    std::ranges::sort(all);
-    const auto at = [&](double share) { return all.empty() ? 0.0 : all[std::min(all.size() - 1, static_cast<std::size_t>(share * static_cast<double>(all.size())))]; };
-    fmt::print("wire_latency_ms p50 {:.2f} p95 {:.2f} p99 {:.2f} p99.9 {:.2f} max {:.2f} acknowledged {} failed {}\n", at(0.5), at(0.95), at(0.99), at(0.999),
-        all.empty() ? 0.0 : all.back(), acknowledged, failed);
-    return failed == 0 ? 0 : 1;
+    const auto producer = initProducer(any);
+    const long rate = number("--rate", 5000);
+    ::prctl(PR_SET_TIMERSLACK, 1UL);
+    net::preferShortTurns();
+    Load load({.topic = given["-t"],
+               .producerId = producer.producerId,
+               .producerEpoch = producer.producerEpoch,
+               .rate = rate,
+               .count = rate * number("--seconds", 15),
+               .size = static_cast<std::size_t>(number("--size", 100)),
+               .inFlightMax = number("--in-flight", std::numeric_limits<long>::max()),
+               .linger = milliseconds(number("--linger", 0))},
+              metadata);
+    load.run();
+    return load.report(number("--window", 0)) ? 0 : 1;
 }
 
 } // namespace
@@ -213,7 +271,9 @@ int main(int argc, char** argv) {
     for (int i = 1; i + 1 < argc; i += 2)
         given[argv[i]] = argv[i + 1];
     if (!given.contains("-b") || !given.contains("-t")) {
-        std::fputs("usage: wire-latency -b SERVERS -t TOPIC [--rate 5000] [--seconds 15] [--size 100]\n", stderr);
+        std::fputs("usage: wire-latency -b SERVERS -t TOPIC [--rate 5000] [--seconds 15] [--size 100] [--in-flight N] "
+                   "[--linger MS] [--window SECONDS]\n",
+                   stderr);
         return 2;
     }
     try {
