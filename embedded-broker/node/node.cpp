@@ -267,7 +267,9 @@ private:
                      "in epoch {}): fetching them again",
                      log.latestEpoch(), end, state->epoch);
         TRY(log.truncateTo(end));
-        return m_raftLog->loadSnapshot(); // the log may end before it now
+        // The log may end before its snapshot now. A damaged snapshot was passed over before, and still is.
+        const auto loaded = m_raftLog->loadSnapshot();
+        return loaded || loaded.error().code == ErrorCode::Corrupt ? Result<void>{} : loaded;
     }
 
     void buildBroker() {
@@ -402,7 +404,7 @@ private:
             });
             return;
         }
-        log::info("node", "the metadata has been restored: this controller can vote again");
+        log::notice("node", "the metadata has been restored: this controller can vote again");
         m_seams.pool.submit(
             kFilledKeyOfPool,
             [config = m_config, &disk = m_seams.disk] {

@@ -1,6 +1,5 @@
 #include "embedded-broker/replication/fetch_session_cache.h"
 
-#include <algorithm>
 #include <limits>
 
 namespace broker::replication {
@@ -27,13 +26,8 @@ void ServerFetchSession::forget(const SessionKey& key) {
 }
 
 void ServerFetchSession::listAll() {
-    std::vector<SessionPartition*> all;
-    all.reserve(partitions.size());
     for (auto& [key, partition] : partitions)
-        all.push_back(&partition);
-    std::ranges::sort(all, {}, &SessionPartition::key); // the answer names a topic once for neighbours
-    for (auto* partition : all)
-        list(*partition);
+        list(partition);
 }
 
 std::shared_ptr<ServerFetchSession> FetchSessionCache::find(std::int32_t id, Instant now) {

@@ -10,6 +10,7 @@
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/replication/purgatory.h"
 
+#include <map>
 #include <memory>
 #include <string>
 #include <unordered_map>
@@ -22,12 +23,6 @@ struct SessionKey {
     std::string topic; ///< empty when ids are used
     PartitionIndex partition = 0;
     auto operator<=>(const SessionKey&) const = default;
-    struct Hash {
-        std::size_t operator()(const SessionKey& key) const noexcept {
-            return (key.topic.empty() ? std::hash<Uuid>{}(key.topicId) : std::hash<std::string>{}(key.topic)) +
-                   static_cast<std::size_t>(key.partition);
-        }
-    };
 };
 
 struct SessionPartition final : FetchMember {
@@ -46,7 +41,7 @@ struct ServerFetchSession final : FetchSet {
     bool usesTopicIds = false;
     bool privileged = false; ///< a follower's: not evicted for consumers
     Instant lastUsed;
-    std::unordered_map<SessionKey, SessionPartition, SessionKey::Hash> partitions;
+    std::map<SessionKey, SessionPartition> partitions;
     metadata::ImagePtr image; ///< by which the partitions were allowed that are not listed
 
     /// Wanted from now on; listed for the next look.

@@ -189,6 +189,11 @@ void Flusher::retire(LogCore& log) {
     scheduleTurn();
 }
 
+void Flusher::hurry(LogCore& log) {
+    m_retirements.push_front(log.shared_from_this()); // its earlier place finds nothing to do
+    scheduleTurn();
+}
+
 void Flusher::startRetirements() {
     while (!m_retirements.empty() && !m_context->failed && (m_retirementsRunning < kRetirementsAtOnce || m_draining)) {
         const auto log = std::move(m_retirements.front());

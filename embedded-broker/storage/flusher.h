@@ -71,6 +71,8 @@ public:
     [[nodiscard]] bool replayable(const LogCore& log) const;
     /// A job of `log`'s lane that must run though nobody waits for it (delete, stray). The log stays alive until it is done.
     void retire(LogCore& log);
+    /// A new log waits for the name of this retired one: it goes before the others.
+    void hurry(LogCore& log);
     /// Called when the lane of a retired log has nothing left to do.
     void onRetired(std::function<void(LogCore&)> handler) { m_onRetired = std::move(handler); }
     /// Blocking: until the swap of `log` that has begun is over.

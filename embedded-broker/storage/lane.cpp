@@ -44,8 +44,9 @@ Result<void> LogRoot::forget(const TopicPartition& tp) {
         partitions.swap(m_deleted);
     }
     partitions.push_back(tp);
-    Result<void> result;
-    for (auto* checkpoint : {&recoveryPoints, &highWatermarks, &logStarts, &cleaned})
+    // The others keep their clean offsets: a start after a crash would take their gaps for damage.
+    Result<void> result = cleaned.forget(tp);
+    for (auto* checkpoint : {&recoveryPoints, &highWatermarks, &logStarts})
         if (auto forgotten = checkpoint->forget(partitions); result)
             result = std::move(forgotten);
     return result;

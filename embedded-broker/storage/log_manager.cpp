@@ -113,8 +113,10 @@ Result<std::shared_ptr<Log>> LogManager::Impl::create(const TopicPartition& tp, 
     auto core = std::make_shared<LogCore>(m_context, *root, tp, id, config);
     core->config.metadataLog = tp.topic == kMetadataTopic;
     core->progress.created();
-    if (const auto old = m_retiring.find(tp); old != m_retiring.end())
+    if (const auto old = m_retiring.find(tp); old != m_retiring.end()) {
         core->namesake = old->second;
+        m_flusher.hurry(*old->second);
+    }
     core->pending.emplace_back(MakeLogOp{encodePartitionMetadata(id)});
     core->addSegment(0);
     m_flusher.changed(*core);

@@ -185,6 +185,40 @@ private slots:
         QCOMPARE(many.rig.manager->logs().size(), std::size_t{1});
     }
 
+    void aRecreatedLogDoesNotWaitForOtherDeletions() {
+        ManyLogs many;
+        many.open();
+        many.write();
+        for (int i = 0; i < kLogs; ++i)
+            QVERIFY(many.rig.manager->deleteLog({"orders", i}));
+        many.rig.create("orders", kLogs - 1, 2);
+        many.rig.scheduler->run();
+        for (int job = 0; job < 2; ++job)
+            QVERIFY(many.rig.pool->runOne());
+        QVERIFY(!many.rig.disk.exists(fmt::format("{}/orders-{}", StorageRig::kDir, kLogs - 1)));
+    }
+
+    /// Compaction leaves gaps, which a start accepts only in a log that has a clean offset.
+    void aKillDuringDeletionsLeavesTheCleanOffsetsOfThoseThatWait() {
+        ManyLogs many;
+        many.open();
+        for (const auto& log : many.logs)
+            for (const Offset offset : {0, 5, 6})
+                QVERIFY(log->appendAsFollower(makeBatch({.baseOffset = offset, .epoch = 0})));
+        many.rig.settle();
+        many.rig.manager->rememberBrokerEpoch(7);
+        many.rig.manager->writeCheckpoints();
+        many.wait(milliseconds(100));
+        for (int i = 0; i < kLogs; ++i)
+            QVERIFY(many.rig.manager->deleteLog({"orders", i}));
+        many.rig.scheduler->run();
+        QVERIFY(many.rig.pool->runOne());
+        many.rig.kill();
+        many.rig.disk.killed();
+        QVERIFY(many.rig.open());
+        QCOMPARE(many.rig.manager->previousBrokerEpoch(), BrokerEpoch{7});
+    }
+
     void aStopFinishesTheDeletionsThatWait() {
         ManyLogs many;
         many.open();
