@@ -29,7 +29,7 @@ std::vector<std::string> filesOf(const std::string& data, std::initializer_list<
     std::vector<std::string> files;
     for (const auto& partition : fs::directory_iterator(data)) {
         const auto name = partition.path().filename().string();
-        if (!partition.is_directory() ||
+        if (!partition.is_directory() || name.ends_with("-stray") || name.ends_with("-delete") ||
             std::ranges::none_of(topics, [&](auto topic) { return name.starts_with(topic); }))
             continue;
         for (const auto& file : fs::directory_iterator(partition.path()))
@@ -194,15 +194,20 @@ std::string DiskFaults::syncError(int victim, Random& random) {
         m_mayEnd.insert(victim);
     }
     static constexpr std::string_view kMetadata = "__cluster_metadata";
-    static constexpr std::array<std::string_view, 3> kWhere{"", ".samsa-journal", kMetadata};
+    static constexpr std::string_view kSegment = "data/kill-rounds-";
+    static constexpr std::array<std::string_view, 3> kWhere{kSegment, ".samsa-journal", kMetadata};
     const auto where = kWhere[random.below(kWhere.size())];
+    if (where == kSegment) { // segments are synced when a journal file is full, and the first after a start is small
+        if (auto trouble = whileDown(victim, false, [] { return std::string(); }); !trouble.empty())
+            return trouble;
+    }
     disk.send(fmt::format("sync-fails {}", where));
     const int other = victim % m_cluster.nodes() + 1;
     if (where == kMetadata) { // the quorum writes down who goes and comes
         m_cluster.kill(other);
         m_cluster.start(other);
     }
-    m_detail = disk.await(kWaitTimeout);
+    m_detail = disk.await(3 * kWaitTimeout); // at the latest with the checkpoint after a minute
     if (m_detail.empty())
         return "no sync failed";
     if (!awaitEnd(victim))

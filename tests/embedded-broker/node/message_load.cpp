@@ -208,6 +208,16 @@ std::vector<std::vector<std::pair<std::int64_t, std::int64_t>>> MessageLoad::ack
 }
 
 std::string MessageLoad::verify() {
+    // When a leader moves while librdkafka reads, it may compare the end of the epoch that it asked about with a
+    // position that has moved on since, and report a truncation. A real one shows as lost messages when all is read
+    // again.
+    std::string trouble = readBack();
+    for (int again = 0; again < 3 && trouble.contains("log truncation detected"); ++again)
+        trouble = readBack();
+    return trouble;
+}
+
+std::string MessageLoad::readBack() {
     std::vector<PartitionFacts> partitions;
     {
         const std::lock_guard lock(m_mutex);

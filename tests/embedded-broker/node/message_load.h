@@ -48,6 +48,7 @@ public:
     std::string verify();
 
 private:
+    std::string readBack();
     struct PartitionFacts {
         std::int64_t produced = 0;                               ///< next number
         std::vector<std::pair<std::int64_t, std::int64_t>> acked; ///< number, offset
