@@ -100,8 +100,12 @@ ApiError QuorumController::Impl::checkAssignment(const std::vector<NodeId>& repl
 
 ApiError QuorumController::Impl::place(std::int32_t count, std::int16_t replicationFactor, std::vector<std::vector<NodeId>>& out) {
     std::vector<NodeId> active, fenced;
-    for (const auto& [id, broker] : state().brokers())
+    Racks racks;
+    for (const auto& [id, broker] : state().brokers()) {
         (broker->active() ? active : fenced).push_back(id);
+        if (broker->rack)
+            racks.emplace(id, *broker->rack);
+    }
     const auto refuse = [&](const std::string& why) {
         return apiError(KafkaError::InvalidReplicationFactor,
                         fmt::format("Unable to replicate the partition {} time(s): {}", replicationFactor, why));
@@ -111,7 +115,7 @@ ApiError QuorumController::Impl::place(std::int32_t count, std::int16_t replicat
     if (static_cast<std::size_t>(replicationFactor) > active.size() + fenced.size())
         return refuse(fmt::format("The target replication factor of {} cannot be reached because only {} broker(s) are registered.",
                                   replicationFactor, active.size() + fenced.size()));
-    out = placeReplicas(std::move(active), std::move(fenced), count, replicationFactor, m_seams.random);
+    out = placeReplicas(active, fenced, racks, count, replicationFactor, m_seams.random);
     return {};
 }
 

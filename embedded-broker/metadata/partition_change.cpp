@@ -163,28 +163,54 @@ std::optional<protocol::PartitionChangeRecord> changePartition(const Uuid& topic
     return changeLeaderAndIsr(topicId, index, partition, options);
 }
 
-std::vector<std::vector<NodeId>> placeReplicas(std::vector<NodeId> active, std::vector<NodeId> fenced, std::int32_t count,
-                                               std::int16_t replicationFactor, Random& random) {
-    std::vector<std::vector<NodeId>> placed;
-    placed.reserve(static_cast<std::size_t>(std::max(count, 0)));
-    const auto brokers = active.size();
-    const auto factor = static_cast<std::size_t>(replicationFactor);
-    auto start = static_cast<std::size_t>(random.below(brokers));
+namespace {
+
+std::string_view rackOf(const Racks& racks, NodeId node) {
+    const auto found = racks.find(node);
+    return found == racks.end() ? std::string_view() : std::string_view(found->second);
+}
+
+/// The first broker of each rack, then the second of each, and so on.
+std::vector<NodeId> alternatingRacks(std::vector<NodeId> nodes, const Racks& racks) {
+    std::map<std::string_view, int> seen;
+    std::map<NodeId, int> round;
+    for (const NodeId node : nodes)
+        round[node] = seen[rackOf(racks, node)]++;
+    std::ranges::stable_sort(nodes, {}, [&](NodeId node) { return std::pair(round[node], rackOf(racks, node)); });
+    return nodes;
+}
+
+} // namespace
+
+std::vector<std::vector<NodeId>> placeReplicas(const std::vector<NodeId>& active, const std::vector<NodeId>& fenced,
+                                               const Racks& racks, std::int32_t count, std::int16_t replicationFactor,
+                                               Random& random) {
+    const auto ring = alternatingRacks(active, racks);
+    const auto brokers = ring.size();
+    const auto start = static_cast<std::size_t>(random.below(brokers));
     auto shift = static_cast<std::size_t>(random.below(brokers));
-    std::size_t fencedStart = fenced.empty() ? 0 : static_cast<std::size_t>(random.below(fenced.size()));
-    for (std::int32_t i = 0; i < count; ++i) {
-        if (i > 0 && static_cast<std::size_t>(i) % brokers == 0)
+    const std::size_t fencedStart = fenced.empty() ? 0 : static_cast<std::size_t>(random.below(fenced.size()));
+    std::vector<std::vector<NodeId>> placed(static_cast<std::size_t>(std::max(count, 0)));
+    std::vector<NodeId> candidates;
+    for (std::size_t i = 0; i < placed.size(); ++i) {
+        if (i > 0 && i % brokers == 0)
             ++shift;
-        const std::size_t first = (start + static_cast<std::size_t>(i)) % brokers;
-        std::vector<NodeId> replicas;
-        replicas.reserve(factor);
-        replicas.push_back(active[first]);
-        for (std::size_t j = 1; j < std::min(factor, brokers); ++j)
-            replicas.push_back(active[(first + 1 + (shift + j - 1) % (brokers - 1)) % brokers]);
-        for (std::size_t j = brokers; j < factor; ++j)
-            replicas.push_back(fenced[(fencedStart + j - brokers) % fenced.size()]);
-        ++fencedStart;
-        placed.push_back(std::move(replicas));
+        const std::size_t first = (start + i) % brokers;
+        candidates.clear();
+        for (std::size_t j = 0; j + 1 < brokers; ++j)
+            candidates.push_back(ring[(first + 1 + (shift + j) % (brokers - 1)) % brokers]);
+        for (std::size_t j = 0; j < fenced.size(); ++j)
+            candidates.push_back(fenced[(fencedStart + i + j) % fenced.size()]);
+        auto& replicas = placed[i];
+        replicas.push_back(ring[first]);
+        const auto inSameRack = [&](NodeId node) {
+            return std::ranges::count(replicas, rackOf(racks, node), [&](NodeId each) { return rackOf(racks, each); });
+        };
+        while (std::cmp_less(replicas.size(), replicationFactor)) {
+            const auto best = std::ranges::min_element(candidates, {}, inSameRack);
+            replicas.push_back(*best);
+            candidates.erase(best);
+        }
     }
     return placed;
 }

@@ -7,6 +7,7 @@
 #include "embedded-broker/metadata/record.h"
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <vector>
@@ -37,10 +38,15 @@ struct PartitionChangeOptions {
 std::optional<protocol::PartitionChangeRecord> changePartition(const Uuid& topicId, PartitionIndex index, const PartitionState& partition,
                                                                const PartitionChangeOptions& options);
 
-/// Replicas for partitions [first, first + count): striped over the active brokers from a random start, each further replica on the next
-/// one, shifted after every round so that followers spread; fenced brokers only when the active are too few. The first is always active.
+/// By broker. Brokers that are not listed count as one more rack.
+using Racks = std::map<NodeId, std::string>;
+
+/// Replicas for `count` partitions. Leaders are striped over the active brokers from a random start. Each further
+/// replica goes to the next broker in a rack that has the fewest of the partition's replicas, shifted after every round
+/// so that followers spread. A fenced broker is used only where no active one is as good.
 /// Needs replicationFactor <= active + fenced and at least one active.
-std::vector<std::vector<NodeId>> placeReplicas(std::vector<NodeId> active, std::vector<NodeId> fenced, std::int32_t count,
-                                               std::int16_t replicationFactor, Random& random);
+std::vector<std::vector<NodeId>> placeReplicas(const std::vector<NodeId>& active, const std::vector<NodeId>& fenced,
+                                               const Racks& racks, std::int32_t count, std::int16_t replicationFactor,
+                                               Random& random);
 
 } // namespace broker::metadata

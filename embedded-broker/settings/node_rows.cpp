@@ -17,7 +17,7 @@ constexpr auto kNode = std::to_array<Setting>({
     {"broker.id", Int, "-1", any(), None, High, ReadOnly,
      "The older name of node.id."},
     {"broker.rack", String, kNull, any(), None, Medium, ReadOnly,
-     "The rack this broker is in. Apache Kafka spreads new replicas across racks; local clusters do not."},
+     "The rack this broker is in. The replicas of a new partition are spread across racks."},
     {"listeners", List, "PLAINTEXT://:9092", in(Form::NotEmpty), None, High, PerBroker,
      "The addresses this node listens on: NAME://host:port, separated by commas."},
     {"advertised.listeners", List, kNull, any(), None, High, ReadOnly,

@@ -1,3 +1,4 @@
+#include "embedded-broker/metadata/partition_change.h"
 #include "embedded-broker/protocol/messages/create_partitions_request.h"
 #include "embedded-broker/protocol/messages/create_partitions_response.h"
 #include "embedded-broker/protocol/messages/create_topics_request.h"
@@ -96,6 +97,27 @@ private slots:
             topic.numPartitions = 2500;
         }
         QCOMPARE(int(cluster.create(request).topics.back().errorCode), codeOf(KafkaError::PolicyViolation));
+    }
+
+    void replicasSpanAsManyRacksAsTheyCan() {
+        const Racks racks{{1, "a"}, {2, "a"}, {3, "a"}, {4, "b"}, {5, "b"}, {6, "c"}};
+        const auto random = makeSystemRandom();
+        // The only broker of rack c counts while it is down as well, but it does not lead then.
+        for (const auto& [active, fenced] :
+             {std::pair<std::vector<NodeId>, std::vector<NodeId>>{{1, 2, 3, 4, 5, 6}, {}}, {{1, 2, 3, 4, 5}, {6}}})
+            for (std::int16_t factor = 1; factor <= 6; ++factor) {
+                std::map<NodeId, std::size_t> led;
+                for (const auto& replicas : placeReplicas(active, fenced, racks, 30, factor, *random)) {
+                    std::set<std::string> spanned;
+                    for (const NodeId id : replicas)
+                        spanned.insert(racks.at(id));
+                    QCOMPARE(std::ssize(std::set(replicas.begin(), replicas.end())), factor);
+                    QCOMPARE(std::ssize(spanned), std::min<std::ptrdiff_t>(factor, 3));
+                    ++led[replicas.front()];
+                }
+                for (const NodeId id : active)
+                    QCOMPARE(led[id], 30 / active.size());
+            }
     }
 
     void aTopicIsSpreadOverTheBrokers() {
