@@ -35,6 +35,8 @@ constexpr auto kAnswerTimeout = seconds(10);
 struct Options {
     std::string name = kDefaultClusterName;
     std::optional<int> brokers;
+    std::optional<int> logDirectories;
+    std::optional<int> racks;
     std::optional<std::uint16_t> port;
     std::vector<std::string> settings; ///< "KEY=VALUE"
     std::vector<std::string> listen;
@@ -67,6 +69,8 @@ Result<ClusterSpec> specOf(const Options& options) {
     ClusterSpec spec;
     spec.name = options.name;
     spec.brokers = options.brokers;
+    spec.logDirectories = options.logDirectories;
+    spec.racks = options.racks;
     spec.firstPort = options.port;
     spec.kafkaHome = options.kafkaHome;
     spec.secure = options.secure;
@@ -414,6 +418,13 @@ void addName(CLI::App* command, Options& options, bool required = false) {
 void addShape(CLI::App* command, Options& options) {
     command->add_option("--brokers", options.brokers, "number of brokers, 1 to 9 (default: 3)")
         ->check(CLI::Range(1, kBrokersMax));
+    command->add_option("--log-dirs", options.logDirectories, "log directories per broker, 1 to 4 (default: 1)")
+        ->check(CLI::Range(1, kLogDirectoriesMax));
+    command
+        ->add_option("--racks", options.racks,
+                     "spread the brokers over this many racks, named rack-1, rack-2 and so on; consumers that set "
+                     "client.rack read from their own (default: no racks)")
+        ->check(CLI::Range(0, kBrokersMax));
     command->add_option("--set", options.settings, "a broker setting for every node, KEY=VALUE; may be repeated")
         ->allow_extra_args(false);
     command

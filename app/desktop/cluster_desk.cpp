@@ -53,8 +53,9 @@ QString withRegistry(const LocalCluster& cluster) {
 
 /// What the first start of a broker writes is gone: the engine begins anew on no other disk.
 bool lostItsDisk(const localcluster::LocalNode& node) {
-    const auto has = [&](const QString& name) { return QFile::exists(node.logDirectory + name); };
-    return !has(u"/meta.properties"_s) || (node.controller && !has(u"/__cluster_metadata-0"_s));
+    const auto formatted = [](const QString& directory) { return QFile::exists(directory + u"/meta.properties"_s); };
+    return !std::ranges::all_of(node.logDirectories, formatted) ||
+           (node.controller && !QFile::exists(node.logDirectory + u"/__cluster_metadata-0"_s));
 }
 
 /// Reads files or asks a supervisor, and is back with a text.

@@ -107,13 +107,17 @@ void registerPages(ui::shell::PageRegistry& pages, Services& services) {
                kTopic});
     pages.add({QStringLiteral("compaction"), {}, [&services](PageContext& context, const QString& cluster, QWidget* parent) -> Page* {
                    auto* session = services.session(cluster);
-                   return session ? new ui::topics::CompactionPage(context, session, services.changes(cluster), {&services.jobs, [&services, name = Services::localName(cluster)] {
-                                        QMap<int, QString> directories;
-                                        if (const auto local = services.local.cluster(name))
-                                            for (const auto& node : local->nodes)
-                                                directories.insert(node.id, node.logDirectory);
-                                        return directories;
-                                    }}, parent)
+                   return session ? new ui::topics::CompactionPage(
+                                        context, session, services.changes(cluster),
+                                        {&services.jobs,
+                                         [&services, name = Services::localName(cluster)] {
+                                             QMap<int, QStringList> directories;
+                                             if (const auto local = services.local.cluster(name))
+                                                 for (const auto& node : local->nodes)
+                                                     directories.insert(node.id, node.logDirectories);
+                                             return directories;
+                                         }},
+                                        parent)
                                   : nullptr;
                }, kTopic});
     pages.add({QStringLiteral("access"), tr(QT_TRANSLATE_NOOP("Pages", "Access")), [&services](PageContext& context, const QString& cluster, QWidget* parent) -> Page* {

@@ -28,6 +28,7 @@ namespace broker::cluster {
 inline constexpr const char* kDefaultClusterName = "local";
 inline constexpr int kBrokersMax = 9;
 inline constexpr int kBrokersDefault = 3;
+inline constexpr int kLogDirectoriesMax = 4;
 
 enum class Engine { Samsa, Apache };
 
@@ -52,7 +53,8 @@ struct NodeStatus {
     std::uint16_t port = 0;
     NodeState state = NodeState::Stopped;
     bool controller = false;      ///< takes part in the quorum
-    std::string logDirectory;     ///< log.dirs: the partitions
+    std::string logDirectory;     ///< the first of log.dirs: partitions and the metadata log
+    std::vector<std::string> logDirectories; ///< all of log.dirs
     std::string logFile;          ///< what the process printed
     std::string propertiesFile;   ///< as written at its last start
     WallMs sinceMs = 0;           ///< when the state was entered
@@ -130,7 +132,9 @@ struct ClusterSpec {
     bool withoutPassword = false; ///< confirmed: whoever reaches those addresses may do everything (see openAddresses)
     std::optional<bool>
         registry; ///< a schema registry beside the brokers. Of a running cluster: see Action::StartRegistry
-    std::uint16_t registryPort = 0; ///< 0: as it was, or one of the cluster's own
+    std::uint16_t registryPort = 0;         ///< 0: as it was, or one of the cluster's own
+    std::optional<int> logDirectories = {}; ///< per broker, [1, kLogDirectoriesMax]; of a new cluster 1
+    std::optional<int> racks = {};          ///< brokers take turns among them, [0, kBrokersMax]; of a new cluster none
 };
 
 struct ClusterUser {

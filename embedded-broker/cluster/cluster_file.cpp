@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 namespace broker::cluster {
@@ -22,7 +23,24 @@ Error corrupt(const ClusterPaths& paths, std::string_view why) {
                                             paths.file(), why, paths.directory)};
 }
 
+Result<void> checkLayout(const ClusterFile& file) {
+    if (file.logDirectories < 1 || file.logDirectories > kLogDirectoriesMax)
+        return fail(ErrorCode::InvalidArgument, fmt::format("a local broker has 1 to {} log directories, not {}",
+                                                            kLogDirectoriesMax, file.logDirectories));
+    if (file.racks < 0 || file.racks > kBrokersMax)
+        return fail(ErrorCode::InvalidArgument,
+                    fmt::format("a local cluster has 0 to {} racks, not {}", kBrokersMax, file.racks));
+    return {};
+}
+
 } // namespace
+
+std::vector<std::string> ClusterPaths::logDirectories(NodeId id, int count) const {
+    std::vector<std::string> all{logDirectory(id)};
+    for (int number = 2; number <= count; ++number)
+        all.push_back(fmt::format("{}-{}", logDirectory(id), number));
+    return all;
+}
 
 Result<void> checkName(const std::string& name) {
     const bool letters = std::ranges::all_of(name, [](char c) {
@@ -73,6 +91,10 @@ Result<ClusterFile> loadCluster(const ClusterPaths& paths, const std::string& na
                                       listener.at("port").get<std::uint16_t>(), listener.at("host").get<std::string>(),
                                       listener.at("hostPort").get<std::uint16_t>()});
         file.registryPort = root.value("registryPort", std::uint16_t{0});
+        file.logDirectories = root.value("logDirectories", 1);
+        file.racks = root.value("racks", 0);
+        if (const auto layout = checkLayout(file); !layout)
+            return std::unexpected(corrupt(paths, layout.error().message));
         // Files of the first release do not say it: they started all nodes together, so where one has run all have.
         if (!root.at("nodes").empty() && !root.at("nodes").front().contains("formatted")) {
             const bool started =
@@ -118,6 +140,8 @@ Result<void> saveCluster(const ClusterPaths& paths, const ClusterFile& file) {
                     {"settings", settings},
                     {"listeners", listeners},
                     {"registryPort", file.registryPort},
+                    {"logDirectories", file.logDirectories},
+                    {"racks", file.racks},
                     {"nodes", nodes}};
     return replaceFile(paths.file(), root.dump(2, ' ', false, json::error_handler_t::replace) + '\n');
 }
@@ -139,6 +163,9 @@ Result<ClusterFile> planCluster(const ClusterSpec& spec, std::uint16_t firstPort
     file.replicationFactor = std::min(3, brokers);
     file.minInsyncReplicas = brokers >= 3 ? 2 : 1;
     file.settings = spec.settings;
+    file.logDirectories = spec.logDirectories.value_or(1);
+    file.racks = spec.racks.value_or(0);
+    TRY(checkLayout(file));
     const int controllers = brokers >= 3 ? 3 : 1;
     for (int i = 0; i < brokers; ++i)
         file.nodes.push_back({i + 1, static_cast<std::uint16_t>(firstPort + i),
@@ -181,7 +208,7 @@ std::string nodeProperties(const ClusterFile& file, const NodePlan& node, const 
     std::vector<std::pair<std::string, std::string>> all{
         {"process.roles", node.controller ? "broker,controller" : "broker"},
         {"node.id", std::to_string(node.id)},
-        {"log.dirs", paths.logDirectory(node.id)},
+        {"log.dirs", fmt::to_string(fmt::join(paths.logDirectories(node.id, file.logDirectories), ","))},
         {"num.partitions", "6"},
         {"default.replication.factor", std::to_string(file.replicationFactor)},
         {"min.insync.replicas", std::to_string(file.minInsyncReplicas)},
@@ -194,6 +221,10 @@ std::string nodeProperties(const ClusterFile& file, const NodePlan& node, const 
     // Half of what a cluster without load does are fetches of followers that come back empty. Kafka wants them to be shorter than the lag that is allowed.
     if (std::ranges::find(file.settings, "replica.lag.time.max.ms", &std::pair<std::string, std::string>::first) == file.settings.end())
         all.emplace_back("replica.fetch.wait.max.ms", "2000");
+    if (file.racks > 0) {
+        all.emplace_back("broker.rack", fmt::format("rack-{}", (node.id - 1) % file.racks + 1));
+        all.emplace_back("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
+    }
     if (file.engine == Engine::Apache) {
         all.emplace_back("share.coordinator.state.topic.replication.factor", std::to_string(file.replicationFactor));
         all.emplace_back("share.coordinator.state.topic.min.isr", std::to_string(file.minInsyncReplicas));
@@ -234,6 +265,7 @@ ClusterStatus stoppedStatus(const ClusterFile& file, const ClusterPaths& paths) 
         one.port = listenersOf(file, node).front().port;
         one.controller = node.controller;
         one.logDirectory = paths.logDirectory(node.id);
+        one.logDirectories = paths.logDirectories(node.id, file.logDirectories);
         one.logFile = paths.logFile(node.id);
         one.propertiesFile = paths.properties(node.id);
         one.lastExit = node.replaceDisk

@@ -38,6 +38,8 @@ struct ClusterFile {
     std::vector<ExtraListener> listeners;
     std::vector<NodePlan> nodes; ///< by id
     std::uint16_t registryPort = 0; ///< of its schema registry; 0 = it has none
+    int logDirectories = 1;         ///< per node
+    int racks = 0;                  ///< 0 = nodes have no broker.rack
 };
 
 /// Controller ports stand this far above the client ports; a block of twice as many belongs to a cluster.
@@ -58,6 +60,8 @@ struct ClusterPaths {
     std::string supervisorLog() const { return directory + "/supervisor.log"; }
     std::string node(NodeId id) const { return directory + "/node-" + std::to_string(id); }
     std::string logDirectory(NodeId id) const { return node(id) + "/data"; }
+    /// data, data-2, data-3...
+    std::vector<std::string> logDirectories(NodeId id, int count) const;
     std::string logFile(NodeId id) const { return node(id) + "/broker.log"; }
     std::string properties(NodeId id) const { return node(id) + "/broker.properties"; }
     std::string registryLog() const { return directory + "/registry.log"; }

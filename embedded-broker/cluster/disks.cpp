@@ -14,6 +14,14 @@ bool has(const ClusterPaths& paths, NodeId node, const char* name) {
     return ::access(fmt::format("{}/{}", paths.logDirectory(node), name).c_str(), F_OK) == 0;
 }
 
+/// The first of its log directories that is not formatted; empty when all are.
+std::string unformattedDirectory(const ClusterFile& file, const ClusterPaths& paths, NodeId node) {
+    for (const auto& directory : paths.logDirectories(node, file.logDirectories))
+        if (::access((directory + "/meta.properties").c_str(), F_OK) != 0)
+            return directory;
+    return {};
+}
+
 /// The data are where a setting says, not in the cluster's directory: the node itself looks there.
 bool livesElsewhere(const ClusterFile& file) {
     return std::ranges::any_of(file.settings, [](const auto& setting) {
@@ -39,17 +47,18 @@ bool hasRun(const ClusterPaths& paths, NodeId node) {
 }
 
 std::string lostDisk(const ClusterFile& file, const NodePlan& node, const ClusterPaths& paths) {
-    if (file.engine != Engine::Samsa || !node.formatted || node.replaceDisk || livesElsewhere(file) ||
-        has(paths, node.id, "meta.properties"))
+    if (file.engine != Engine::Samsa || !node.formatted || node.replaceDisk || livesElsewhere(file))
+        return {};
+    const std::string directory = unformattedDirectory(file, paths, node.id);
+    if (directory.empty())
         return {};
     struct stat info{};
-    if (::stat(paths.logDirectory(node.id).c_str(), &info) == 0 && !S_ISDIR(info.st_mode))
-        return fmt::format("{} should be its directory but is a file: move the file elsewhere",
-                           paths.logDirectory(node.id));
+    if (::stat(directory.c_str(), &info) == 0 && !S_ISDIR(info.st_mode))
+        return fmt::format("{} should be its directory but is a file: move the file elsewhere", directory);
     return fmt::format("its disk is missing: the directory {0} is empty or not formatted, though the node has run "
                        "before. If it is just unmounted, mount it and run 'samsa cluster restart {1} {2}'; if it is "
                        "lost, 'samsa cluster replace-disk {1} {2}' restores the node from the others",
-                       paths.logDirectory(node.id), file.name, node.id);
+                       directory, file.name, node.id);
 }
 
 Result<void> mayReplaceDisk(const ClusterFile& file, NodeId id, const ClusterPaths& paths) {
@@ -63,12 +72,12 @@ Result<void> mayReplaceDisk(const ClusterFile& file, NodeId id, const ClusterPat
                     "the disk of an Apache Kafka node must be formatted with Kafka's kafka-storage.sh");
     if (livesElsewhere(file))
         return {}; // samsa-broker decides
-    if (has(paths, id, "meta.properties") &&
+    if (unformattedDirectory(file, paths, id).empty() &&
         (!node->controller || has(paths, id, "__cluster_metadata-0") || !node->formatted))
         return fail(ErrorCode::InvalidArgument,
                     fmt::format("the disk of node {} is not missing: {} is formatted. Nothing was changed", id,
                                 paths.logDirectory(id)));
-    if (!node->controller)
+    if (!node->controller || intact(paths, id)) // it has no copy of the metadata to lose, or still has it
         return {};
     const auto controllers = std::ranges::count(file.nodes, true, &NodePlan::controller);
     const auto whole = std::ranges::count_if(file.nodes, [&](const NodePlan& other) {

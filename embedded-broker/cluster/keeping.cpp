@@ -73,6 +73,8 @@ Result<ClusterSpec> clusterSpec(const std::string& name) {
     spec.secure = file.secure;
     spec.registry = file.registryPort != 0;
     spec.registryPort = file.registryPort;
+    spec.logDirectories = file.logDirectories;
+    spec.racks = file.racks;
     spec.listen.emplace();
     const auto endpoint = [](const std::string& host, std::uint16_t port) {
         return host.find(':') == std::string::npos ? fmt::format("{}:{}", host, port)

@@ -163,6 +163,10 @@ Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, Clust
         return differs(fmt::format("its engine is {}", toString(file.engine)));
     if (spec.secure && !file.secure)
         return differs("is not secure");
+    if (spec.logDirectories && *spec.logDirectories != file.logDirectories)
+        return differs(fmt::format("was created with --log-dirs {}", file.logDirectories));
+    if (spec.racks && *spec.racks != file.racks)
+        return differs(file.racks == 0 ? "has no racks" : fmt::format("was created with --racks {}", file.racks));
     const ClusterFile before = file;
     if (spec.onlySettings)
         std::erase_if(file.settings, [&](const auto& each) {

@@ -111,6 +111,7 @@ ordered_json statusJson(const ClusterStatus& status) {
                          {"port", node.port},
                          {"state", toString(node.state)},
                          {"logDirectory", node.logDirectory},
+                         {"logDirectories", node.logDirectories},
                          {"controller", node.controller},
                          {"logFile", node.logFile},
                          {"propertiesFile", node.propertiesFile},
@@ -163,6 +164,7 @@ ClusterStatus statusOf(const ordered_json& value) {
         node.state = valueOf(kStates, one.at("state").get<std::string>()).value_or(NodeState::Stopped);
         node.controller = one.at("controller").get<bool>();
         node.logDirectory = one.at("logDirectory").get<std::string>();
+        node.logDirectories = one.value("logDirectories", std::vector{node.logDirectory}); // as an older supervisor has
         node.logFile = one.at("logFile").get<std::string>();
         node.propertiesFile = one.at("propertiesFile").get<std::string>();
         node.sinceMs = one.at("sinceMs").get<WallMs>();

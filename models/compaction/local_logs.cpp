@@ -48,24 +48,22 @@ QList<qint64> basesIn(const QString& directory) {
 
 QMap<int, LocalLog> readLocalLogs(const LogDirectories& directories, const QString& topic) {
     QMap<int, LocalLog> logs;
-    QMap<int, QMap<int, qint64>> clean; // by broker, read once
-    for (auto it = directories.leaders.cbegin(); it != directories.leaders.cend(); ++it) {
-        const QString root = directories.ofBroker.value(it.value());
-        if (root.isEmpty())
-            continue;
-        // A topic's name has no separators: Kafka's rule. What is not one is not looked for.
-        if (topic.contains(u'/') || topic == QLatin1String(".") || topic == QLatin1String(".."))
-            continue;
-        LocalLog log;
-        log.segmentBases = basesIn(QStringLiteral("%1/%2-%3").arg(root, topic).arg(it.key()));
-        if (log.segmentBases.isEmpty())
-            continue;
-        if (!clean.contains(it.value()))
-            clean.insert(it.value(), cleanOffsets(root, topic));
-        if (const auto& offsets = clean[it.value()]; offsets.contains(it.key()))
-            log.cleanOffset = offsets.value(it.key());
-        logs.insert(it.key(), log);
-    }
+    // A topic's name has no separators: Kafka's rule. What is not one is not looked for.
+    if (topic.contains(u'/') || topic == QLatin1String(".") || topic == QLatin1String(".."))
+        return logs;
+    QMap<QString, QMap<int, qint64>> clean; // by log directory, read once
+    for (const auto& [partition, leader] : directories.leaders.asKeyValueRange())
+        for (const auto& root : directories.ofBroker.value(leader)) {
+            LocalLog log;
+            log.segmentBases = basesIn(QStringLiteral("%1/%2-%3").arg(root, topic).arg(partition));
+            if (log.segmentBases.isEmpty())
+                continue;
+            if (!clean.contains(root))
+                clean.insert(root, cleanOffsets(root, topic));
+            if (const auto& offsets = clean[root]; offsets.contains(partition))
+                log.cleanOffset = offsets.value(partition);
+            logs.insert(partition, log);
+        }
     return logs;
 }
 

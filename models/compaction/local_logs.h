@@ -4,14 +4,14 @@
 
 #include <QList>
 #include <QMap>
-#include <QString>
+#include <QStringList>
 #include <optional>
 
 namespace models::compaction {
 
 /// A broker's log.dirs by its id, and who leads: only the leader's files count.
 struct LogDirectories {
-    QMap<int, QString> ofBroker;
+    QMap<int, QStringList> ofBroker;
     QMap<int, int> leaders; ///< partition -> broker
     [[nodiscard]] bool isEmpty() const { return ofBroker.isEmpty(); }
 };

@@ -67,9 +67,12 @@ LocalCluster clusterOf(const door::ClusterStatus& status) {
     cluster.up = status.up();
     cluster.leased = status.leased;
     cluster.secure = status.secure;
-    for (const auto& node : status.nodes)
+    for (const auto& node : status.nodes) {
         cluster.nodes.append({node.id, node.pid, node.port, stateOf(node.state), node.controller, text(node.logDirectory), text(node.logFile),
                               moment(node.sinceMs), text(node.lastExit)});
+        for (const auto& directory : node.logDirectories)
+            cluster.nodes.last().logDirectories.append(text(directory));
+    }
     for (std::size_t i = 1; i < status.listeners.size(); ++i)
         cluster.elsewhere.append(
             {text(status.listeners[i].name), text(status.listeners[i].bootstrapServers), status.listeners[i].port});
@@ -107,6 +110,8 @@ door::ClusterSpec specOf(const StartOptions& options) {
     spec.name = options.name.toStdString();
     spec.brokers = options.brokers;
     spec.firstPort = options.firstPort;
+    spec.logDirectories = options.logDirectories;
+    spec.racks = options.racks;
     spec.lease = options.lease;
     spec.secure = options.secure;
     spec.onlySettings = options.onlySettings;

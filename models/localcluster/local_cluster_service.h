@@ -26,6 +26,7 @@ struct LocalNode {
     QString logFile;
     QDateTime since; ///< when the state was entered
     QString lastExit;
+    QStringList logDirectories = {}; ///< all of them; `logDirectory` is the first
     bool operator==(const LocalNode&) const = default;
 };
 
@@ -130,7 +131,9 @@ struct StartOptions {
     QString kafkaHome; ///< not empty: Apache Kafka from there
     bool lease = true;
     bool secure = false; ///< a new one speaks SASL_SSL, with users and ACLs of its own
-    std::optional<bool> registry; ///< a schema registry beside the brokers; none: as it is
+    std::optional<bool> registry;           ///< a schema registry beside the brokers; none: as it is
+    std::optional<int> logDirectories = {}; ///< per broker, of a new cluster
+    std::optional<int> racks = {};          ///< of a new cluster
 };
 
 class LocalClusterService : public QObject {

@@ -66,7 +66,7 @@ class CompactionTest : public QObject {
         bool over = false;
         SurveyOptions options;
         if (withFiles) {
-            options.local.ofBroker = {{1, QString::fromStdString(m_cluster->directory(1))}};
+            options.local.ofBroker = {{1, {QString::fromStdString(m_cluster->directory(1))}}};
             options.local.leaders = {{0, 1}};
         }
         jobs.start<TopicSurvey>(QStringLiteral("measure"),

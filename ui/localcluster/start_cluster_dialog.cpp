@@ -21,6 +21,7 @@ namespace {
 
 constexpr int kBrokersMax = 9;
 constexpr int kBrokersDefault = 3;
+constexpr int kLogDirectoriesMax = 4;
 constexpr int kPortMin = 1024;
 constexpr int kPortMax = 65500;
 
@@ -82,6 +83,14 @@ void StartClusterDialog::make(const StartOptions& now) {
     m_port->setValue(now.firstPort.value_or(kPortMin - 1));
     m_port->setToolTip(
         tr("The other brokers use the next ports. Ports stay the same for as long as the cluster exists."));
+    m_racks = add(tr("Racks"), new QSpinBox(this));
+    m_racks->setRange(0, kBrokersMax);
+    m_racks->setSpecialValueText(tr("none"));
+    m_racks->setToolTip(tr("Brokers are spread over rack-1, rack-2 and so on. Consumers that set client.rack read "
+                           "from their own rack."));
+    m_logDirectories = add(tr("Log directories"), new QSpinBox(this));
+    m_logDirectories->setRange(1, kLogDirectoriesMax);
+    m_logDirectories->setToolTip(tr("Per broker. With more than one, you can move replicas between them."));
     const auto text = [&](const QString& label, const QString& example, const QString& tip) {
         auto* field = add(label, new QPlainTextEdit(this));
         field->setPlaceholderText(example);
@@ -129,7 +138,7 @@ void StartClusterDialog::make(const StartOptions& now) {
     m_more = new widgets::Button(widgets::localAction(this, tr("More settings"), [this] { showMore(); }),
                                  theme::ButtonKind::Quiet, this);
     body()->addWidget(m_more, 0, Qt::AlignLeft);
-    for (QWidget* later : std::initializer_list<QWidget*>{m_port, m_listen, m_kafka, m_open})
+    for (QWidget* later : std::initializer_list<QWidget*>{m_port, m_racks, m_logDirectories, m_listen, m_kafka, m_open})
         m_form->setRowVisible(later, false);
     m_problem = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Bad);
     m_problem->setWordWrap(true);
@@ -151,7 +160,8 @@ void StartClusterDialog::make(const StartOptions& now) {
 
 void StartClusterDialog::showMore() {
     m_more->hide();
-    m_form->setRowVisible(m_port, !m_exists);
+    for (auto* fixed : {m_port, m_racks, m_logDirectories})
+        m_form->setRowVisible(fixed, !m_exists);
     m_form->setRowVisible(m_kafka, !m_exists || !m_kafka->text().isEmpty());
     m_form->setRowVisible(m_listen, true);
     check();
@@ -191,6 +201,8 @@ StartOptions StartClusterDialog::options() const {
     if (m_exists)
         return options;
     options.brokers = m_brokers->value();
+    options.racks = m_racks->value();
+    options.logDirectories = m_logDirectories->value();
     if (m_port->value() >= kPortMin)
         options.firstPort = static_cast<quint16>(m_port->value());
     options.lease = !m_keep->isChecked();

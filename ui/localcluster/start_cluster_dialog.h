@@ -48,6 +48,8 @@ private:
     QLineEdit* m_name = nullptr;
     QSpinBox* m_brokers = nullptr;
     QSpinBox* m_port = nullptr;
+    QSpinBox* m_racks = nullptr;
+    QSpinBox* m_logDirectories = nullptr;
     QLineEdit* m_kafka = nullptr;
     QCheckBox* m_secure = nullptr;
     QCheckBox* m_registry = nullptr;

@@ -32,7 +32,7 @@ namespace ui::topics {
 /// What app/ gives: reading runs as a job; a cluster of this machine has files that say more.
 struct CompactionTools {
     models::JobRunner* jobs = nullptr;
-    std::function<QMap<int, QString>()> logDirectories; ///< by broker; null or empty: not of this machine
+    std::function<QMap<int, QStringList>()> logDirectories; ///< by broker; null or empty: not of this machine
 };
 
 class CompactionPage : public shell::Page {

@@ -61,6 +61,29 @@ private slots:
         QCOMPARE(file->nodes.back().port, static_cast<std::uint16_t>(20000 + brokers - 1));
     }
 
+    void racksAndLogDirectoriesAreKept() {
+        QTemporaryDir home;
+        const ClusterPaths paths{home.path().toStdString()};
+        ClusterSpec spec;
+        spec.racks = 2;
+        spec.logDirectories = 2;
+        QVERIFY(saveCluster(paths, planCluster(spec, 20000, "id").value()));
+        auto file = loadCluster(paths, spec.name).value();
+        QVERIFY(nodeProperties(file, file.nodes[1], paths).contains("broker.rack=rack-2\n"));
+        const std::string third = nodeProperties(file, file.nodes[2], paths);
+        QVERIFY(third.contains("broker.rack=rack-1\n"));
+        QVERIFY(third.contains("log.dirs=" + paths.node(3) + "/data," + paths.node(3) + "/data-2\n"));
+
+        // Only the second disk is lost: it can be replaced, although no other controller has the metadata.
+        file.nodes[0].formatted = true;
+        QVERIFY(QDir(home.path()).mkpath(QStringLiteral("node-1/data/__cluster_metadata-0")));
+        QVERIFY(replaceFile(paths.logDirectory(1) + "/meta.properties", ""));
+        QVERIFY(lostDisk(file, file.nodes[0], paths).contains("data-2 is empty"));
+        QVERIFY(mayReplaceDisk(file, 1, paths));
+        spec.logDirectories = kLogDirectoriesMax + 1;
+        QVERIFY(!planCluster(spec, 20000, "id"));
+    }
+
     void refusesWhatCannotBe() {
         ClusterSpec spec;
         spec.brokers = 10;

@@ -29,7 +29,8 @@ private slots:
             write(home.filePath(QString::fromLatin1(name)), {});
         write(home.filePath(QStringLiteral("one/cleaner-offset-checkpoint")), "0\n2\norders 0 120\nother 1 5\n");
         LogDirectories directories;
-        directories.ofBroker = {{1, home.filePath(QStringLiteral("one"))}, {2, home.filePath(QStringLiteral("two"))}};
+        directories.ofBroker = {{1, {home.filePath(QStringLiteral("empty")), home.filePath(QStringLiteral("one"))}},
+                                {2, {home.filePath(QStringLiteral("two"))}}};
         directories.leaders = {{0, 1}, {1, 2}, {2, 1}, {3, -1}};
         const auto logs = readLocalLogs(directories, QStringLiteral("orders"));
         QCOMPARE(logs.size(), 2);
@@ -44,7 +45,7 @@ private slots:
         write(home.filePath(QStringLiteral("secret-0/00000000000000000000.log")), {});
         QVERIFY(QDir(home.path()).mkdir(QStringLiteral("one")));
         LogDirectories directories;
-        directories.ofBroker = {{1, home.filePath(QStringLiteral("one"))}};
+        directories.ofBroker = {{1, {home.filePath(QStringLiteral("one"))}}};
         directories.leaders = {{0, 1}};
         QVERIFY(readLocalLogs(directories, QStringLiteral("../secret")).isEmpty());
     }
@@ -53,7 +54,7 @@ private slots:
         QTemporaryDir home;
         write(home.filePath(QStringLiteral("orders-0/00000000000000000000.log")), {});
         LogDirectories directories;
-        directories.ofBroker = {{1, home.path()}};
+        directories.ofBroker = {{1, {home.path()}}};
         directories.leaders = {{0, 1}};
         for (const char* text : {"", "0\n1\norders 0 -4\n", "0\n1\norders zero 4\n", "0\n1\norders 0\n", "\xFF\xFE", "0\n99999999999\norders 0 99999999999999999999999\n"}) {
             write(home.filePath(QStringLiteral("cleaner-offset-checkpoint")), text);
