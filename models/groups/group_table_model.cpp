@@ -120,8 +120,7 @@ QVariant GroupTableModel::cellOf(const Group& row, int column, int role) {
         return number(lagTimeMs(row.unreadSinceMs, now), lagTimeText(row.unreadSinceMs, row.unreadAtLeast, now));
     }
     case VerdictColumn:
-        return role == SortRole ? QVariant(static_cast<int>(groupHealth(row)))
-                                : words(groupHealthText(groupHealth(row)));
+        return role == SortRole ? QVariant(static_cast<int>(groupHealth(row))) : words(groupHealthText(row));
     case ReasonColumn: {
         const QString reason = healthReason(row, QDateTime::currentMSecsSinceEpoch());
         return words(reason.isEmpty() && row.error ? row.error->why : reason);

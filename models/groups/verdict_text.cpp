@@ -31,6 +31,10 @@ QString timed(const QString& text, qint64 sinceMs, qint64 nowMs) {
     return Text::tr("%1, since %2").arg(text, longAgo ? QLocale().toString(then, QStringLiteral("d MMM HH:mm")) : then.toString(QStringLiteral("HH:mm")));
 }
 
+bool hasNoOffsets(const Group& group) {
+    return group.partitions.isEmpty() && !group.error && group.silentSinceMs == 0;
+}
+
 } // namespace
 
 QString groupHealthText(GroupHealth standing) {
@@ -55,9 +59,18 @@ QString groupHealthText(GroupHealth standing) {
     return {};
 }
 
+QString groupHealthText(const Group& group) {
+    return hasNoOffsets(group) ? Text::tr("no offsets") : groupHealthText(groupHealth(group));
+}
+
 QString healthReason(const Group& group, qint64 nowMs) {
     if (group.silentSinceMs > 0)
         return Text::tr("A broker is not responding. These numbers are %1 old.").arg(span(nowMs - group.silentSinceMs));
+    if (hasNoOffsets(group) && group.type == u"connect")
+        return Text::tr("The workers of a Kafka Connect cluster.");
+    if (hasNoOffsets(group))
+        return group.members.isEmpty() ? Text::tr("Its offsets expired, or its topics were deleted.")
+                                       : Text::tr("Its members have no partitions.");
     if (group.judgement.verdict >= Verdict::Warn)
         return verdictReason(group.judgement, group.lag, nowMs);
     switch (groupHealth(group)) {

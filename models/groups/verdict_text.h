@@ -9,6 +9,8 @@ namespace models::groups {
 
 /// How a whole group keeps up: "fine", "catches up", "stays behind", "falls behind", "stalled", "stopped", "went back", "not known yet".
 QString groupHealthText(session::GroupHealth standing);
+/// The same, but "no offsets" for a group that has nothing to keep up with.
+QString groupHealthText(const session::Group& group);
 /// Why, in a sentence: Burrow's reason where that decided, else what its lag does: "20 messages/s more in than out, since 14:02.". Empty while nothing is known.
 QString healthReason(const session::Group& group, qint64 nowMs);
 /// "ok", "warning", "error", "off" (not known), as StateRole has it.

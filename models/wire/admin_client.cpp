@@ -2,36 +2,22 @@
 
 #include "embedded-broker/protocol/messages/api_versions_request.h"
 #include "embedded-broker/protocol/messages/api_versions_response.h"
-#include "embedded-broker/protocol/messages/consumer_group_describe_request.h"
 #include "embedded-broker/protocol/messages/create_partitions_request.h"
 #include "embedded-broker/protocol/messages/create_partitions_response.h"
 #include "embedded-broker/protocol/messages/create_topics_request.h"
 #include "embedded-broker/protocol/messages/create_topics_response.h"
-#include "embedded-broker/protocol/messages/delete_groups_request.h"
-#include "embedded-broker/protocol/messages/delete_groups_response.h"
 #include "embedded-broker/protocol/messages/delete_records_request.h"
 #include "embedded-broker/protocol/messages/delete_records_response.h"
 #include "embedded-broker/protocol/messages/delete_topics_request.h"
 #include "embedded-broker/protocol/messages/delete_topics_response.h"
-#include "embedded-broker/protocol/messages/describe_groups_request.h"
 #include "embedded-broker/protocol/messages/incremental_alter_configs_request.h"
 #include "embedded-broker/protocol/messages/incremental_alter_configs_response.h"
-#include "embedded-broker/protocol/messages/list_groups_request.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
-#include "embedded-broker/protocol/messages/offset_commit_request.h"
-#include "embedded-broker/protocol/messages/offset_commit_response.h"
-#include "embedded-broker/protocol/messages/offset_delete_request.h"
-#include "embedded-broker/protocol/messages/offset_delete_response.h"
-#include "embedded-broker/protocol/messages/offset_fetch_request.h"
-#include "models/client/cluster_handle.h"
+#include "models/client/admin_types.h"
 #include "models/client/config_scope.h"
-#include "models/client/stable_offsets.h"
-#include "models/wire/access_client.h"
+#include "models/wire/admin_client_private.h"
 #include "models/wire/conversions.h"
-#include "models/wire/maintenance_client.h"
 #include "models/wire/promised.h"
-#include "models/wire/request_router.h"
-#include "models/wire/share_streams_groups.h"
 
 #include <QMap>
 
@@ -39,49 +25,10 @@ namespace models::wire {
 namespace {
 
 using client::ApprovedPlan;
-using client::CommittedOffset;
 using client::OffsetResult;
 using client::TopicPartition;
-using Kind = RequestRouter::Kind;
 
-constexpr std::int16_t kGroupIdNotFound = 69;
-constexpr std::int16_t kUnsupportedVersion = 35;
 constexpr std::int32_t kChangeMs = std::chrono::milliseconds(RequestRouter::kTimeout).count();
-
-template <class Outcomes>
-Result<void> firstOf(const Result<Outcomes>& outcomes) {
-    if (!outcomes)
-        return std::unexpected(outcomes.error());
-    if (!outcomes->isEmpty() && outcomes->first().error)
-        return std::unexpected(*outcomes->first().error);
-    return {};
-}
-
-/// The only result of a change of one thing.
-template <class Results>
-Result<void> outcomeOf(const QString& what, const Results& results) {
-    if (results.empty())
-        return fail(ErrorCode::Corrupt, what, QStringLiteral("the broker's response is empty"));
-    if (results[0].errorCode != 0)
-        return std::unexpected(kafkaError(what, results[0].errorCode, results[0].errorMessage));
-    return {};
-}
-
-/// The first error of several, so that a call is made again when it passes.
-template <class Results>
-std::int16_t firstCode(const Results& results) {
-    for (const auto& each : results)
-        if (each.errorCode != 0)
-            return each.errorCode;
-    return 0;
-}
-template <class Topics>
-std::int16_t firstPartitionCode(const Topics& topics) {
-    for (const auto& topic : topics)
-        if (const auto code = firstCode(topic.partitions))
-            return code;
-    return 0;
-}
 
 std::int8_t operationOf(client::ConfigChange::Op op) {
     switch (op) {
@@ -97,75 +44,7 @@ std::int8_t operationOf(client::ConfigChange::Op op) {
     return 0;
 }
 
-QString nameOf(const TopicPartition& partition) {
-    return QStringLiteral("%1-%2").arg(partition.topic).arg(partition.partition);
-}
-
-/// The topic of a request that has a name and partitions, made when it is new.
-template <class Topics>
-auto& topicOf(Topics& topics, const QString& name) {
-    const auto wanted = name.toStdString();
-    for (auto& topic : topics)
-        if (topic.name == wanted)
-            return topic;
-    auto& topic = topics.emplace_back();
-    topic.name = wanted;
-    return topic;
-}
-
 } // namespace
-
-struct AdminClient::Private {
-    Private(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> handle)
-        : router(config)
-        , access(router.runtime(), router.servers()) {
-        if (WireClient::supportsConfig(config))
-            return;
-        if (!handle) {
-            auto opened = client::ClusterHandle::open(config);
-            if (!opened) {
-                unusable = opened.error();
-                return;
-            }
-            handle = std::move(*opened);
-        }
-        library = std::move(handle);
-    }
-    RequestRouter router;
-    AccessClient access;
-    MaintenanceClient maintenance{router};
-    std::shared_ptr<client::ClusterHandle> library; ///< set: it carries the requests
-    std::optional<Error> unusable;
-
-    /// By leader; partitions that have none come with the reason.
-    struct PartitionsByLeader {
-        QMap<int, std::pair<Address, QList<TopicPartition>>> leaders;
-        QHash<TopicPartition, Error> without;
-    };
-    Result<PartitionsByLeader> leadersOf(const QList<TopicPartition>& partitions);
-
-    /// Asks the leaders, and again those partitions whose error passes. `ask` starts a request for some of them;
-    /// `Answers` are of OffsetResult.
-    template <class Ask>
-    Result<QList<OffsetResult>> ofLeaders(const QList<TopicPartition>& partitions, Ask ask);
-
-    template <class Response, class Request, class CodeOf>
-    Result<Response> ofController(const Request& request, const QString& what, Versions allowed, CodeOf codeOf) {
-        return router.found<Response>([this] { return router.controller(); }, request, what, allowed, Kind::Change,
-                                      codeOf);
-    }
-    template <class Response, class Request, class CodeOf>
-    Result<Response> ofCoordinator(const QString& group, const Request& request, const QString& what, Versions allowed,
-                                   Kind kind, CodeOf codeOf) {
-        const auto find = [&]() -> Result<Address> {
-            const auto node = router.coordinator(group);
-            return node ? Result<Address>({node->host, node->port}) : std::unexpected(node.error());
-        };
-        return router.found<Response>(find, request, what, allowed, kind, codeOf);
-    }
-    Result<QList<CommittedOffset>> committed(const QString& group, const QList<TopicPartition>& partitions,
-                                             bool stable);
-};
 
 AdminClient::AdminClient(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library)
     : d(std::make_unique<Private>(config, std::move(library))) {}
@@ -183,9 +62,6 @@ MaintenanceClient& AdminClient::maintenance() {
 AccessClient& AdminClient::access() {
     return d->access;
 }
-
-// ---- asking
-// -----------------------------------------------------------------------------------------------------------------
 
 Result<client::ClusterMetadata> AdminClient::metadata() {
     if (d->unusable)
@@ -270,9 +146,10 @@ AdminClient::Private::leadersOf(const QList<TopicPartition>& partitions) {
             address = {node->host, node->port};
             some.append(partition);
         } else {
-            led.without.insert(partition, errors.contains(partition.topic)
-                                              ? errors[partition.topic]
-                                              : kafkaError(nameOf(partition), leader == leaders.cend() ? 3 : 5));
+            led.without.insert(partition,
+                               errors.contains(partition.topic)
+                                   ? errors[partition.topic]
+                                   : kafkaError(client::partitionName(partition), leader == leaders.cend() ? 3 : 5));
         }
     }
     return led;
@@ -294,7 +171,7 @@ Result<QList<OffsetResult>> AdminClient::Private::ofLeaders(const QList<TopicPar
             const auto answers = future.result();
             for (const auto& partition : some)
                 known.insert(partition, {partition, client::kUnknown, client::kUnknown,
-                                         answers ? kafkaError(nameOf(partition), 5) : answers.error()});
+                                         answers ? kafkaError(client::partitionName(partition), 5) : answers.error()});
             for (const auto& answer : answers.value_or(QList<OffsetResult>()))
                 known.insert(answer.partition, answer);
         }
@@ -334,151 +211,6 @@ Result<QList<OffsetResult>> AdminClient::offsets(const QList<client::OffsetQuery
             [](const Response& answer) -> Result<QList<OffsetResult>> { return offsetsIn(answer); });
     });
 }
-
-Result<QList<client::GroupListing>> AdminClient::groups() {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library) {
-        auto listed = d->library->listGroups().result();
-        return listed ? Result<QList<client::GroupListing>>(listed->groups) : std::unexpected(listed.error());
-    }
-    const auto nodes = TRY(d->router.brokers());
-    using Response = protocol::ListGroupsResponse;
-    const QString what = QStringLiteral("list groups");
-    std::vector<client::Answer<QList<client::GroupListing>>> asked;
-    for (const auto& node : nodes)
-        asked.push_back(answered<Response>(*d->router.runtime(), {node.host, node.port}, protocol::ListGroupsRequest{},
-                                           what, RequestRouter::kWaitTimeout, {},
-                                           [what](const Response& answer) -> Result<QList<client::GroupListing>> {
-                                               if (answer.errorCode != 0)
-                                                   return std::unexpected(kafkaError(what, answer.errorCode));
-                                               QList<client::GroupListing> some;
-                                               for (const auto& group : answer.groups)
-                                                   if (const auto listing = listingOf(group))
-                                                       some.append(*listing);
-                                               return some;
-                                           }));
-    QMap<QString, client::GroupListing> all;
-    std::optional<Error> failed;
-    bool any = false;
-    for (auto& future : asked) {
-        const auto some = future.result();
-        any = any || some;
-        if (!some)
-            failed = some.error();
-        for (const auto& listing : some.value_or(QList<client::GroupListing>()))
-            all.insert(listing.id, listing);
-    }
-    if (!any && failed)
-        return std::unexpected(*failed);
-    return all.values();
-}
-
-Result<client::GroupDescription> AdminClient::group(const QString& id) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    const QString what = QStringLiteral("describe group %1").arg(id);
-    if (d->library) {
-        auto described = TRY(d->library->describeGroups({id}).result());
-        if (described.isEmpty())
-            return fail(ErrorCode::NotFound, what, QStringLiteral("there is no such group"));
-        if (described.first().error)
-            return std::unexpected(*described.first().error);
-        return described.first();
-    }
-    client::Node coordinator;
-    const auto find = [&]() -> Result<Address> {
-        const auto node = TRY(d->router.coordinator(id));
-        coordinator = node;
-        return Address{node.host, node.port};
-    };
-    protocol::ConsumerGroupDescribeRequest request;
-    request.groupIds = {id.toStdString()};
-    const auto codeOf = [](const auto& response) { return firstCode(response.groups); };
-    const auto answer =
-        d->router.found<protocol::ConsumerGroupDescribeResponse>(find, request, what, {}, Kind::Question, codeOf);
-    if (!answer && answer.error().code != ErrorCode::Unsupported)
-        return std::unexpected(answer.error());
-    if (answer && !answer->groups.empty() && answer->groups[0].errorCode != kGroupIdNotFound &&
-        answer->groups[0].errorCode != kUnsupportedVersion) {
-        auto group = consumerGroup(coordinator, answer->groups[0]);
-        return group.error ? std::unexpected(*group.error) : Result<client::GroupDescription>(std::move(group));
-    }
-    protocol::DescribeGroupsRequest classic;
-    classic.groups = {id.toStdString()};
-    const auto described =
-        d->router.found<protocol::DescribeGroupsResponse>(find, classic, what, {}, Kind::Question, codeOf);
-    if (!described)
-        return std::unexpected(described.error());
-    if (described->groups.empty())
-        return fail(ErrorCode::Corrupt, what, QStringLiteral("missing from the broker's response"));
-    auto group = classicGroup(coordinator, described->groups[0]);
-    if (described->groups[0].errorCode == kGroupIdNotFound) { // so Kafka says from version 6 on what was a state before
-        if (auto other = TRY(shareOrStreamsGroup(d->router, coordinator, id)))
-            return std::move(*other);
-        group.error.reset();
-        group.state = QStringLiteral("Dead");
-    }
-    return group.error ? std::unexpected(*group.error) : Result<client::GroupDescription>(std::move(group));
-}
-
-Result<QList<CommittedOffset>> AdminClient::Private::committed(const QString& group,
-                                                               const QList<TopicPartition>& partitions, bool stable) {
-    const QString what = QStringLiteral("committed offsets of group %1").arg(group);
-    protocol::OffsetFetchRequest request;
-    request.requireStable = stable; // Kafka 2.5 and later
-    request.groupId = group.toStdString();
-    auto& several = request.groups.emplace_back();
-    several.groupId = request.groupId;
-    if (partitions.isEmpty()) {
-        request.topics = std::nullopt; // all
-        several.topics = std::nullopt;
-    }
-    for (const auto& partition : partitions) {
-        topicOf(*request.topics, partition.topic).partitionIndexes.push_back(partition.partition);
-        topicOf(*several.topics, partition.topic).partitionIndexes.push_back(partition.partition);
-    }
-    using Response = protocol::OffsetFetchResponse;
-    const auto codeOf = [](const Response& response) {
-        if (response.groups.empty())
-            return response.errorCode != 0 ? response.errorCode : firstPartitionCode(response.topics);
-        return response.groups[0].errorCode != 0 ? response.groups[0].errorCode
-                                                 : firstPartitionCode(response.groups[0].topics);
-    };
-    auto answer = ofCoordinator<Response>(group, request, what, kSeveralGroups, Kind::Question, codeOf);
-    if (!answer && answer.error().code == ErrorCode::Unsupported) // Kafka before 3.0, Redpanda
-        answer = ofCoordinator<Response>(group, request, what, kOneGroup, Kind::Question, codeOf);
-    if (!answer)
-        return std::unexpected(answer.error());
-    const std::int16_t code = answer->groups.empty() ? answer->errorCode : answer->groups[0].errorCode;
-    if (code == kGroupIdNotFound)
-        return QList<CommittedOffset>();
-    if (code != 0)
-        return std::unexpected(kafkaError(what, code));
-    auto offsets =
-        answer->groups.empty() ? committedIn(group, answer->topics) : committedIn(group, answer->groups[0].topics);
-    for (const auto& offset : offsets)
-        if (offset.error && offset.error->code == ErrorCode::Busy) // a transaction that does not end in time
-            return std::unexpected(*offset.error);
-    return offsets;
-}
-
-Result<QList<CommittedOffset>> AdminClient::committed(const QString& group) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    return d->library ? d->library->committedOffsets(group).result() : d->committed(group, {}, false);
-}
-
-Result<QList<CommittedOffset>> AdminClient::stableCommitted(const QString& group,
-                                                            const QList<TopicPartition>& partitions) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    return d->library ? client::stableOffsets(d->library->config(), group, partitions, RequestRouter::kTimeout)
-                      : d->committed(group, partitions, true);
-}
-
-// ---- changing
-// ---------------------------------------------------------------------------------------------------------------
 
 Result<void> AdminClient::createTopic(const ApprovedPlan& plan, const client::NewTopic& topic) {
     if (d->unusable)
@@ -572,7 +304,7 @@ Result<void> AdminClient::alterConfigs(const ApprovedPlan& plan, const client::C
         const auto nodes = TRY(d->router.brokers());
         for (const auto& node : nodes)
             if (QString::number(node.id) == resource.name) // it checks what it is to become
-                answer = d->router.at<Response>({node.host, node.port}, request, what, {}, Kind::Change);
+                answer = d->router.at<Response>({node.host, node.port}, request, what, {}, RequestRouter::Kind::Change);
     } else {
         answer = d->ofController<Response>(request, what, {},
                                            [](const auto& response) { return firstCode(response.responses); });
@@ -613,95 +345,17 @@ Result<QList<OffsetResult>> AdminClient::deleteRecords(const ApprovedPlan& plan,
                 for (const auto& topic : answer->topics)
                     for (const auto& each : topic.partitions) {
                         const TopicPartition partition{QString::fromStdString(topic.name), each.partitionIndex};
-                        all.append({partition, each.errorCode == 0 ? each.lowWatermark : client::kUnknown,
-                                    client::kUnknown,
-                                    each.errorCode == 0
-                                        ? std::nullopt
-                                        : std::optional<Error>(kafkaError(nameOf(partition), each.errorCode))});
+                        all.append(
+                            {partition, each.errorCode == 0 ? each.lowWatermark : client::kUnknown, client::kUnknown,
+                             each.errorCode == 0
+                                 ? std::nullopt
+                                 : std::optional<Error>(kafkaError(client::partitionName(partition), each.errorCode))});
                     }
                 done(std::move(all));
             },
             true);
         return future;
     });
-}
-
-Result<void> AdminClient::deleteGroup(const ApprovedPlan& plan, const QString& group) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return firstOf(d->library->deleteGroups(plan, {group}).result());
-    const QString what = QStringLiteral("delete group %1").arg(group);
-    protocol::DeleteGroupsRequest request;
-    request.groupsNames = {group.toStdString()};
-    const auto answer = d->ofCoordinator<protocol::DeleteGroupsResponse>(
-        group, request, what, {}, Kind::Change, [](const auto& response) { return firstCode(response.results); });
-    return answer ? outcomeOf(what, answer->results) : std::unexpected(answer.error());
-}
-
-Result<QList<CommittedOffset>> AdminClient::commitOffsets(const ApprovedPlan& plan, const QString& group,
-                                                          const QList<CommittedOffset>& offsets) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return d->library->alterCommittedOffsets(plan, group, offsets).result();
-    const QString what = QStringLiteral("set offsets of group %1").arg(group);
-    protocol::OffsetCommitRequest request; // of no member: taken while the group is empty
-    request.groupId = group.toStdString();
-    for (const auto& offset : offsets) {
-        auto& each = topicOf(request.topics, offset.partition.topic).partitions.emplace_back();
-        each.partitionIndex = offset.partition.partition;
-        each.committedOffset = offset.offset;
-        each.committedLeaderEpoch = offset.leaderEpoch;
-        each.committedMetadata = offset.metadata.toStdString();
-    }
-    const auto answer = d->ofCoordinator<protocol::OffsetCommitResponse>(
-        group, request, what, {.last = 9}, Kind::Change, // from 10 on topics are named by ids
-        [](const auto& response) { return firstPartitionCode(response.topics); });
-    if (!answer)
-        return std::unexpected(answer.error());
-    QList<CommittedOffset> all;
-    for (const auto& topic : answer->topics)
-        for (const auto& each : topic.partitions) {
-            CommittedOffset offset;
-            offset.partition = {QString::fromStdString(topic.name), each.partitionIndex};
-            if (each.errorCode != 0)
-                offset.error = kafkaError(what, each.errorCode);
-            all.append(offset);
-        }
-    return all;
-}
-
-Result<QList<CommittedOffset>> AdminClient::deleteOffsets(const ApprovedPlan& plan, const QString& group,
-                                                          const QList<CommittedOffset>& offsets) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return d->library->deleteCommittedOffsets(plan, group, offsets).result();
-    const QString what = QStringLiteral("delete offsets of group %1").arg(group);
-    protocol::OffsetDeleteRequest request;
-    request.groupId = group.toStdString();
-    for (const auto& offset : offsets)
-        topicOf(request.topics, offset.partition.topic).partitions.emplace_back().partitionIndex =
-            offset.partition.partition;
-    const auto answer = d->ofCoordinator<protocol::OffsetDeleteResponse>(
-        group, request, what, {}, Kind::Change, [](const auto& response) {
-            return response.errorCode != 0 ? response.errorCode : firstPartitionCode(response.topics);
-        });
-    if (!answer)
-        return std::unexpected(answer.error());
-    if (answer->errorCode != 0)
-        return std::unexpected(kafkaError(what, answer->errorCode));
-    QList<CommittedOffset> all;
-    for (const auto& topic : answer->topics)
-        for (const auto& each : topic.partitions) {
-            CommittedOffset offset;
-            offset.partition = {QString::fromStdString(topic.name), each.partitionIndex};
-            if (each.errorCode != 0)
-                offset.error = kafkaError(what, each.errorCode);
-            all.append(offset);
-        }
-    return all;
 }
 
 } // namespace models::wire

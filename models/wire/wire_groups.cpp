@@ -55,23 +55,25 @@ client::GroupDescription describedBy(const client::Node& coordinator, const std:
 } // namespace
 
 std::optional<client::GroupListing> listingOf(const protocol::ListGroupsResponse::ListedGroup& group) {
-    const QString type = text(group.groupType);
-    const QString lower = type.toLower();
-    const bool consumer = lower == u"consumer" || lower == u"share" || lower == u"streams";
-    const bool old = (type.isEmpty() || type.compare(QLatin1String("classic"), Qt::CaseInsensitive) == 0) &&
-                     (group.protocolType == "consumer" || group.protocolType.empty());
-    if (!consumer && !old)
-        return std::nullopt;
-    return client::GroupListing{text(group.groupId), text(group.groupState),
-                                type.isEmpty() ? QStringLiteral("Classic") : type, group.protocolType.empty()};
+    static const QStringList kTypes{QStringLiteral("classic"), QStringLiteral("consumer"), QStringLiteral("share"),
+                                    QStringLiteral("streams")};
+    QString type = group.groupType.empty() ? QStringLiteral("Classic") : text(group.groupType);
+    if (!kTypes.contains(type, Qt::CaseInsensitive))
+        return std::nullopt; // of a later release, with requests of its own
+    // Connect's workers, schema registries and others use classic groups for a protocol of their own.
+    if (const QString own = text(group.protocolType);
+        type.toLower() == u"classic" && !own.isEmpty() && !kTypes.contains(own, Qt::CaseInsensitive))
+        type = own;
+    return client::GroupListing{text(group.groupId), text(group.groupState), type, group.protocolType.empty()};
 }
 
 client::GroupDescription classicGroup(const client::Node& coordinator,
                                       const protocol::DescribeGroupsResponse::DescribedGroup& from) {
     auto group = describedBy(coordinator, from.groupId, from.groupState, from.protocolData, from.errorCode);
     for (const auto& member : from.members)
-        group.members.append({text(member.memberId), text(member.groupInstanceId), text(member.clientId),
-                              text(member.clientHost), assignmentOf(member.memberAssignment)});
+        group.members.append(
+            {text(member.memberId), text(member.groupInstanceId), text(member.clientId), text(member.clientHost),
+             assignmentOf(from.protocolType == "consumer" ? member.memberAssignment : broker::Slice())});
     std::ranges::sort(group.members, {}, &client::GroupMember::memberId);
     return group;
 }

@@ -1,7 +1,6 @@
 #include "ui/groups/groups_page.h"
 
 #include "models/base/format.h"
-#include "models/changes/change_service.h"
 #include "models/groups/alert_service.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/verdict_text.h"
@@ -11,12 +10,8 @@
 #include "ui/charts/chart_commands.h"
 #include "ui/charts/time_axis.h"
 #include "ui/charts/time_chart.h"
-#include "ui/groups/alert_dialog.h"
-#include "ui/groups/protocol_dialog.h"
-#include "ui/groups/reset_dialog.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
-#include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/chosen_row.h"
 #include "ui/widgets/fields.h"
@@ -38,7 +33,6 @@ using models::groups::GroupMemberTableModel;
 using models::groups::GroupPartitionTableModel;
 using models::groups::GroupTableModel;
 using models::session::GroupHealth;
-using models::session::SessionState;
 namespace format = models::format;
 
 namespace {
@@ -267,147 +261,6 @@ QWidget* GroupsPage::makeLag(QWidget* parent) {
     return card;
 }
 
-void GroupsPage::makeActions() {
-    auto& actions = context().actions();
-    const QString here = QStringLiteral("groups");
-    m_delete = actions.add({.id = QStringLiteral("groups.delete"),
-                            .text = tr("Delete group"),
-                            .key = QKeySequence(tr("Shift+Del")),
-                            .context = here,
-                            .safety = shell::Safety::Destructive,
-                            .explanation = tr("Delete the group and its committed offsets"),
-                            .run =
-                                [this] {
-                                    QList<models::changes::Change> all;
-                                    for (const auto& group : targets())
-                                        all.append(models::changes::DeleteGroup{group});
-                                    if (all.isEmpty())
-                                        return;
-                                    const bool open = !m_place.name.isEmpty();
-                                    m_flow->start(models::changes::together(all), true, [this, open] {
-                                        if (open)
-                                            context().go({m_place.cluster, QStringLiteral("groups"), {}, {}});
-                                    });
-                                }},
-                           this);
-    m_reset = actions.add({.id = QStringLiteral("groups.reset"),
-                           .text = tr("Reset offsets"),
-                           .key = QKeySequence(tr("Ctrl+Shift+R")),
-                           .context = here,
-                           .safety = shell::Safety::Changes,
-                           .explanation = tr("Change where this group continues reading. You see the plan first."),
-                           .run = [this] { resetOffsets(); }},
-                          this);
-    m_undo = actions.add(
-        {.id = QStringLiteral("groups.undo"),
-         .text = tr("Undo the last change"),
-         .key = QKeySequence(tr("Ctrl+Z")),
-         .context = here,
-         .safety = shell::Safety::Changes,
-         .explanation = tr("Restore the offsets from before the last change made here. You see the plan first."),
-         .run = [this] { m_flow->undoLast(); }},
-        this);
-    connect(m_flow, &changes::ChangeFlow::undoChanged, this, [this] { refresh(); });
-    m_access = actions.add({.id = QStringLiteral("groups.access"),
-                            .text = tr("Show ACLs"),
-                            .context = here,
-                            .explanation = tr("Show the ACLs for this group"),
-                            .run =
-                                [this] {
-                                    context().go({m_place.cluster,
-                                                  QStringLiteral("access"),
-                                                  {},
-                                                  {{QStringLiteral("resource"), QStringLiteral("Group")},
-                                                   {QStringLiteral("of"), target()},
-                                                   {QStringLiteral("about"), QStringLiteral("1")}}});
-                                }},
-                           this);
-    m_again = actions.add({.id = QStringLiteral("groups.again"),
-                           .text = tr("Refresh"),
-                           .key = QKeySequence(tr("F5")),
-                           .context = here,
-                           .explanation = tr("Reload the groups"),
-                           .run = [this] { m_session->refresh(); }},
-                          this);
-    m_alert = actions.add({.id = QStringLiteral("groups.alert"),
-                           .text = tr("Lag alert"),
-                           .key = QKeySequence(tr("Ctrl+Shift+A")),
-                           .context = here,
-                           .explanation = tr("Get a desktop notification when this group falls behind"),
-                           .run = [this] { promptForAlert(); }},
-                          this);
-    m_openTopic = actions.add(
-        {.id = QStringLiteral("groups.topic"),
-         .text = tr("Open topic"),
-         .key = QKeySequence(tr("Ctrl+Return")),
-         .context = here,
-         .explanation = tr("Open the topic of the selected partition"),
-         .run =
-             [this] {
-                 const QModelIndex current = m_partitionTable->sourceIndex(m_partitionTable->currentIndex());
-                 if (current.isValid())
-                     context().go({m_place.cluster,
-                                   QStringLiteral("topics"),
-                                   current.siblingAtColumn(GroupPartitionTableModel::TopicColumn).data().toString(),
-                                   {}});
-             }},
-        this);
-}
-
-void GroupsPage::makeProtocolActions() {
-    const auto removeMember = [this] {
-        if (const int row = m_members->rowOfKey(widgets::chosenKey(m_memberTable)); row >= 0)
-            m_flow->start(models::changes::RemoveMember{m_place.name, m_members->rowAt(row)});
-    };
-    m_removeMember = context().actions().add(
-        {.id = QStringLiteral("groups.removeMember"),
-         .text = tr("Remove member"),
-         .context = QStringLiteral("groups"),
-         .safety = shell::Safety::Changes,
-         .explanation = tr("Hand its partitions to the other members without waiting for its session to time out"),
-         .run = removeMember},
-        this);
-    const auto showDetails = [this] {
-        if (const auto* group = shown())
-            (new ProtocolDialog(m_session, *group, this))->open();
-    };
-    m_details = context().actions().add({.id = QStringLiteral("groups.details"),
-                                         .text = tr("Topology and tasks"),
-                                         .context = QStringLiteral("groups"),
-                                         .explanation = tr("Show the details of a share or streams group"),
-                                         .run = showDetails},
-                                        this);
-    m_memberCard->head()->addWidget(
-        (new widgets::Button(m_removeMember, theme::ButtonKind::Quiet, m_memberCard))->small());
-    m_memberTable->setRowMenu([this](QMenu* menu, const QString&) { menu->addAction(m_removeMember); });
-    connect(m_memberTable->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] { refresh(); });
-}
-
-void GroupsPage::resetOffsets() {
-    if (target().isEmpty())
-        return;
-    QList<models::client::TopicPartition> chosen;
-    if (!m_place.name.isEmpty()) {
-        for (const auto& key : m_partitionTable->selectedKeys()) {
-            const QModelIndex row = m_partitions->index(m_partitions->rowOfKey(key), 0);
-            if (row.isValid())
-                chosen.append({row.data(GroupPartitionTableModel::TopicRole).toString(), row.data(GroupPartitionTableModel::PartitionRole).toInt()});
-        }
-    }
-    (new ResetDialog(m_session, target(), chosen, m_flow, this))->open();
-}
-
-void GroupsPage::promptForAlert() {
-    const QString id = target();
-    if (id.isEmpty())
-        return;
-    const auto* group = m_session->groups() ? m_session->groups()->find(id) : nullptr;
-    QString now;
-    if (group != nullptr && group->lag >= 0)
-        now = tr("Now %1 message(s) behind.", nullptr, widgets::many(group->lag)).arg(format::count(group->lag));
-    (new AlertDialog(m_alerts, id, now, this))->open();
-}
-
 shell::Pill GroupsPage::alertPill() const {
     const auto* alert = m_alerts->find(m_place.name);
     if (alert == nullptr)
@@ -471,31 +324,7 @@ const models::session::Group* GroupsPage::shown() const {
 }
 
 void GroupsPage::refresh() {
-    const auto refusal = m_changes->refusal();
-    m_delete->setRefusal(refusal              ? shell::whatFailed(*refusal)
-                         : target().isEmpty() ? tr("Select a group first")
-                                              : QString());
-    const auto count = static_cast<int>(targets().size());
-    const QString notOne = count > 1 ? tr("Select a single group") : QString(); // what is selected is what is meant
-    m_delete->setText(count > 1 ? tr("Delete %n group(s)", nullptr, count) : tr("Delete group"));
-    m_reset->setRefusal(!notOne.isEmpty() ? notOne : m_delete->refusal());
-    m_undo->setRefusal(refusal                         ? shell::whatFailed(*refusal)
-                       : m_flow->undoTitle().isEmpty() ? tr("There is nothing to undo")
-                                                       : QString());
-    m_access->setRefusal(target().isEmpty() ? tr("Select a group first") : notOne);
-    m_again->setRefusal(m_session->state() == SessionState::Idle ? tr("The cluster is not connected") : QString());
-    m_alert->setRefusal(target().isEmpty() ? tr("Select a group first") : notOne);
-    const QString protocol = shown() != nullptr ? shown()->type.toLower() : QString();
-    const bool special = protocol == u"share" || protocol == u"streams";
-    m_details->setText(protocol == u"share" ? tr("Deliveries") : tr("Topology and tasks"));
-    m_details->setRefusal(special ? QString() : tr("Open a share or streams group first"));
-    m_removeMember->setRefusal(refusal   ? shell::whatFailed(*refusal)
-                               : special ? tr("Kafka cannot remove members of a %1 group").arg(protocol)
-                               : shown() == nullptr || m_memberTable->selectedKeys().size() != 1
-                                   ? tr("Select a single member")
-                                   : QString());
-    m_openTopic->setRefusal(m_place.name.isEmpty() ? tr("Open a group and select a partition first") : QString());
-
+    refreshActions();
     const auto groups = m_session->groups();
     if (groups && m_model->rowCount() == 0) {
         if (!shell::showHiddenByAcls(m_list->state(), *m_session))
@@ -568,7 +397,7 @@ void GroupsPage::showVerdict(const models::session::Group& group) {
                          .arg(format::count(group.lag), age);
     m_lagCard->setNote(note);
     const auto standing = groupHealth(group);
-    m_verdict->set(models::groups::groupHealthText(standing), toneOf(standing));
+    m_verdict->set(models::groups::groupHealthText(group), toneOf(standing));
     const QString reason = models::groups::healthReason(group, nowMs());
     if (m_reason->text() != reason)
         m_reason->setText(reason);
@@ -586,10 +415,10 @@ shell::PageHeader GroupsPage::header() const {
         header.quiet = {m_delete, m_access};
         if (const auto* group = shown()) {
             header.pills.append({models::groups::stateText(group->state)});
-            if (m_details->refusal().isEmpty()) {
-                header.pills.append({tr("%1 group").arg(group->type.toLower())});
+            if (const QString protocol = group->type.toLower(); !protocol.isEmpty() && protocol != u"classic")
+                header.pills.append({tr("%1 group").arg(protocol)});
+            if (m_details->refusal().isEmpty())
                 header.actions.insert(2, m_details);
-            }
             const auto standing = groupHealth(*group);
             if (standing != GroupHealth::Unknown)
                 header.pills.append({models::groups::groupHealthText(standing), toneOf(standing),

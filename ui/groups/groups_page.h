@@ -58,6 +58,7 @@ private:
     void showVerdict(const models::session::Group& group);
     void resetOffsets();
     void makeProtocolActions();
+    void refreshActions();
     void promptForAlert();
     [[nodiscard]] shell::Pill alertPill() const; ///< of the group that is open; empty = none
     [[nodiscard]] QStringList targets() const;   ///< all that are selected
