@@ -1,6 +1,7 @@
 #include "app/desktop/services.h"
 
 #include "models/changes/command_notes.h"
+#include "models/changes/throttle_keeper.h"
 #include "models/client/properties_file.h"
 #include "models/connections/cluster_lock.h"
 #include "models/connections/connection_form.h"
@@ -169,6 +170,11 @@ changes::ChangeService* Services::changes(const QString& key) {
         return nullptr;
     auto* made = new changes::ChangeService(changes::targetOf(of), audit.get(), m_localBrokers.get(), this);
     m_changes.insert(key, made);
+    if (database) {
+        const auto* keeper = new changes::ThrottleKeeper(of, made, database);
+        connect(keeper, &changes::ThrottleKeeper::failed, this,
+                [this, key](const Error& error) { emit throttleStuck(key, error.why); });
+    }
     return made;
 }
 
@@ -269,6 +275,7 @@ void Services::connectTo(const QString& key) {
     auto* s = session(key);
     if (!s || s->state() != session::SessionState::Idle)
         return;
+    changes(key); // it may have a throttle to remove
     if (const QString name = localName(key); !name.isEmpty()) {
         const auto cluster = local.cluster(name);
         if (!cluster || !cluster->up || cluster->bootstrapServers.isEmpty())

@@ -74,6 +74,7 @@ signals:
     void alertReported(const QString& key, const models::alerts::Event& event);
     void alertsBlocked(const QString& key, const QString& problem); ///< they cannot be checked or delivered
     void alertStoreFailed(const QString& problem);
+    void throttleStuck(const QString& key, const QString& why); ///< the moves have ended, but it could not be removed
 
 private:
     void openHistory();

@@ -26,6 +26,10 @@ std::atomic<quint64>& nextPlanId() {
     return next;
 }
 
+std::unique_lock<std::mutex> lockIf(bool needed, std::mutex& mutex) {
+    return needed ? std::unique_lock(mutex) : std::unique_lock<std::mutex>();
+}
+
 QString linesText(const QList<PlanLine>& lines, bool after) {
     QStringList texts;
     for (const auto& line : lines)
@@ -40,6 +44,7 @@ struct Executor {
     ClusterOperations* operations;
     LocalBrokerControl* local;
     QString& note;
+    const ThrottleNote& throttleNote;
 
     Result<void> operator()(const CreateTopic& change) const { return operations->createTopic(approved, change.topic); }
     Result<void> operator()(const DeleteTopic& change) const { return operations->deleteTopic(approved, change.topic); }
@@ -55,7 +60,7 @@ struct Executor {
                             : operations->setOffsets(approved, change.group, change.targets);
     }
     Result<void> operator()(const Maintenance auto& change) const {
-        return carryOut(change, approved, {*operations, *operations->maintenance()});
+        return carryOut(change, approved, {*operations, *operations->maintenance(), {}, throttleNote});
     }
     Result<void> operator()(const ProduceMessage& change) const {
         auto stored = TRY(operations->produce(approved, change));
@@ -243,7 +248,9 @@ void ChangeService::plan(const Change& change, QObject* context, std::function<v
         m_replaying.removeIf([](const auto& one) { return one.expired(); });
         m_replaying.append(replaying->desk); // a file of gigabytes is looked through for minutes
     }
-    m_pool->start([change, receiver, deliver = std::move(deliver), operations, servers = m_target.bootstrapServers, production = m_target.production, local = m_local] {
+    m_pool->start([change, receiver, deliver = std::move(deliver), operations, servers = m_target.bootstrapServers,
+                   production = m_target.production, local = m_local, moving = m_moving] {
+        const auto alone = lockIf(std::holds_alternative<ThrottleMoves>(change), *moving);
         auto plan = makePlan(change, {operations.get(), local, servers, production});
         if (plan)
             plan->id = nextPlanId()++;
@@ -299,7 +306,16 @@ void ChangeService::apply(const Plan& plan, QObject* context, std::function<void
         finish(std::unexpected(Error{refused->code, plan.title, refused->why, 0}));
         return;
     }
-    Work work{plan, use(m_target.operations()), m_audit, m_local, m_target.key, m_target.name, m_target.bootstrapServers, m_target.production};
+    Work work{plan,
+              use(m_target.operations()),
+              m_audit,
+              m_local,
+              m_target.key,
+              m_target.name,
+              m_target.bootstrapServers,
+              m_target.production,
+              m_throttleNote,
+              m_moving};
     // A replay may take hours, and must not stand in the way of other changes.
     auto* pool = m_pool.get();
     if (const auto* replaying = std::get_if<ReplayMessages>(&plan.change)) {
@@ -317,6 +333,9 @@ void ChangeService::apply(const Plan& plan, QObject* context, std::function<void
 Result<Applied> ChangeService::applyNow(const Work& work) {
     const Plan& plan = work.plan;
     const PlanContext context{work.operations.get(), work.local, work.bootstrapServers, work.production};
+    const auto alone = lockIf(std::holds_alternative<MovePartitions>(plan.change) ||
+                                  std::holds_alternative<ThrottleMoves>(plan.change),
+                              *work.moving);
     // What was expected must still stand: the plan is made once more and its expectation compared.
     auto again = TRY(makePlan(plan.change, context));
     if (again.expectation != plan.expectation)
@@ -343,7 +362,9 @@ Result<Applied> ChangeService::applyNow(const Work& work) {
 
     const client::ApprovedPlan approved(work.key, *row);
     QString note;
-    if (auto done = std::visit(Executor{approved, work.operations.get(), work.local, note}, plan.change); !done) {
+    if (auto done =
+            std::visit(Executor{approved, work.operations.get(), work.local, note, work.throttleNote}, plan.change);
+        !done) {
         // A request without an answer may have been carried out.
         const bool unknown = done.error().code == ErrorCode::TimedOut || done.error().code == ErrorCode::Cancelled;
         work.audit->close(*row, unknown ? audit::Outcome::Unknown : audit::Outcome::Failed, {}, done.error().why).waitForFinished();
@@ -366,8 +387,11 @@ Result<Applied> ChangeService::applyNow(const Work& work) {
 void ChangeService::noteLeftBehind(const Work& work, qint64 row) {
     if (!work.plan.undo)
         return;
+    const auto* move = std::get_if<MovePartitions>(&work.plan.change);
     const auto plan =
-        makePlan(*work.plan.undo, {work.operations.get(), work.local, work.bootstrapServers, work.production});
+        move != nullptr
+            ? undoAfterArrival(*move)
+            : makePlan(*work.plan.undo, {work.operations.get(), work.local, work.bootstrapServers, work.production});
     if (plan)
         work.audit->noteLeftBehind(row, foundBy(*plan)).waitForFinished();
 }

@@ -15,6 +15,7 @@
 #include <QThreadPool>
 #include <functional>
 #include <memory>
+#include <mutex>
 
 namespace models::session {
 class ClusterSession;
@@ -57,6 +58,9 @@ public:
     /// ChangedMeanwhile when the state is no longer what the plan was made from: plan again and show the difference.
     void apply(const Plan& plan, QObject* context, std::function<void(Result<Applied>)> deliver);
 
+    /// Who is told of the throttles that changes set from now on.
+    void setThrottleNote(ThrottleNote note) { m_throttleNote = std::move(note); }
+
 signals:
     void applied(const models::changes::Plan& plan, const models::changes::Applied& outcome);
 
@@ -69,6 +73,8 @@ private:
         LocalBrokerControl* local;
         QString key, name, bootstrapServers;
         bool production;
+        ThrottleNote throttleNote;
+        std::shared_ptr<std::mutex> moving;
     };
     static Result<Applied> applyNow(const Work& work);
     static Applied verify(const Plan& plan, const struct PlanContext& context);
@@ -79,6 +85,10 @@ private:
     Target m_target;
     QPointer<audit::AuditLog> m_audit;
     LocalBrokerControl* m_local;
+    ThrottleNote m_throttleNote;
+    /// Held while a move is applied and while a throttle is planned or applied: a throttle is set before its move
+    /// starts, and must not be taken for a leftover in between.
+    std::shared_ptr<std::mutex> m_moving = std::make_shared<std::mutex>();
     std::unique_ptr<QThreadPool> m_pool = std::make_unique<QThreadPool>();
     QList<std::weak_ptr<ClusterOperations>> m_using;
     std::unique_ptr<QThreadPool> m_replays = std::make_unique<QThreadPool>();

@@ -4,6 +4,8 @@
 
 #include "models/client/admin_types.h"
 
+#include <functional>
+
 namespace models::changes {
 
 /// Planned with its targets: what was shown is what moves.
@@ -20,10 +22,19 @@ struct CancelMoves {
     static constexpr auto kKind = "CancelMoves";
     QList<client::TopicPartition> partitions = {}; ///< empty: all that are moving
 };
+/// What Samsa wrote to one setting in order to throttle a move.
+struct ThrottleSetting {
+    client::ConfigResource resource;
+    QString name;
+    QString ours;   ///< a broker's rate, or the replicas that were added to a topic's list
+    QString before; ///< the rate that was replaced; empty = none
+};
 /// Limits the moves that are under way. 0 removes every replication throttle.
 struct ThrottleMoves {
     static constexpr auto kKind = "ThrottleMoves";
     qint64 bytesPerSecond = 0;
+    /// With 0: takes back only these, and only while no partition is moving.
+    QList<ThrottleSetting> own = {};
 };
 struct MoveToDirectory {
     static constexpr auto kKind = "MoveToDirectory";
@@ -59,6 +70,9 @@ struct RemoveMember {
     QString group;
     client::GroupMember member;
 };
+
+/// Called on a worker before a throttle is written. A failure stops the change.
+using ThrottleNote = std::function<Result<void>(const QList<ThrottleSetting>&)>;
 
 template <class T>
 concept Maintenance = requires { T::kKind; };

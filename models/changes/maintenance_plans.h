@@ -12,6 +12,7 @@ struct MaintenanceContext {
     ClusterOperations& operations;
     wire::MaintenanceClient& cluster;
     QString access = {}; ///< the options with which Kafka's tools reach the cluster
+    ThrottleNote noteThrottle = {};
     [[nodiscard]] QString command(const char* tool, const QString& options) const {
         return QLatin1String(tool) + u' ' + access + u' ' + options;
     }
@@ -54,6 +55,11 @@ Result<Applied> outcomeOf(const RemoveMember& change, const MaintenanceContext& 
 /// Limits the copying for `moves`, as kafka-reassign-partitions.sh --throttle does.
 Result<void> throttle(const client::OngoingMoves& moves, qint64 bytesPerSecond, const client::ApprovedPlan& plan,
                       const MaintenanceContext& on);
+/// What the undo of a move will find once the partitions have arrived. Asking the cluster right after the start would
+/// catch some of them halfway.
+Plan undoAfterArrival(const MovePartitions& change);
+/// The rate to which the brokers are throttled; 0 where there is none, or no single one.
+qint64 presentThrottle(const MaintenanceContext& on);
 /// "--reassignment-json-file <(...)"
 QString reassignmentOption(const client::Assignment& targets);
 

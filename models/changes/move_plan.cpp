@@ -78,7 +78,8 @@ void describeTraffic(const Traffic& traffic, qint64 throttle, const client::LogD
         plan.warnings.append(
             Text::tr("Some sizes are not known, so the duration and the disk space needed cannot be estimated."));
     if (throttle > 0)
-        plan.consequences.append(Text::tr("The throttle stays until you remove it on the Brokers page."));
+        plan.consequences.append(
+            Text::tr("Samsa removes the throttle when the moves end, or once it is connected again."));
     else
         plan.warnings.append(Text::tr("Without a throttle, copying may slow down producers and consumers."));
     for (const auto& [broker, bytes] : traffic.in.asKeyValueRange()) {
@@ -137,7 +138,23 @@ void warnOfRisks(const client::Assignment& targets, const Placement& placement, 
                                  .arg(someOf(tight)));
 }
 
+QString expectationOf(const client::Assignment& present) {
+    QStringList facts{u"move"_s};
+    for (const auto& [partition, replicas] : present.asKeyValueRange())
+        facts.append(client::partitionName(partition) + u'@' + brokerList(replicas));
+    facts.sort();
+    return fingerprint(facts);
+}
+
 } // namespace
+
+Plan undoAfterArrival(const MovePartitions& change) {
+    Plan undo;
+    for (const auto& [partition, replicas] : change.targets.asKeyValueRange())
+        undo.lines.append({client::partitionName(partition), brokerList(replicas), {}});
+    undo.expectation = expectationOf(change.targets);
+    return undo;
+}
 
 QString reassignmentOption(const client::Assignment& targets) {
     QJsonArray partitions;
@@ -168,7 +185,6 @@ Result<Plan> planOf(const MovePartitions& change, const MaintenanceContext& on) 
         return fail(ErrorCode::Invalid, plan.title, Text::tr("no partition needs to move"));
 
     Traffic traffic;
-    QStringList facts{u"move"_s};
     auto largestFirst = decided.targets.keys();
     std::ranges::stable_sort(largestFirst, std::greater(), [&](const auto& each) { return sizes.value(each); });
     for (const auto& partition : std::as_const(largestFirst)) {
@@ -193,24 +209,21 @@ Result<Plan> planOf(const MovePartitions& change, const MaintenanceContext& on) 
         traffic.known = traffic.known && sizes.contains(partition);
         plan.lines.append(
             {name, brokerList(now.replicas), brokerList(replicas), bytes > 0 ? format::bytes(bytes) : QString()});
-        facts.append(name + u'@' + brokerList(now.replicas));
         back.targets.insert(partition, now.replicas);
     }
-    facts.sort(); // sizes change, and the order with them
-    if (!traffic.copies)
-        decided.throttle = 0;
     describeBalance(loads, placement, traffic.known, plan);
     plan.consequences.append(Text::tr("Reassigns %1. Old replicas are deleted once the new ones are in sync.")
                                  .arg(partitionCount(decided.targets.size())));
     describeTraffic(traffic, decided.throttle, directories, plan);
     warnOfRisks(decided.targets, placement, on, plan);
-    const QString throttled = decided.throttle > 0 ? u"--throttle %1 "_s.arg(decided.throttle) : QString();
+    const QString throttled =
+        traffic.copies && decided.throttle > 0 ? u"--throttle %1 "_s.arg(decided.throttle) : QString();
     plan.command = on.command("kafka-reassign-partitions.sh",
                               u"--execute --additional "_s + throttled + reassignmentOption(decided.targets));
     plan.safety = Safety::Disruptive;
     plan.undo = std::make_shared<const Change>(back);
     plan.undoText = Text::tr("Undo moves the partitions back.");
-    plan.expectation = fingerprint(facts);
+    plan.expectation = expectationOf(back.targets);
     plan.change = decided;
     return plan;
 }
@@ -220,8 +233,11 @@ Result<void> carryOut(const MovePartitions& change, const client::ApprovedPlan& 
         const auto states = partitionStates(TRY(on.operations.metadata()));
         client::OngoingMoves moves;
         for (const auto& [partition, replicas] : change.targets.asKeyValueRange())
-            moves.insert(partition, {states.value(partition).replicas, replicas});
-        TRY(throttle(moves, change.throttle, plan, on));
+            if (const auto state = states.value(partition);
+                !std::ranges::all_of(replicas, [&](int id) { return state.inSync.contains(id); }))
+                moves.insert(partition, {state.replicas, replicas});
+        if (!moves.isEmpty())
+            TRY(throttle(moves, change.throttle, plan, on));
     }
     return on.cluster.reassign(plan, change.targets);
 }
@@ -265,7 +281,7 @@ Result<Plan> planOf(const CancelMoves& change, const MaintenanceContext& on) {
     plan.command =
         on.command("kafka-reassign-partitions.sh", u"--cancel --preserve-throttles "_s + reassignmentOption(targets));
     plan.safety = Safety::Disruptive;
-    plan.undo = std::make_shared<const Change>(MovePartitions{.targets = targets});
+    plan.undo = std::make_shared<const Change>(MovePartitions{.throttle = presentThrottle(on), .targets = targets});
     plan.undoText = Text::tr("Undo starts the moves again.");
     plan.expectation = fingerprint(facts);
     plan.change = change.partitions.isEmpty() ? CancelMoves{moves.keys()} : change;

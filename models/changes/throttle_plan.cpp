@@ -96,6 +96,75 @@ Result<void> planRemoval(const Throttles& brokers, const Throttles& topics, cons
     return {};
 }
 
+/// By broker id and by topic name: how to take back what is left of Samsa's own throttle.
+struct Release {
+    QMap<QString, QList<ConfigChange>> brokers;
+    QMap<QString, QList<ConfigChange>> topics;
+    [[nodiscard]] bool isEmpty() const { return brokers.isEmpty() && topics.isEmpty(); }
+};
+
+Result<Release> releaseOf(const QList<ThrottleSetting>& own, const MaintenanceContext& on) {
+    QStringList names;
+    for (const auto& each : own)
+        if (each.resource.kind == client::ResourceKind::Topic)
+            names.append(each.resource.name);
+    names.removeDuplicates();
+    const auto brokers = TRY(brokerThrottles(TRY(on.operations.metadata()), on));
+    const auto topics = TRY(topicThrottles(names, on));
+    Release release;
+    for (const auto& each : own) {
+        const bool ofTopic = each.resource.kind == client::ResourceKind::Topic;
+        const auto settings = (ofTopic ? topics : brokers).value(each.resource.name);
+        if (!settings.contains(each.name))
+            continue;
+        const QString now = settings.value(each.name);
+        QString after = now;
+        if (ofTopic) {
+            const auto added = each.ours.split(u',');
+            const QSet<QString> ours(added.begin(), added.end());
+            auto replicas = now.split(u',');
+            replicas.removeIf([&](const QString& replica) { return ours.contains(replica); });
+            after = replicas.join(u',');
+        } else if (now == each.ours || now.isEmpty()) { // older releases hide the rate
+            after = each.before;
+        }
+        if (after != now || (!ofTopic && now.isEmpty()))
+            (ofTopic ? release.topics : release.brokers)[each.resource.name].append(
+                {after.isEmpty() ? ConfigChange::Op::Reset : ConfigChange::Op::Set, each.name, after});
+    }
+    return release;
+}
+
+Result<Plan> planRelease(const ThrottleMoves& change, const MaintenanceContext& on) {
+    Plan plan;
+    plan.title = plan.action = Text::tr("Remove throttle");
+    // Any move counts: one that somebody else started may rely on the same rates.
+    if (const auto moves = TRY(on.cluster.moves()); !moves.isEmpty())
+        return fail(ErrorCode::Refused, plan.title, Text::tr("%1 still moving").arg(partitionCount(moves.size())));
+    const auto release = TRY(releaseOf(change.own, on));
+    if (release.isEmpty())
+        return fail(ErrorCode::NotFound, plan.title, Text::tr("no throttle is set"));
+    QStringList commands;
+    for (const bool ofBrokers : {true, false})
+        for (const auto& [name, changes] : (ofBrokers ? release.brokers : release.topics).asKeyValueRange())
+            for (const auto& each : changes) {
+                plan.lines.append({u"%1, %2"_s.arg(ofBrokers ? Text::tr("broker %1").arg(name) : name, each.name),
+                                   Text::tr("throttled"), each.value});
+                const QString option = each.op == ConfigChange::Op::Reset
+                                           ? u"--delete-config "_s + each.name
+                                           : u"--add-config "_s + shellQuoted(u"%1=[%2]"_s.arg(each.name, each.value));
+                commands.append(on.command("kafka-configs.sh",
+                                           u"--alter --entity-type %1 --entity-name %2 %3"_s.arg(
+                                               ofBrokers ? u"brokers"_s : u"topics"_s, shellQuoted(name), option)));
+            }
+    plan.command = commands.join(u'\n');
+    plan.target = Text::tr("throttle, after the moves ended");
+    plan.undoText = Text::tr("Cannot be undone, but you can set a throttle whenever partitions are moving.");
+    plan.expectation = fingerprint(commands);
+    plan.change = change;
+    return plan;
+}
+
 } // namespace
 
 Result<void> throttle(const client::OngoingMoves& moves, qint64 bytesPerSecond, const client::ApprovedPlan& plan,
@@ -108,24 +177,53 @@ Result<void> throttle(const client::OngoingMoves& moves, qint64 bytesPerSecond, 
     // Other partitions of these topics may be throttled already, and must stay so.
     const auto present = TRY(topicThrottles(wanted.keys(), on));
     QMap<QString, QList<ConfigChange>> changes;
+    QList<ThrottleSetting> own;
     for (const auto& [topic, settings] : std::as_const(wanted).asKeyValueRange())
         for (const auto& [name, replicas] : settings.asKeyValueRange()) {
-            auto all = present.value(topic).value(name).split(u',', Qt::SkipEmptyParts) + replicas;
+            auto all = present.value(topic).value(name).split(u',', Qt::SkipEmptyParts);
             all.removeDuplicates();
-            if (!all.contains(u"*"))
-                changes[topic].append({ConfigChange::Op::Set, name, all.join(u',')});
+            const auto listed = all.size();
+            all += replicas;
+            all.removeDuplicates();
+            if (all.contains(u"*") || all.size() == listed)
+                continue;
+            changes[topic].append({ConfigChange::Op::Set, name, all.join(u',')});
+            own.append({{client::ResourceKind::Topic, topic}, name, all.mid(listed).join(u','), {}});
         }
-    // Rates first: they are what the Brokers page notices if the rest fails.
     QList<ConfigChange> rates;
     for (const auto& name : rateSettings())
         rates.append({ConfigChange::Op::Set, name, QString::number(bytesPerSecond)});
     const auto metadata = TRY(on.operations.metadata());
-    for (const auto& id : brokersOf(moves, metadata))
+    const auto brokers = brokersOf(moves, metadata);
+    if (on.noteThrottle) {
+        auto involved = metadata;
+        involved.brokers.removeIf([&](const auto& node) { return !brokers.contains(QString::number(node.id)); });
+        const auto replaced = TRY(brokerThrottles(involved, on));
+        for (const auto& id : brokers)
+            for (const auto& rate : std::as_const(rates))
+                // A hidden rate could not be restored, so that broker is left for the user.
+                if (const auto before = replaced.value(id); !before.contains(rate.name) || !before[rate.name].isEmpty())
+                    own.append({{client::ResourceKind::Broker, id}, rate.name, rate.value, before.value(rate.name)});
+        TRY(on.noteThrottle(own));
+    }
+    // Rates first: they are what the Brokers page notices if the rest fails.
+    for (const auto& id : brokers)
         TRY(on.operations.alterConfigs(plan, {client::ResourceKind::Broker, id}, rates));
     return on.cluster.alterTopics(plan, changes);
 }
 
+qint64 presentThrottle(const MaintenanceContext& on) {
+    QSet<qint64> rates;
+    if (const auto metadata = on.operations.metadata())
+        for (const auto& settings : brokerThrottles(*metadata, on).value_or(Throttles()))
+            for (const auto& value : settings)
+                rates.insert(value.toLongLong());
+    return rates.size() == 1 ? *rates.begin() : 0;
+}
+
 Result<Plan> planOf(const ThrottleMoves& change, const MaintenanceContext& on) {
+    if (!change.own.isEmpty())
+        return planRelease(change, on);
     const auto moves = TRY(on.cluster.moves());
     const auto metadata = TRY(on.operations.metadata());
     const auto brokers = TRY(brokerThrottles(metadata, on));
@@ -175,6 +273,13 @@ Result<Plan> planOf(const ThrottleMoves& change, const MaintenanceContext& on) {
 Result<void> carryOut(const ThrottleMoves& change, const client::ApprovedPlan& plan, const MaintenanceContext& on) {
     if (change.bytesPerSecond > 0)
         return throttle(TRY(on.cluster.moves()), change.bytesPerSecond, plan, on);
+    if (!change.own.isEmpty()) {
+        const auto release = TRY(releaseOf(change.own, on));
+        TRY(on.cluster.alterTopics(plan, release.topics));
+        for (const auto& [id, changes] : release.brokers.asKeyValueRange())
+            TRY(on.operations.alterConfigs(plan, {client::ResourceKind::Broker, id}, changes));
+        return {};
+    }
     const auto metadata = TRY(on.operations.metadata());
     const auto topics = TRY(topicThrottles(topicNames(metadata), on));
     const auto brokers = TRY(brokerThrottles(metadata, on));
@@ -188,6 +293,8 @@ Result<void> carryOut(const ThrottleMoves& change, const client::ApprovedPlan& p
 }
 
 Result<Applied> outcomeOf(const ThrottleMoves& change, const MaintenanceContext& on) {
+    if (!change.own.isEmpty())
+        return Applied{0, {}, TRY(releaseOf(change.own, on)).isEmpty()};
     const auto metadata = TRY(on.operations.metadata());
     const auto brokers = TRY(brokerThrottles(metadata, on));
     if (change.bytesPerSecond <= 0)

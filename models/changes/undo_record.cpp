@@ -168,6 +168,8 @@ struct Writer {
         return {{u"kind"_s, u"MoveToDirectory"_s}, {u"targets"_s, targets}, {u"broker"_s, change.broker}};
     }
     QJsonObject operator()(const ThrottleMoves& change) const {
+        if (!change.own.isEmpty())
+            return {};
         return {{u"kind"_s, u"ThrottleMoves"_s}, {u"throttle"_s, QString::number(change.bytesPerSecond)}};
     }
     QJsonObject operator()(const AlterQuota& change) const {
@@ -304,8 +306,9 @@ QString changedSince(const QString& found, const Plan& undo) {
     const auto values = json[u"values"].toObject();
     const auto shown = [](const QString& value) { return value.isEmpty() ? Text::tr("nothing") : value; };
     QStringList differences;
+    const bool ofMove = std::holds_alternative<MovePartitions>(undo.change); // it also lists the brokers' loads
     for (const auto& line : undo.lines)
-        if (const QString left = values[line.what].toString(); left != line.before)
+        if (const QString left = values[line.what].toString(); left != line.before && !(ofMove && left.isEmpty()))
             differences.append(
                 Text::tr("%1 is now %2, but the change set it to %3").arg(line.what, shown(line.before), shown(left)));
     if (differences.isEmpty())

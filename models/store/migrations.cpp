@@ -92,6 +92,14 @@ const QList<Migration>& migrations() {
                 cluster_key TEXT PRIMARY KEY, format INTEGER NOT NULL, storage TEXT NOT NULL
             ) STRICT;
         )sql"},
+        {8, R"sql(
+            -- Replication throttles that Samsa has set and not yet removed. `resource` is a broker's id or a topic.
+            CREATE TABLE throttle (
+                cluster_key TEXT NOT NULL, of_topic INTEGER NOT NULL, resource TEXT NOT NULL, setting TEXT NOT NULL,
+                ours TEXT NOT NULL, replaced TEXT NOT NULL,
+                PRIMARY KEY (cluster_key, of_topic, resource, setting)
+            ) STRICT;
+        )sql"},
     };
     return all;
 }

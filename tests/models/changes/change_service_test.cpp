@@ -17,7 +17,7 @@ struct FakeCluster : ClusterOperations {
     std::mutex mutex; ///< guards all below
     client::ClusterMetadata state;
     QHash<QString, QList<client::ConfigEntry>> settings;
-    qint64 end = 100;
+    qint64 end = 100; ///< below zero: the leaders do not answer
     int mutations = 0;
     std::optional<Error> failure;
 
@@ -52,6 +52,8 @@ struct FakeCluster : ClusterOperations {
         return settings.value(resource.name);
     }
     Result<QList<client::OffsetResult>> offsets(const QList<client::OffsetQuery>& queries) override {
+        if (end < 0)
+            return fail(ErrorCode::TimedOut, {}, {});
         QList<client::OffsetResult> answers;
         for (const auto& query : queries)
             answers.append({query.partition, query.at == client::OffsetAt::Earliest ? 0 : end, -1, std::nullopt});
@@ -163,6 +165,14 @@ private slots:
         QVERIFY(plan->consequences.join(QString()).contains(QStringLiteral("300")));
         QVERIFY(plan->warnings.join(QString()).contains(QStringLiteral("billing")));
         QVERIFY(plan->undo == nullptr);
+    }
+
+    void aTopicThatCannotBeCountedIsNotCalledEmpty() {
+        m_cluster->end = -1;
+        QCOMPARE(
+            planned(DeleteTopic{QStringLiteral("orders")})->consequences,
+            QStringList{QStringLiteral("All its messages will be permanently deleted. They could not be counted.")});
+        QVERIFY(!planned(DeleteRecords{QStringLiteral("orders"), {}}).has_value());
     }
 
     void aConnectionThatBecomesProductionAsksForTheName() {

@@ -32,7 +32,8 @@ inline bool eventually(const std::function<bool()>& condition) {
 class OperatorRig : public FakePageContext {
 public:
     explicit OperatorRig(const models::session::SessionConfig& config)
-        : audit(models::store::Database::open(folder.filePath(QStringLiteral("samsa.db"))).value())
+        : database(models::store::Database::open(folder.filePath(QStringLiteral("samsa.db"))).value())
+        , audit(database)
         , session(config)
         , changes(models::changes::targetOf(&session), &audit) {
         session.connectToCluster();
@@ -141,6 +142,7 @@ public:
     }
 
     QTemporaryDir folder;
+    std::shared_ptr<models::store::Database> database;
     models::audit::AuditLog audit;
     models::session::ClusterSession session;
     models::changes::ChangeService changes;

@@ -1,6 +1,8 @@
 // An operator's changes, made on the pages. The cluster is three brokers of our own, or those of SAMSA_TEST_SERVERS.
+#include "models/changes/throttle_keeper.h"
 #include "models/changes/undo_record.h"
 #include "models/client/config_scope.h"
+#include "models/groups/verdict_text.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
 #include "models/wire/share_deliveries.h"
@@ -12,6 +14,8 @@
 #include "ui/maintenance/quotas_page.h"
 #include "ui/maintenance/transactions_page.h"
 #include "ui/topics/topics_page.h"
+
+#include <QSignalSpy>
 
 using namespace models;
 using namespace models::changes;
@@ -41,8 +45,10 @@ class OperatorTest : public QObject {
         return m_admin->offsets({{{topic, 0}, at}}, true).value_or(QList<client::OffsetResult>()).value(0).offset;
     }
     QString setting(const QString& topic, const QString& name) {
-        for (const auto& entry :
-             m_admin->configs({client::ResourceKind::Topic, topic}).value_or(QList<client::ConfigEntry>()))
+        return setting({client::ResourceKind::Topic, topic}, name);
+    }
+    QString setting(const client::ConfigResource& resource, const QString& name) {
+        for (const auto& entry : m_admin->configs(resource).value_or(QList<client::ConfigEntry>()))
             if (entry.name == name)
                 return entry.value.value_or(QString());
         return u"?"_s;
@@ -119,6 +125,7 @@ private slots:
         QVERIFY(m_rig->trigger("cancel") && m_rig->confirm());
         EVENTUALLY(stateOf(topic).replicas == before);
         EVENTUALLY(m_rig->page->header().pills.value(1).text == u"throttle still set");
+        QCOMPARE(std::get<MovePartitions>(*m_rig->applied.last().undo).throttle, 1000);
         QVERIFY(undo(m_rig->applied.last()));
         EVENTUALLY(m_rig->trigger("throttle"));
         m_rig->named<QLineEdit>("Throttle per broker")->setText(u"1 GB/s"_s);
@@ -126,9 +133,53 @@ private slots:
         EVENTUALLY(stateOf(topic).inSync.size() == 2 && m_rig->row("Moves", topic) < 0);
         QVERIFY(m_rig->trigger("unthrottle") && m_rig->confirm());
         EVENTUALLY(setting(topic, throttled).isEmpty() && m_rig->page->status().isEmpty());
+        std::optional<Result<Plan>> back; // from the audit log, which compares the present with what the move left
+        m_rig->changes.planUndo(m_rig->audit.find({.kind = u"MovePartitions"_s}).result().value().last(), this,
+                                [&](const auto& plan) { back = plan; });
+        EVENTUALLY(back);
+        QVERIFY2(*back, qPrintable(back->error().toString()));
         QVERIFY(undo(move));
         EVENTUALLY(stateOf(topic).replicas == before);
         EVENTUALLY(offset(topic, client::OffsetAt::Latest) == 16);
+    }
+
+    /// It waits for the end of the moves, a restart of Samsa and the unlocking of the cluster.
+    void onlyOurOwnThrottleIsRemoved() {
+        using client::ConfigChange;
+        const QString topic = unique("kept"), replicas = u"leader.replication.throttled.replicas"_s;
+        const QString leaderRate = u"leader.replication.throttled.rate"_s,
+                      followerRate = u"follower.replication.throttled.rate"_s;
+        QVERIFY(create(topic));
+        for (int i = 0; i < 16; ++i)
+            EVENTUALLY(m_raw->produce(topic, m_nowMs, 900'000));
+        const client::ConfigResource leader{client::ResourceKind::Broker, QString::number(stateOf(topic).leader)};
+        QVERIFY(m_rig->apply(ThrottleMoves{0}) || m_rig->notices.last().contains(u"no throttle is set"));
+        QVERIFY(m_rig->apply(
+            AlterConfig{{client::ResourceKind::Topic, topic}, {{ConfigChange::Op::Set, replicas, u"7:7"_s}}}));
+        QVERIFY(m_rig->apply(AlterConfig{leader, {{ConfigChange::Op::Set, leaderRate, u"777"_s}}}));
+
+        const auto stopNoting = qScopeGuard([this] { m_rig->changes.setThrottleNote({}); });
+        auto keeper = std::make_unique<ThrottleKeeper>(&m_rig->session, &m_rig->changes, m_rig->database);
+        QVERIFY(m_rig->apply(MovePartitions{MovePartitions::Goal::ReplicationFactor, 2, {topic}, 1000}));
+        EVENTUALLY(setting(topic, replicas).startsWith(u"7:7,0:") && setting(leader, leaderRate) == u"1000");
+        QVERIFY(!m_rig->apply(ThrottleMoves{0, {{leader, leaderRate, u"1000"_s, {}}}}));
+        QVERIFY(m_rig->notices.last().contains(u"still moving"));
+        keeper.reset();
+        QVERIFY(m_rig->apply(ThrottleMoves{1'000'000'000}));
+        EVENTUALLY(m_admin->maintenance().moves().value().isEmpty());
+
+        m_rig->session.setReadOnly(true);
+        keeper = std::make_unique<ThrottleKeeper>(&m_rig->session, &m_rig->changes, m_rig->database);
+        EVENTUALLY(!keeper->findChild<QTimer*>()->isActive()); // it has looked, and waits
+        QCOMPARE(setting(leader, followerRate), u"1000000000"_s);
+        QSignalSpy removed(keeper.get(), &ThrottleKeeper::removed);
+        m_rig->session.setReadOnly(false);
+        EVENTUALLY(removed.size() == 1);
+        EVENTUALLY(setting(topic, replicas) == u"7:7" && setting(leader, leaderRate) == u"777");
+        EVENTUALLY(setting(leader, followerRate) == u"?");
+        const auto entry = m_rig->audit.newest({}, 1).result().value().first();
+        QVERIFY(entry.kind == u"ThrottleMoves" && entry.command.contains(u"--delete-config "_s + followerRate));
+        QVERIFY(m_rig->apply(ThrottleMoves{0}));
     }
 
     void anImpossibleMoveKeepsItsForm() {
@@ -202,7 +253,7 @@ private slots:
         QVERIFY(m_rig->confirm(topic));
         QCOMPARE(offset(topic, client::OffsetAt::Earliest), 3);
 
-        QVERIFY(m_rig->trigger("purge") && m_rig->showPlan());
+        QVERIFY(m_rig->trigger("purgeAll") && m_rig->showPlan());
         EVENTUALLY(m_raw->produce(topic, m_nowMs, 10));
         QVERIFY(m_rig->confirm(topic));
         QCOMPARE(offset(topic, client::OffsetAt::Earliest), 5);
@@ -291,6 +342,13 @@ private slots:
         QVERIFY(!m_rig->apply(removal));
     }
 
+    void aConnectGroupIsListed() {
+        const QString id = unique("workers");
+        EVENTUALLY(m_raw->joinClassicGroup(id, "connect"));
+        EVENTUALLY(group(id).type == u"connect" && group(id).members.size() == 1);
+        QCOMPARE(groups::groupHealthText(group(id)), u"no offsets"_s);
+    }
+
     void aShareGroupIsResetDeletedAndRestored() {
         if (!supports(91))
             QSKIP("the cluster has no share groups");
@@ -311,7 +369,14 @@ private slots:
             return all ? all->value({name, 0}).value(0) : wire::Deliveries();
         };
         EVENTUALLY(deliveries().first == 1 && deliveries().count >= 1);
+        for (const auto& change : {Change(DeleteTopic{name}), Change(DeleteRecords{name, {}})}) {
+            QStringList warnings;
+            m_rig->changes.plan(change, this, [&](const auto& plan) { warnings = plan.value().warnings << QString(); });
+            EVENTUALLY(!warnings.isEmpty());
+            QVERIFY(warnings.first().endsWith(u"read it: "_s + name));
+        }
         QVERIFY(m_rig->apply(DeleteGroup{name}));
+        QCOMPARE(m_rig->applied.last().undoText, u"Undo restores these offsets."_s);
         QCOMPARE(m_admin->group(name).value().state, u"Dead"_s);
         QVERIFY(undo(m_rig->applied.last()));
         QCOMPARE(m_admin->group(name).value().type, u"share"_s);

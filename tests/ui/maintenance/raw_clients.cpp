@@ -2,6 +2,8 @@
 
 #include "embedded-broker/protocol/messages/add_partitions_to_txn_request.h"
 #include "embedded-broker/protocol/messages/add_partitions_to_txn_response.h"
+#include "embedded-broker/protocol/messages/consumer_group_heartbeat_request.h"
+#include "embedded-broker/protocol/messages/consumer_group_heartbeat_response.h"
 #include "embedded-broker/protocol/messages/find_coordinator_request.h"
 #include "embedded-broker/protocol/messages/find_coordinator_response.h"
 #include "embedded-broker/protocol/messages/init_producer_id_request.h"
@@ -88,14 +90,25 @@ bool RawClients::addToTransaction(const QString& topic) {
     });
 }
 
-bool RawClients::joinClassicGroup(const QString& group) {
+bool RawClients::joinClassicGroup(const QString& group, const std::string& protocolType) {
     protocol::JoinGroupRequest request;
     request.groupId = group.toStdString();
     request.groupInstanceId = "static";
     request.sessionTimeoutMs = request.rebalanceTimeoutMs = kLongMs;
-    request.protocolType = "test";
+    request.protocolType = protocolType;
     request.protocols.emplace_back().name = "range";
     return m_router->coordinator(group) && ask<protocol::JoinGroupResponse>(request, 5, kNoError);
+}
+
+bool RawClients::joinConsumerGroup(const QString& group, const QString& topic, bool leave) {
+    protocol::ConsumerGroupHeartbeatRequest request;
+    request.groupId = group.toStdString();
+    request.memberId = "member";
+    request.memberEpoch = leave ? -1 : 0;
+    request.rebalanceTimeoutMs = kLongMs;
+    request.subscribedTopicNames = std::vector{topic.toStdString()};
+    request.topicPartitions.emplace();
+    return m_router->coordinator(group) && ask<protocol::ConsumerGroupHeartbeatResponse>(request, 1, kNoError);
 }
 
 bool RawClients::joinShareGroup(const QString& group, const QString& topic, bool leave) {
