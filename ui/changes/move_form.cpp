@@ -8,8 +8,6 @@
 
 namespace ui::changes {
 
-using namespace Qt::StringLiterals;
-
 MoveForm::MoveForm(const models::changes::MovePartitions& wish, const QList<int>& brokers, ChangeFlow* flow,
                    QWidget* near, const std::function<void()>& done)
     : ChangeForm(tr("Move partitions"),
@@ -33,7 +31,8 @@ MoveForm::MoveForm(const models::changes::MovePartitions& wish, const QList<int>
         factor->setValue(wish.value);
     else
         broker->setCurrentIndex(std::max(0, broker->findData(wish.value)));
-    auto* throttle = addLine(tr("Throttle per broker"), tr("no throttle"), u"50 MB/s"_s);
+    auto* throttle =
+        addLine(tr("Throttle per broker"), tr("no throttle"), models::maintenance::byteRateText(kUsualThrottle));
 
     const auto follow = [=, this] {
         const bool byFactor = goals[goal->currentIndex()] == Goal::ReplicationFactor;

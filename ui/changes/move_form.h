@@ -5,6 +5,9 @@
 
 namespace ui::changes {
 
+/// Bytes per second and broker, unless the user enters another rate.
+inline constexpr qint64 kUsualThrottle = 50'000'000;
+
 class MoveForm : public ChangeForm {
     Q_OBJECT
 public:

@@ -50,6 +50,7 @@ void askForPurge(const QStringList& topics, int partitions, changes::ChangeFlow*
         form->setFieldVisible(partition, range->currentIndex() == BeforeOffset);
         form->setFieldVisible(offset, range->currentIndex() == BeforeOffset);
     };
+    range->setCurrentIndex(BeforeTime); // all messages have a command of their own
     QObject::connect(range, &QComboBox::currentIndexChanged, form, follow);
     follow();
     form->ask([=]() -> ChangeForm::Outcome {
@@ -69,6 +70,7 @@ void askForPurge(const QStringList& topics, int partitions, changes::ChangeFlow*
             all.append(DeleteRecords{topic, {}, beforeMs});
         return models::changes::together(all);
     });
+    time->setFocus();
 }
 
 void askForSetting(const QStringList& topics, changes::ChangeFlow* flow, QWidget* near) {

@@ -138,9 +138,11 @@ TopicsPage::TopicsPage(
         menu->addAction(m_compaction);
         menu->addActions({m_access, m_favorite});
         menu->addSeparator();
-        menu->addActions({m_setting, m_partitions, m_move, m_clone});
+        menu->addActions({m_setting, m_partitions});
+        addReplicationFactors(menu);
+        menu->addActions({m_move, m_clone});
         menu->addSeparator();
-        menu->addAction(m_purge);
+        menu->addActions({m_purgeAll, m_purge});
         menu->addAction(m_delete);
     });
     context.onTick(m_table, [this] { requestRetention(); });
@@ -265,8 +267,15 @@ void TopicsPage::makeSelectionActions() {
                                         .run = run},
                                        this);
     };
+    m_purgeAll = add(u"purgeAll"_s, tr("Purge all messages"), tr("Empty the selected topics. Their settings are kept."),
+                     Safety::Destructive, [this] {
+                         QList<models::changes::Change> all;
+                         for (const auto& topic : targets())
+                             all.append(models::changes::DeleteRecords{topic, {}});
+                         m_flow->start(models::changes::together(all));
+                     });
     m_purge =
-        add(u"purge"_s, tr("Purge"), tr("Delete all messages, or those before a time or an offset"),
+        add(u"purge"_s, tr("Purge…"), tr("Delete the messages before a time or an offset, or all of them"),
             Safety::Destructive, [this] {
                 const auto* topic = m_session->topics() ? m_session->topics()->find(target()) : nullptr;
                 askForPurge(targets(), topic == nullptr ? 0 : static_cast<int>(topic->partitions.size()), m_flow, this);
@@ -311,6 +320,28 @@ void TopicsPage::movePartitions() {
     new changes::MoveForm(
         {models::changes::MovePartitions::Goal::ReplicationFactor, topic->replicationFactor, targets()}, brokers,
         m_flow, this, [this] { context().go(movesOf(m_place.cluster)); });
+}
+
+void TopicsPage::addReplicationFactors(QMenu* menu) {
+    constexpr qsizetype kOfferedMax = 5; // the form has the others
+    auto* factors = menu->addMenu(tr("Replication factor"));
+    factors->setEnabled(m_move->isEnabled() && m_session->topics() && m_session->brokers());
+    if (!factors->isEnabled())
+        return;
+    const auto names = targets();
+    for (int factor = 1; factor <= std::min(m_session->brokers()->brokers.size(), kOfferedMax); ++factor) {
+        auto* item = factors->addAction(QString::number(factor), this, [this, names, factor] {
+            using models::changes::MovePartitions;
+            m_flow->start(
+                MovePartitions{MovePartitions::Goal::ReplicationFactor, factor, names, changes::kUsualThrottle}, true,
+                [this] { context().go(movesOf(m_place.cluster)); });
+        });
+        item->setCheckable(true);
+        item->setChecked(std::ranges::all_of(names, [&](const auto& name) {
+            const auto* topic = m_session->topics()->find(name);
+            return topic != nullptr && topic->replicationFactor == factor;
+        }));
+    }
 }
 
 void TopicsPage::refreshPrefixes() {
@@ -426,7 +457,7 @@ void TopicsPage::refresh() {
     m_delete->setRefusal(!reason.isEmpty() ? reason : count == 0 ? none : QString());
     m_partitions->setRefusal(!reason.isEmpty() ? reason : notOne);
     m_clone->setRefusal(m_partitions->refusal());
-    for (auto* action : {m_purge, m_setting, m_move})
+    for (auto* action : {m_purgeAll, m_purge, m_setting, m_move})
         action->setRefusal(m_delete->refusal());
     m_favorite->setRefusal(count == 0 ? none : QString());
     m_favorite->setChecked(

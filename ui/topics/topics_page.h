@@ -5,6 +5,7 @@
 
 #include <QSet>
 
+class QMenu;
 class QStackedWidget;
 
 namespace models::changes {
@@ -47,6 +48,7 @@ private:
     void makeSelectionActions();
     void toggleFavorites();
     void movePartitions();
+    void addReplicationFactors(QMenu* menu);
     void refreshPrefixes();
     void refresh();
     void requestRetention();
@@ -76,6 +78,7 @@ private:
     shell::Action* m_again = nullptr;
     shell::Action* m_internal;
     shell::Action* m_purge = nullptr;
+    shell::Action* m_purgeAll = nullptr;
     shell::Action* m_setting = nullptr;
     shell::Action* m_move = nullptr;
     shell::Action* m_clone = nullptr;
