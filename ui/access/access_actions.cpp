@@ -233,7 +233,10 @@ void AccessPage::editUser(bool fresh) {
     const auto& snapshot = m_access->snapshot();
     auto* dialog = new UserDialog(m_session->name(), fresh ? models::client::ScramUser{} : *user, snapshot ? snapshot->users : QList<models::client::ScramUser>(), this);
     connect(dialog, &UserDialog::requested, this, [this](const models::client::ScramUpsert& credential) {
-        m_flow->start(models::changes::AlterScramUser{credential});
+        m_flow->start(models::changes::AlterScramUser{credential}, true, [this] {
+            setShow(Users);
+            emit locationChanged();
+        });
     });
     dialog->open();
 }

@@ -228,6 +228,7 @@ void AccessPage::connectAll() {
     connect(m_session, &ClusterSession::readOnlyChanged, this, [this] { refresh(); });
     connect(m_session, &ClusterSession::topicsChanged, this, [this] { takeNames(); });
     connect(m_session, &ClusterSession::groupsChanged, this, [this] { takeNames(); });
+    connect(m_session, &ClusterSession::configChanged, this, [this] { takeSuperUsers(); });
     connect(m_changes, &models::changes::ChangeService::applied, this, [this] { m_access->refresh(); });
 }
 
@@ -315,6 +316,25 @@ void AccessPage::takeNames() {
     takeSnapshot();
 }
 
+/// As one broker has them. Apache Kafka lists the setting, but hides its value.
+void AccessPage::takeSuperUsers() {
+    if (!isVisible() || !m_session->brokers() || m_access->rulesState() != PartState::Known)
+        return;
+    const auto& brokers = m_session->brokers()->brokers;
+    const auto up = std::ranges::find(brokers, models::session::BrokerState::Up, &models::session::Broker::state);
+    if (up == brokers.end())
+        return;
+    std::optional<QStringList> principals;
+    if (const auto settings = m_session->configs({models::client::ResourceKind::Broker, QString::number(up->id)}))
+        for (const auto& entry : settings->entries)
+            if (entry.name == u"super.users" && entry.value) {
+                principals.emplace();
+                for (const auto& each : entry.value->split(u';', Qt::SkipEmptyParts))
+                    principals->append(each.trimmed());
+            }
+    m_question->setSuperUsers(principals);
+}
+
 void AccessPage::takeSnapshot() {
     m_known = knownNames();
     const auto& snapshot = m_access->snapshot();
@@ -328,6 +348,7 @@ void AccessPage::takeSnapshot() {
             users.append({user, m_ruleIndex.rulesOfPrincipal.value(QStringLiteral("User:") + user.name),
                           m_access->rulesState() == PartState::Known});
     m_users->setRows(users);
+    takeSuperUsers();
     showRules();
     previewRemoval();
 }
@@ -434,7 +455,7 @@ shell::PageHeader AccessPage::header() const {
     if (users)
         header.actions = {m_export, m_deleteUser, m_password, m_addUser};
     else
-        header.actions = {m_export, m_delete, m_edit, m_add};
+        header.actions = {m_export, m_delete, m_edit, m_addUser, m_add};
     header.quiet = users ? QList<shell::Action*>{m_export, m_deleteUser} : QList<shell::Action*>{m_export, m_delete};
     if ((users ? m_userStack : m_ruleStack)->showsContent()) // an empty list has the button in its middle
         header.primary = users ? m_addUser : m_add;

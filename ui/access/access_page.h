@@ -53,6 +53,7 @@ private:
     void makeActions();
     void makeUserActions();
     void takeSnapshot(); ///< new rules or users
+    void takeSuperUsers();
     void takeNames();    ///< other topics or groups exist now
     void showRules();    ///< the question changed: other notes, another mark
     void refresh();      ///< actions, states, header

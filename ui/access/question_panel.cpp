@@ -55,7 +55,7 @@ QuestionPanel::QuestionPanel(QWidget* parent)
     m_sentence = new widgets::PlainLabel({}, this);
     m_sentence->setWordWrap(true);
     body()->addWidget(m_sentence);
-    m_reservation = new widgets::PlainLabel(reservation(), this, theme::Face::Small, theme::Ink::Secondary);
+    m_reservation = new widgets::PlainLabel(reservation(m_superUsers), this, theme::Face::Small, theme::Ink::Secondary);
     m_reservation->setWordWrap(true);
     body()->addWidget(m_reservation);
     const auto typed = [this] {
@@ -90,6 +90,12 @@ void QuestionPanel::setRules(const models::access::Evaluator& evaluator, const m
     m_host->setChoices(hosts);
     resourceChanged();
     reevaluate();
+}
+
+void QuestionPanel::setSuperUsers(const std::optional<QStringList>& principals) {
+    m_superUsers = principals;
+    m_reservation->setText(reservation(principals));
+    tell();
 }
 
 void QuestionPanel::resourceChanged() {
@@ -137,20 +143,25 @@ void QuestionPanel::focusQuestion() { m_principal->setFocus(Qt::ShortcutFocusRea
 void QuestionPanel::reevaluate() {
     m_decisions = isAsked() ? m_evaluator.decideAll(question()) : QList<models::access::Decision>();
     m_strip->setVisible(!m_decisions.isEmpty());
-    m_reservation->setVisible(!m_decisions.isEmpty());
+    m_reservation->setVisible(!question().name.isEmpty());
     m_strip->show(m_decisions);
     tell();
 }
 
 void QuestionPanel::tell() {
     const auto* decision = m_strip->current();
-    if (!isAsked() || decision == nullptr) {
-        m_sentence->setInk(theme::Ink::Secondary);
-        m_sentence->setText(tr("Enter a principal and a resource to see what it may do, and which ACL decides."));
-        return;
-    }
-    m_sentence->setInk(theme::Ink::Primary);
-    m_sentence->setText(sentenceFor(m_evaluator, question(), *decision));
+    const auto asked = question();
+    m_sentence->setInk(asked.name.isEmpty() ? theme::Ink::Secondary : theme::Ink::Primary);
+    if (asked.name.isEmpty())
+        m_sentence->setText(tr("Enter a resource to see who may use it. Add a principal to see which ACL decides."));
+    else if (!isAsked() || decision == nullptr)
+        m_sentence->setText(whoMay(m_evaluator, asked));
+    else if (m_superUsers && m_superUsers->contains(asked.principal))
+        m_sentence->setText(
+            tr("%1 is a super user and may do everything. The verdicts above are those of the ACLs alone.")
+                .arg(models::access::shown(asked.principal)));
+    else
+        m_sentence->setText(sentenceFor(m_evaluator, asked, *decision));
 }
 
 } // namespace ui::access

@@ -22,6 +22,8 @@ public:
 
     /// The rules that answer, and what can be chosen from. Keeps what was asked.
     void setRules(const models::access::Evaluator& evaluator, const models::access::KnownNames& known);
+    /// None: they are not known.
+    void setSuperUsers(const std::optional<QStringList>& principals);
     /// Asks; does not emit asked().
     void setQuestion(const models::access::Question& question);
     /// As it is typed; without a principal nothing is asked.
@@ -46,6 +48,7 @@ private:
     models::access::Evaluator m_evaluator;
     models::access::KnownNames m_known;
     QList<models::access::Decision> m_decisions;
+    std::optional<QStringList> m_superUsers;
     PrefixField* m_principal;
     PrefixField* m_host;
     QComboBox* m_resource;

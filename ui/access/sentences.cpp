@@ -22,6 +22,14 @@ QString what(const Question& question) {
 
 QString from(const Question& question) { return question.host.isEmpty() ? QString() : Text::tr(" from %1").arg(shown(question.host)); }
 
+QString someOf(const QStringList& names) {
+    constexpr qsizetype kNamedMax = 12;
+    const QString first = names.mid(0, kNamedMax).join(QStringLiteral(", "));
+    return names.size() <= kNamedMax
+               ? first
+               : Text::tr("%1 and %n more", nullptr, static_cast<int>(names.size() - kNamedMax)).arg(first);
+}
+
 } // namespace
 
 QString sentenceFor(const models::access::Evaluator& evaluator, const Question& question, const Decision& decision) {
@@ -58,8 +66,50 @@ QString sentenceFor(const models::access::Evaluator& evaluator, const Question& 
     return text;
 }
 
-QString reservation() {
-    return Text::tr("Super users have full access. Kafka does not report who they are.");
+QString whoMay(const models::access::Evaluator& evaluator, const Question& question) {
+    using models::client::AclOperation;
+    QStringList principals;
+    for (const int rule : evaluator.relevantRules(question))
+        principals.append(evaluator.rules()[rule].principal);
+    principals.removeDuplicates();
+    principals.sort();
+    auto operations = models::access::operationsOf(question.resource);
+    if (operations.contains(AclOperation::Read) || operations.contains(AclOperation::Write))
+        operations.removeIf([](auto each) { return each != AclOperation::Read && each != AclOperation::Write; });
+    QStringList lines;
+    for (const auto operation : std::as_const(operations)) {
+        QStringList allowed, denied;
+        bool everyone = false;
+        for (const auto& principal : std::as_const(principals)) {
+            const auto decision =
+                evaluator.decide({principal, question.host, question.resource, question.name}, operation);
+            const bool mostly = decision.verdict == Verdict::Allowed;
+            const bool any = principal == models::access::kAnyUser;
+            const QString name = any ? Text::tr("everyone") : shown(principal);
+            everyone = everyone || (any && mostly);
+            if (!decision.hostsThatDiffer.isEmpty())
+                allowed.append(Text::tr("%1 (from some hosts)").arg(name));
+            else
+                (mostly ? allowed : denied).append(name);
+        }
+        QString who = allowed.isEmpty() ? Text::tr("nobody") : someOf(allowed);
+        if (everyone && !denied.isEmpty())
+            who = Text::tr("%1, but not %2").arg(who, someOf(denied));
+        lines.append(Text::tr("%1: %2", "operation, principals").arg(models::access::nameOf(operation), who));
+    }
+    if (evaluator.nothingWritten(question.resource, question.name))
+        lines.append(Text::tr("No ACL exists for it, so everyone is allowed if the brokers run with "
+                              "allow.everyone.if.no.acl.found=true."));
+    return lines.join(u'\n');
+}
+
+QString reservation(const std::optional<QStringList>& superUsers) {
+    if (!superUsers)
+        return Text::tr("Super users have full access too. The brokers do not report who they are: see super.users in "
+                        "their configuration files.");
+    if (superUsers->isEmpty())
+        return Text::tr("There are no super users.");
+    return Text::tr("Super users have full access, whatever the ACLs say: %1.").arg(shown(someOf(*superUsers)));
 }
 
 } // namespace ui::access

@@ -7,7 +7,9 @@ namespace ui::access {
 
 /// "Write is denied by: Deny User:billing Write on Topic payments.eu. A denial wins over the 1 rule that would allow it."
 QString sentenceFor(const models::access::Evaluator& evaluator, const models::access::Question& question, const models::access::Decision& decision);
-/// What no answer can take into account.
-QString reservation();
+/// For a question without a principal: one line for each of the main operations, "Write: User:billing, User:shop".
+QString whoMay(const models::access::Evaluator& evaluator, const models::access::Question& question);
+/// What the ACLs do not say. `superUsers`: none where the brokers do not report them.
+QString reservation(const std::optional<QStringList>& superUsers);
 
 } // namespace ui::access

@@ -106,6 +106,25 @@ class AccessPageTest : public QObject {
 private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
 
+    void aTopicAloneTellsWhoMayUseIt() {
+        Rig rig;
+        auto nearby = topicRule(u"User:cron"_s, AclOperation::Write, u"orders"_s);
+        nearby.host = u"192.0.2.7"_s;
+        rig.cluster->rules = {
+            nearby, topicRule(u"User:shop"_s, AclOperation::All, u"ord"_s, AclPattern::Prefixed),
+            topicRule(u"User:*"_s, AclOperation::Read, u"orders"_s),
+            topicRule(u"User:guest"_s, AclOperation::Read, u"*"_s, AclPattern::Literal, AclPermission::Deny),
+            topicRule(u"User:other"_s, AclOperation::Write, u"payments"_s)};
+        QVERIFY(rig.show());
+        auto* panel = rig.page->findChild<ui::access::QuestionPanel*>();
+        fieldNamed<QLineEdit>(*panel, u"Name of the resource"_s)->setText(u"orders"_s);
+        QCOMPARE(panel->answer(), u"Read: everyone, User:cron, User:shop, but not User:guest\n"
+                                  "Write: User:cron (from some hosts), User:shop"_s);
+        panel->setSuperUsers(QStringList{u"User:admin"_s});
+        fieldNamed<QLineEdit>(*panel, u"Principal"_s)->setText(u"admin"_s);
+        QVERIFY(panel->answer().startsWith(u"User:admin is a super user"));
+    }
+
     void aQuestionIsAnsweredAndTheRuleNamed() {
         Rig rig;
         rig.cluster->rules = {topicRule(u"User:billing"_s, AclOperation::Write, u"pay"_s, AclPattern::Prefixed),
