@@ -81,7 +81,7 @@ if(SAMSA_BUILD_DESKTOP)
   target_compile_definitions(samsa-demo PRIVATE SAMSA_KNOWS_CONNECTIONS)
 
   samsa_ui_library(app_desktop
-    SOURCES desktop/check.cpp desktop/cluster_desk.cpp desktop/connection_desk.cpp desktop/interrupted_replays.cpp desktop/pages.cpp desktop/picture.cpp desktop/services.cpp desktop/state_socket.cpp desktop/time_places.cpp desktop/turn_probe.cpp desktop/welcome_page.cpp desktop/window.cpp desktop/schema_drop.cpp
+    SOURCES desktop/check.cpp desktop/cluster_desk.cpp desktop/connection_desk.cpp desktop/interrupted_replays.cpp desktop/page_commands.cpp desktop/pages.cpp desktop/picture.cpp desktop/services.cpp desktop/state_socket.cpp desktop/time_places.cpp desktop/turn_probe.cpp desktop/welcome_page.cpp desktop/window.cpp desktop/schema_drop.cpp
     LINKS app_cli app_signals ui_alerts ui_shell ui_overview ui_maintenance ui_topics ui_groups ui_messages ui_connections ui_localcluster ui_replay ui_deadletters ui_settings ui_access ui_schemas ui_audit
           models_base models_replay models_store models_connections models_audit models_changes models_session models_metrics models_groups models_localcluster models_secrets)
   find_package(Fontconfig REQUIRED)

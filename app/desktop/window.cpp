@@ -1,5 +1,6 @@
 #include "app/desktop/window.h"
 
+#include "app/desktop/page_commands.h"
 #include "app/desktop/schema_drop.h"
 #include "app/desktop/time_places.h"
 #include "ui/shell/error_text.h"
@@ -68,6 +69,7 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
         if (!showsAlertsOf(key))
             m_main->notify({problem, Tone::Bad, tr("Show"), show});
     });
+    connect(&services, &Services::throttleStuck, this, &Window::notifyStuckThrottle);
     connect(&services.demo, &localcluster::DemoLoad::ended, this, [this](const QString& problem) {
         if (!problem.isEmpty())
             m_main->notify({tr("Stopped producing sample data. %1").arg(problem), Tone::Bad});
@@ -117,10 +119,21 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
         return items;
     });
     m_main->palette().addSource([this](const QString& words, int) { return messagesAt(m_main->place(), words); });
+    m_main->palette().addCommands([this](const QString& words, int) {
+        return words.isEmpty() ? QList<ui::shell::PaletteItem>() : commandsOfOtherPages(*m_main, m_pages);
+    });
     refreshSidebar();
 }
 
 Window::~Window() = default;
+
+void Window::notifyStuckThrottle(const QString& key, const QString& why) {
+    const QString name = m_services.session(key)->name();
+    const auto show = [this, key] {
+        m_main->go({key, QStringLiteral("brokers"), {}, {{QStringLiteral("show"), QStringLiteral("moves")}}});
+    };
+    m_main->notify({tr("Could not remove the throttle on %1: %2").arg(name, why), Tone::Bad, tr("Show"), show});
+}
 
 void Window::start(const std::optional<Location>& place) {
     refreshSidebar();

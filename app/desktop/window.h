@@ -32,6 +32,7 @@ private:
     void arrive(const QString& name); ///< a local cluster serves: connect, show, start the load if it was asked for
     void refreshSidebar();
     void notifyAlert(const QString& key, const models::alerts::Event& event);
+    void notifyStuckThrottle(const QString& key, const QString& why);
     [[nodiscard]] bool showsAlertsOf(const QString& key) const;
     void fillClusterMenu(QMenu* menu, const QString& key);
 

@@ -1,4 +1,5 @@
 // The whole window on a real local broker: selections, the audit page, disk notices and closing.
+#include "app/desktop/page_commands.h"
 #include "models/changes/change_service.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/test_registry.h"
@@ -99,6 +100,33 @@ private slots:
         m_desk->main().go({m_key, u"audit"_s, {}, {}});
         approve("audit.undo");
         QTRY_COMPARE_WITH_TIMEOUT(cluster()->groups()->groups.size(), 2, kWaitMs);
+    }
+
+    void thePaletteFindsTheCommandsOfOtherPages() {
+        const auto fromOverview = [this](const QString& words) {
+            m_desk->main().go({m_key, u"overview"_s, {}, {}});
+            auto items = m_desk->main().palette().itemsFor(words, u"overview"_s);
+            items.removeIf([](const auto& item) { return !item.run; });
+            return items;
+        };
+        fromOverview(u">add quota"_s).value(0).run();
+        QTRY_VERIFY_WITH_TIMEOUT(m_desk->dialog() && m_desk->dialog()->accessibleName() == u"Add quota", kWaitMs);
+        m_desk->dialog()->dismiss();
+        fromOverview(u"delete topic"_s).value(0).run();
+        QCOMPARE(m_desk->main().place().kind, u"topics"_s);
+        QVERIFY(!m_desk->dialog());
+
+        // Each is a command of the page that it names.
+        m_desk->main().go({m_key, u"overview"_s, {}, {}});
+        ui::shell::PageRegistry pages;
+        app::desktop::registerPages(pages, *m_desk->services);
+        for (const auto& item : app::desktop::commandsOfOtherPages(m_desk->main(), pages)) {
+            const auto kind =
+                std::ranges::find(pages.entries(), item.note, [](const auto& page) { return page.title; })->kind;
+            m_desk->main().go({m_key, kind, {}, {}});
+            QVERIFY2(std::ranges::count(m_desk->window->actions().actionsIn(kind), item.text, &QAction::text) == 1,
+                     qPrintable(item.text));
+        }
     }
 
     void aKilledImportIsOffered_data() {

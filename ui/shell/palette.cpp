@@ -216,6 +216,9 @@ QList<PaletteItem> Palette::itemsFor(const QString& typed, const QString& contex
         for (const auto& source : m_sources)
             for (auto& item : source(words, kItemsMax))
                 consider(std::move(item), 30);
+    for (const auto& source : m_commands)
+        for (auto& item : source(words, kItemsMax))
+            consider(std::move(item), -10);
     for (Action* action : m_actions.actionsIn(context)) {
         PaletteItem item;
         item.kind = tr("Do");
@@ -255,6 +258,8 @@ void Palette::take(int row) {
     dismiss();
     if (item.action)
         item.action->trigger();
+    else if (item.run)
+        item.run();
     else if (!item.location.isEmpty())
         emit chosen(item.location);
 }

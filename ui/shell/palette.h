@@ -18,6 +18,7 @@ struct PaletteItem {
     Location location = {};
     QPointer<Action> action = {};
     bool enabled = true;
+    std::function<void()> run = {}; ///< instead of a location or an action
 };
 
 /// What a source gives: at most `max` items that may match; the palette sorts and cuts.
@@ -32,6 +33,8 @@ class Palette : public QWidget {
 public:
     Palette(ActionRegistry& actions, QWidget* window);
     void addSource(PaletteSource source) { m_sources.append(std::move(source)); }
+    /// Like a source, but its items are commands: they are also found after ">".
+    void addCommands(PaletteSource source) { m_commands.append(std::move(source)); }
     /// `context` is the kind of the shown page: its actions come first.
     void open(const QString& context, const QString& words = {});
     void dismiss();
@@ -57,6 +60,7 @@ private:
     class Delegate;
     ActionRegistry& m_actions;
     QList<PaletteSource> m_sources;
+    QList<PaletteSource> m_commands;
     QString m_context;
     Panel* m_panel;
     QLineEdit* m_words;
