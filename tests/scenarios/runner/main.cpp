@@ -46,10 +46,12 @@ int main(int argc, char** argv) {
     int failed = 0;
     for (const auto& file : files) {
         try {
-            const auto commands = parseFile(file);
+            auto commands = parseFile(file);
             Scenario scenario(host, port, fmt::format("-{:06x}", std::random_device{}() & 0xFFFFFFU), admin);
             bool good = !commands.empty();
-            for (const auto& command : commands) {
+            for (auto& command : commands) {
+                if (!command.expectedSince44.empty() && scenario.isKafka44OrLater())
+                    command.expected = command.expectedSince44;
                 std::vector<std::string> got;
                 try {
                     got = scenario.run(command);

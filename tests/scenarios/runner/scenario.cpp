@@ -28,6 +28,10 @@ std::vector<Command> parseFile(const std::string& path) {
     for (int line = 1; std::getline(file, text); ++line) {
         if (text.empty() || text[0] == '#')
             continue;
+        if (constexpr std::string_view kSince44 = "4.4> "; text.starts_with(kSince44) && !commands.empty()) {
+            commands.back().expectedSince44.push_back(text.substr(kSince44.size()));
+            continue;
+        }
         if (text[0] == '>') {
             if (commands.empty())
                 throw ScenarioError(fmt::format("line {}: an answer before the first command", line));

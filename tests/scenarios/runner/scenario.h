@@ -23,6 +23,7 @@ struct Command {
     int line = 0;
     std::vector<std::string> words;
     std::vector<std::string> expected;
+    std::vector<std::string> expectedSince44; ///< where Apache Kafka 4.4 answers differently
 };
 
 /// Throws ScenarioError for a file that cannot be read.
@@ -38,6 +39,8 @@ public:
     }
     /// What the cluster answered, as lines.
     std::vector<std::string> run(const Command& command);
+    /// By the newest metadata.version that a broker supports.
+    bool isKafka44OrLater();
 
 private:
     struct Options {

@@ -38,6 +38,17 @@ std::string withoutNodes(const std::string& message) {
 
 } // namespace
 
+bool Scenario::isKafka44OrLater() {
+    constexpr std::int16_t kLastLevelOf43 = 30;
+    const auto features = askFeatures(admin()).supportedFeatures;
+    const bool apache = std::ranges::any_of(features, [](const auto& feature) {
+        return feature.name == "share.version" && feature.maxVersion > 0; // our engine has 4.4's levels, but not this
+    });
+    return apache && std::ranges::any_of(features, [](const auto& feature) {
+               return feature.name == "metadata.version" && feature.maxVersion > kLastLevelOf43;
+           });
+}
+
 /// NAME: what the asked broker says of it.
 Scenario::Lines Scenario::describeFeature(const Command& command) {
     const std::string& feature = command.words.at(1);
