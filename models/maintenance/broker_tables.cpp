@@ -102,10 +102,13 @@ PlainTable directoryTable(const BrokerReport& report) {
     for (const auto& [id, directories] : report.directories.asKeyValueRange()) {
         const QString prefix = QString::number(id) + u':';
         if (!directories)
-            table.rows.append(
-                {prefix,
-                 {idCell(id), stateCell(Text::tr("not known: %1").arg(directories.error().why), CellState::Quiet),
-                  unknown, unknown, unknown, unknown}});
+            table.rows.append({prefix,
+                               {idCell(id),
+                                stateCell(directories.error().code == ErrorCode::NotAuthorized
+                                              ? Text::tr("not known: the login needs Describe on the cluster")
+                                              : Text::tr("not known: %1").arg(directories.error().why),
+                                          CellState::Quiet),
+                                unknown, unknown, unknown, unknown}});
         for (const auto& each : directoriesOf(report, id)) {
             if (each.offline)
                 table.rows.append({prefix + each.path,

@@ -250,6 +250,8 @@ shell::PageHeader BrokersPage::header() const {
 
 QStringList BrokersPage::status() const {
     QStringList parts;
+    if (cluster()->hasLimitedAccess())
+        parts.append(tr("limited access: replicas of hidden topics are not counted"));
     if (m_content.progress.bytesLeft > 0)
         parts.append(tr("%1 left to copy").arg(models::format::bytes(m_content.progress.bytesLeft)));
     if (const auto rate = throttle())

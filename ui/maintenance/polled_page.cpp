@@ -28,10 +28,11 @@ PolledPage::PolledPage(QString kind, models::maintenance::Poller::Question quest
     , m_poller(new models::maintenance::Poller(session, std::move(question), this)) {
     auto* content = new QWidget(this);
     m_cards = widgets::pageLayout(content);
-    m_cards->setContentsMargins({});
     m_stack = new widgets::StateStack(content, this);
     m_stack->state()->asCard();
-    widgets::pageLayout(this)->addWidget(m_stack);
+    auto* whole = new QVBoxLayout(this);
+    whole->setContentsMargins({});
+    whole->addWidget(m_stack);
     const auto refresh = [this] {
         m_session->refresh();
         m_poller->refresh();

@@ -26,6 +26,8 @@ PlainTableView::PlainTableView(const QString& name, const models::PlainTable& ta
             look.pill = cell.state == CellState::Error     ? theme::Tone::Bad
                         : cell.state == CellState::Warning ? theme::Tone::Warn
                                                            : theme::Tone::Info;
+        else if (cell.text.startsWith(u'/')) // paths differ at their ends, and this face is cut in the middle
+            look.face = theme::Face::Mono;
         else if (index.column() == 0)
             look.face = theme::Face::Medium;
         return look;

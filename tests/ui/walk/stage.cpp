@@ -240,7 +240,9 @@ void Stage::fill() {
             session::Group group;
             group.id = i == 0 ? hostileGroup() : u"group-%1"_s.arg(i, 5, 10, QLatin1Char('0'));
             group.state = i % 3 == 0 ? u"Stable"_s : u"PreparingRebalance"_s;
-            group.type = u"Classic"_s;
+            group.type = QStringList{u"Classic"_s, u"streams"_s, u"share"_s, u"consumer"_s, u"connect"_s}[i % 5];
+            if (i == 1)
+                group.topology = {{u"0"_s, {longTopic()}, {u"counts-repartition"_s}, {u"counts-changelog"_s}}};
             group.assignor = u"cooperative-sticky"_s;
             group.coordinator = 1 + i % 9;
             group.lag = 48'812'975;

@@ -9,6 +9,7 @@
 #include "ui/localcluster/close_dialog.h"
 #include "ui/localcluster/start_cluster_dialog.h"
 #include "ui/localcluster/users_dialog.h"
+#include "ui/maintenance/brokers_page.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
 #include "ui/theme/style.h"
@@ -71,6 +72,13 @@ std::function<void(Stage&)> press(const char* action) {
     };
 }
 
+std::function<void(Stage&)> detailsOf(const char* group) {
+    return [group](Stage& stage) {
+        stage.go(u"groups"_s, QLatin1String(group));
+        press("groups.details")(stage);
+    };
+}
+
 QWidget* overIn(QWidget& main) {
     QWidget* top = nullptr; // a dialog may have opened another
     for (auto* dialog : main.findChildren<ui::widgets::Dialog*>(Qt::FindDirectChildrenOnly))
@@ -89,6 +97,17 @@ const QList<Over>& overs() {
         {"purge", "topics", true, press("topics.purge")},
         {"one setting of many topics", "topics", true, press("topics.setting")},
         {"move partitions", "topics", true, press("topics.move")},
+        {"move partitions of a broker", "brokers", false, press("brokers.move")},
+        {"set a throttle", "brokers", false, press("brokers.throttle")},
+        {"move replicas", "brokers", false,
+         [](Stage& stage) {
+             for (auto* table : stage.main().page()->findChildren<ui::widgets::TableView*>())
+                 if (table->accessibleName() == ui::maintenance::BrokersPage::tr("Log directories"))
+                     table->selectKey(u"1:/data/a"_s);
+             press("brokers.moveReplicas")(stage);
+         }},
+        {"topology of a streams group", "groups", false, detailsOf("group-00001")},
+        {"deliveries of a share group", "groups", false, detailsOf("group-00002")},
         {"add a quota", "quotas", false, press("quotas.add")},
         {"edit a setting", "topics", true,
          [](Stage& stage) {
