@@ -32,7 +32,8 @@ QString timed(const QString& text, qint64 sinceMs, qint64 nowMs) {
 }
 
 bool hasNoOffsets(const Group& group) {
-    return group.partitions.isEmpty() && !group.error && group.silentSinceMs == 0;
+    return group.partitions.isEmpty() && group.lag < 0 && !group.error && group.silentSinceMs == 0 &&
+           groupHealth(group) <= GroupHealth::Fine;
 }
 
 } // namespace

@@ -38,7 +38,7 @@ QuotasPage::QuotasPage(shell::PageContext& context, models::session::ClusterSess
                          shell::Safety::Changes, [this] { removeSelected(); });
     auto* card = new widgets::Card(this);
     m_table = new widgets::PlainTableView(tr("Quotas"), quotaTable({}),
-                                          {{u"entity"_s, 150},
+                                          {{u"entity"_s, 120},
                                            {u"producer_byte_rate"_s, 136},
                                            {u"consumer_byte_rate"_s, 136},
                                            {u"controller_mutation_rate"_s, 140}},

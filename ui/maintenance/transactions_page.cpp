@@ -47,6 +47,8 @@ TransactionsPage::TransactionsPage(shell::PageContext& context, models::session:
         auto* card = new widgets::Card(title, note, this);
         auto* view = new widgets::PlainTableView(
             title, table, {{u"id"_s, 160}, {u"state"_s, 136}, {u"partitions"_s, 170}}, u"partitions"_s, card);
+        view->setNarrow({{u"id"_s, 140}, {u"state"_s, 136}, {u"partitions"_s, 170}},
+                        {u"timeout"_s, u"epoch"_s, u"producer"_s});
         card->body()->addWidget(view, 1);
         cards()->addWidget(card, 1);
         connect(m_search, &widgets::SearchField::searched, view, &widgets::TableView::setFilterText);

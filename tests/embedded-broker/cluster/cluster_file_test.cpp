@@ -383,6 +383,7 @@ private slots:
         event.status.nodes.push_back({.id = 2,
                                       .port = 1,
                                       .logDirectory = {},
+                                      .logDirectories = {},
                                       .logFile = {},
                                       .propertiesFile = {},
                                       .lastExit = "ended",

@@ -137,7 +137,7 @@ private slots:
         m_rig->changes.planUndo(m_rig->audit.find({.kind = u"MovePartitions"_s}).result().value().last(), this,
                                 [&](const auto& plan) { back = plan; });
         EVENTUALLY(back);
-        QVERIFY2(*back, qPrintable(back->error().toString()));
+        QVERIFY2(*back, *back ? "" : qPrintable(back->error().toString()));
         QVERIFY(undo(move));
         EVENTUALLY(stateOf(topic).replicas == before);
         EVENTUALLY(offset(topic, client::OffsetAt::Latest) == 16);
@@ -153,10 +153,12 @@ private slots:
         for (int i = 0; i < 16; ++i)
             EVENTUALLY(m_raw->produce(topic, m_nowMs, 900'000));
         const client::ConfigResource leader{client::ResourceKind::Broker, QString::number(stateOf(topic).leader)};
-        QVERIFY(m_rig->apply(ThrottleMoves{0}) || m_rig->notices.last().contains(u"no throttle is set"));
         QVERIFY(m_rig->apply(
             AlterConfig{{client::ResourceKind::Topic, topic}, {{ConfigChange::Op::Set, replicas, u"7:7"_s}}}));
-        QVERIFY(m_rig->apply(AlterConfig{leader, {{ConfigChange::Op::Set, leaderRate, u"777"_s}}}));
+        const QString theirs = unique("theirs"); // throttled while no keeper listens, as by another tool
+        QVERIFY(create(theirs) &&
+                m_rig->apply(MovePartitions{MovePartitions::Goal::ReplicationFactor, 3, {theirs}, 777}));
+        EVENTUALLY(m_admin->maintenance().moves().value().isEmpty() && setting(leader, leaderRate) == u"777");
 
         const auto stopNoting = qScopeGuard([this] { m_rig->changes.setThrottleNote({}); });
         auto keeper = std::make_unique<ThrottleKeeper>(&m_rig->session, &m_rig->changes, m_rig->database);
@@ -176,9 +178,11 @@ private slots:
         m_rig->session.setReadOnly(false);
         EVENTUALLY(removed.size() == 1);
         EVENTUALLY(setting(topic, replicas) == u"7:7" && setting(leader, leaderRate) == u"777");
-        EVENTUALLY(setting(leader, followerRate) == u"?");
+        EVENTUALLY(setting(leader, followerRate) == u"777");
+        QVERIFY(setting(theirs, replicas).startsWith(u"0:"));
         const auto entry = m_rig->audit.newest({}, 1).result().value().first();
-        QVERIFY(entry.kind == u"ThrottleMoves" && entry.command.contains(u"--delete-config "_s + followerRate));
+        QVERIFY(entry.kind == u"ThrottleMoves" &&
+                entry.command.contains(u"--delete-config follower.replication.throttled.replicas"));
         QVERIFY(m_rig->apply(ThrottleMoves{0}));
     }
 
@@ -371,7 +375,7 @@ private slots:
         EVENTUALLY(deliveries().first == 1 && deliveries().count >= 1);
         for (const auto& change : {Change(DeleteTopic{name}), Change(DeleteRecords{name, {}})}) {
             QStringList warnings;
-            m_rig->changes.plan(change, this, [&](const auto& plan) { warnings = plan.value().warnings << QString(); });
+            m_rig->changes.plan(change, this, [&](const auto& plan) { warnings = plan.value().warnings; });
             EVENTUALLY(!warnings.isEmpty());
             QVERIFY(warnings.first().endsWith(u"read it: "_s + name));
         }

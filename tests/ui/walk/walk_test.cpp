@@ -6,6 +6,7 @@
 #include "tests/ui/walk/stage.h"
 #include "ui/changes/settings_editor.h"
 #include "ui/charts/time_chart.h"
+#include "ui/groups/protocol_dialog.h"
 #include "ui/localcluster/close_dialog.h"
 #include "ui/localcluster/start_cluster_dialog.h"
 #include "ui/localcluster/users_dialog.h"
@@ -72,13 +73,6 @@ std::function<void(Stage&)> press(const char* action) {
     };
 }
 
-std::function<void(Stage&)> detailsOf(const char* group) {
-    return [group](Stage& stage) {
-        stage.go(u"groups"_s, QLatin1String(group));
-        press("groups.details")(stage);
-    };
-}
-
 QWidget* overIn(QWidget& main) {
     QWidget* top = nullptr; // a dialog may have opened another
     for (auto* dialog : main.findChildren<ui::widgets::Dialog*>(Qt::FindDirectChildrenOnly))
@@ -106,8 +100,19 @@ const QList<Over>& overs() {
                      table->selectKey(u"1:/data/a"_s);
              press("brokers.moveReplicas")(stage);
          }},
-        {"topology of a streams group", "groups", false, detailsOf("group-00001")},
-        {"deliveries of a share group", "groups", false, detailsOf("group-00002")},
+        {"topology of a streams group", "groups", false,
+         [](Stage& stage) {
+             stage.go(u"groups"_s, u"group-00001"_s);
+             press("groups.details")(stage);
+         }},
+        {"deliveries of a share group", "groups", false,
+         [](Stage& stage) {
+             auto* idle = new models::session::ClusterSession({}, &stage.main()); // a connected one would be asked
+             models::session::Group group;
+             group.id = Stage::hostileGroup();
+             group.type = u"share"_s;
+             (new ui::groups::ProtocolDialog(idle, group, &stage.main()))->open();
+         }},
         {"add a quota", "quotas", false, press("quotas.add")},
         {"edit a setting", "topics", true,
          [](Stage& stage) {
