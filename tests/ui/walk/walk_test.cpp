@@ -6,9 +6,11 @@
 #include "tests/ui/walk/stage.h"
 #include "ui/changes/settings_editor.h"
 #include "ui/charts/time_chart.h"
+#include "ui/groups/protocol_dialog.h"
 #include "ui/localcluster/close_dialog.h"
 #include "ui/localcluster/start_cluster_dialog.h"
 #include "ui/localcluster/users_dialog.h"
+#include "ui/maintenance/brokers_page.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
 #include "ui/theme/style.h"
@@ -89,6 +91,28 @@ const QList<Over>& overs() {
         {"purge", "topics", true, press("topics.purge")},
         {"one setting of many topics", "topics", true, press("topics.setting")},
         {"move partitions", "topics", true, press("topics.move")},
+        {"move partitions of a broker", "brokers", false, press("brokers.move")},
+        {"set a throttle", "brokers", false, press("brokers.throttle")},
+        {"move replicas", "brokers", false,
+         [](Stage& stage) {
+             for (auto* table : stage.main().page()->findChildren<ui::widgets::TableView*>())
+                 if (table->accessibleName() == ui::maintenance::BrokersPage::tr("Log directories"))
+                     table->selectKey(u"1:/data/a"_s);
+             press("brokers.moveReplicas")(stage);
+         }},
+        {"topology of a streams group", "groups", false,
+         [](Stage& stage) {
+             stage.go(u"groups"_s, u"group-00001"_s);
+             press("groups.details")(stage);
+         }},
+        {"deliveries of a share group", "groups", false,
+         [](Stage& stage) {
+             auto* idle = new models::session::ClusterSession({}, &stage.main()); // a connected one would be asked
+             models::session::Group group;
+             group.id = Stage::hostileGroup();
+             group.type = u"share"_s;
+             (new ui::groups::ProtocolDialog(idle, group, &stage.main()))->open();
+         }},
         {"add a quota", "quotas", false, press("quotas.add")},
         {"edit a setting", "topics", true,
          [](Stage& stage) {
