@@ -111,7 +111,8 @@ std::string referencePage() {
                        "range. This page is printed by\n`samsa-broker --settings`.\n\n| set | with |\n|---|---|\n| "
                        "brokers of a cluster, while it is down | `samsa cluster up NAME --set KEY=VALUE` |\n| topics, "
                        "groups and brokers, while they run | the window, or Kafka's `kafka-configs.sh --alter` |\n\nA "
-                       "misspelled name or an invalid value is rejected before anything is created or changed.\n";
+                       "misspelled name or an invalid value is rejected before anything is created or changed.\n\n"
+                       "The defaults are Kafka's. A local cluster [overrides a few](first-steps.md#local-clusters).\n";
     add(page, Scope::Topic, "Topics", "A topic uses the broker default unless it has its own value.", true);
     add(page, Scope::Broker, "Brokers",
         "`restart` settings are read from the properties file when the broker starts. `while running` settings can "
