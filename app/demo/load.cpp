@@ -118,8 +118,7 @@ private:
             rd_kafka_mem_free(m_producer.get(), id);
         }
         if (m_options.mayWrite)
-            if (auto allowed = m_options.mayWrite(cluster); !allowed)
-                return allowed;
+            TRY(m_options.mayWrite(cluster));
         const Properties shared = common();
         return onlyOwnOnes(m_producer.get(), {&shared, &m_options.properties}, kTopics, kGroups);
     }

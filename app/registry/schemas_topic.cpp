@@ -161,11 +161,9 @@ broker::Result<std::int64_t> SchemasTopic::append(std::span<const Entry> entries
 broker::Result<std::int64_t> SchemasTopic::read(const std::function<void(const Entry&)>& take) {
     // Whatever was sent before, and may still be on its way to the replicas, stands before this.
     const Entry noop = Subjects::noopEntry();
-    const auto end = append({&noop, 1});
-    if (!end)
-        return std::unexpected(end.error());
-    if (*end == 0)
-        return *end;
+    const auto end = TRY(append({&noop, 1}));
+    if (end == 0)
+        return end;
     auto conf = TRY(demo::makeConf({&kNear, &kConsumer, &m_client}));
     const auto client = TRY(demo::makeClient(RD_KAFKA_CONSUMER, std::move(conf)));
     const Topic topic(rd_kafka_topic_new(client.get(), kName, nullptr));
@@ -176,7 +174,7 @@ broker::Result<std::int64_t> SchemasTopic::read(const std::function<void(const E
                     fmt::format("{} cannot be read: {}", kName, rd_kafka_err2str(rd_kafka_last_error())));
     auto heard = Clock::now();
     std::optional<broker::Error> failed;
-    for (std::int64_t next = 0; next <= *end && !failed;) {
+    for (std::int64_t next = 0; next <= end && !failed;) {
         const demo::MessagePtr message(rd_kafka_consume(topic.get(), 0, 100));
         if (!message) {
             if (Clock::now() - heard > kReadTimeout)
@@ -205,7 +203,7 @@ broker::Result<std::int64_t> SchemasTopic::read(const std::function<void(const E
     rd_kafka_consume_stop(topic.get(), 0);
     if (failed)
         return std::unexpected(*failed);
-    return *end;
+    return end;
 }
 
 } // namespace app::registry

@@ -53,10 +53,8 @@ int failed(const Error& error) {
 Result<client::ClientConfig> configOf(const std::string& servers, const std::string& file, const QString& option) {
     client::ClientConfig config;
     if (!file.empty()) {
-        auto read = client::readPropertiesFile(QString::fromStdString(file));
-        if (!read)
-            return read;
-        config = std::move(*read);
+        auto read = TRY(client::readPropertiesFile(QString::fromStdString(file)));
+        config = std::move(read);
     }
     if (!servers.empty())
         config.bootstrapServers = QString::fromStdString(servers);

@@ -143,10 +143,8 @@ QString progressLine(const SearchProgress& progress) {
 Result<client::ClientConfig> configOf(const Request& request) {
     client::ClientConfig config;
     if (!request.propertiesFile.empty()) {
-        auto read = client::readPropertiesFile(QString::fromStdString(request.propertiesFile));
-        if (!read)
-            return read;
-        config = std::move(*read);
+        auto read = TRY(client::readPropertiesFile(QString::fromStdString(request.propertiesFile)));
+        config = std::move(read);
     }
     if (!request.servers.empty())
         config.bootstrapServers = QString::fromStdString(request.servers);

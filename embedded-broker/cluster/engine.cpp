@@ -165,14 +165,13 @@ Result<Command> nodeCommand(const ClusterFile& file, const NodePlan& node, const
 Result<std::optional<Command>> formatCommand(const ClusterFile& file, const NodePlan& node, const ClusterPaths& paths) {
     if (file.engine == Engine::Samsa || ::access((paths.logDirectory(node.id) + "/meta.properties").c_str(), F_OK) == 0)
         return std::optional<Command>{};
-    auto argv = javaCommand(file, paths, node.id,
-                            {"kafka.tools.StorageTool", "format", "-t", file.clusterId, "-c", paths.properties(node.id)});
-    if (!argv)
-        return std::unexpected(argv.error());
+    auto argv =
+        TRY(javaCommand(file, paths, node.id,
+                        {"kafka.tools.StorageTool", "format", "-t", file.clusterId, "-c", paths.properties(node.id)}));
     if (file.secure) // arguments from a file: a password on a command line is everybody's
-        argv->push_back("@" + SecretPaths{paths.directory}.scramUsers());
-    argv->insert(argv->begin() + 1, {"-XX:TieredStopAtLevel=1"});
-    return std::optional<Command>{Command{.argv = std::move(*argv), .extraEnvironment = {}, .readyFd = 3}};
+        argv.push_back("@" + SecretPaths{paths.directory}.scramUsers());
+    argv.insert(argv.begin() + 1, {"-XX:TieredStopAtLevel=1"});
+    return std::optional<Command>{Command{.argv = std::move(argv), .extraEnvironment = {}, .readyFd = 3}};
 }
 
 bool reportsReady(Engine engine, std::string_view text) {

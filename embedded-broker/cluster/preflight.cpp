@@ -190,8 +190,7 @@ Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, Clust
     }
     if (spec.listen) {
         auto wanted = TRY(parseListen(*spec.listen));
-        if (auto placed = placeListeners(std::move(wanted), file, false); !placed)
-            return placed;
+        TRY(placeListeners(std::move(wanted), file, false));
         changed = changed || file.listeners != before.listeners;
     }
     // The supervisor of a running cluster does this itself, and leaves the brokers alone.

@@ -37,12 +37,10 @@ Result<void> checkSettings(const ClusterFile& file, const ClusterPaths& paths) {
     // The first node has both roles, the last one perhaps not. Passwords are not made yet, and not judged.
     const ClusterSecrets secrets{.users = {{.name = kAdminUser, .password = "-"}}, .brokerPassword = "-"};
     for (const auto* node : {&file.nodes.front(), &file.nodes.back()}) {
-        const auto said = outputOf({programPath("SAMSA_BROKER", "samsa-broker"), "--check", "/dev/stdin"},
-                                   nodeProperties(file, *node, paths, securityProperties(file, paths, secrets)));
-        if (!said)
-            return std::unexpected(said.error());
-        if (!said->succeeded)
-            return fail(ErrorCode::InvalidArgument, said->lastLine());
+        const auto said = TRY(outputOf({programPath("SAMSA_BROKER", "samsa-broker"), "--check", "/dev/stdin"},
+                                       nodeProperties(file, *node, paths, securityProperties(file, paths, secrets))));
+        if (!said.succeeded)
+            return fail(ErrorCode::InvalidArgument, said.lastLine());
         if (file.nodes.front().controller == file.nodes.back().controller)
             break;
     }

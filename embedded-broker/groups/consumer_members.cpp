@@ -64,8 +64,7 @@ GroupResult<ConsumerStatus> ConsumerMembers::serve(const ConsumerHeartbeat& requ
     const std::string& groupId = request.groupId;
     const std::string& memberId = request.memberId;
     const ConsumerGroup* existing = m_seams.store.find(groupId);
-    if (const auto admitted = existing ? admit(*existing, request) : createGroup(request); !admitted)
-        return std::unexpected(admitted.error());
+    TRY(existing ? admit(*existing, request) : createGroup(request));
     if (request.epoch == kJoinEpoch)
         replaceStaticMember(groupId, {memberId, request.instanceId});
 
@@ -95,8 +94,7 @@ GroupResult<void> ConsumerMembers::createGroup(const ConsumerHeartbeat& request)
     if (classic && !classic->members().empty())
         return upgrade(*classic, request);
     const ConsumerGroup empty;
-    if (auto admitted = admit(empty, request); !admitted)
-        return admitted;
+    TRY(admit(empty, request));
     if (classic) {
         m_seams.store.stage(groupTombstone(request.groupId));
         m_seams.replaceClassic(ClassicGroup(request.groupId, m_seams.scheduler.wallNow()));
@@ -115,8 +113,7 @@ GroupResult<void> ConsumerMembers::admit(const ConsumerGroup& group, const Consu
         return refusal(GroupError::GroupMaxSizeReached,
                        fmt::format("The group is full: group.consumer.max.size is {}.", m_config.consumer.maxSize));
     if (request.epoch != kJoinEpoch) {
-        if (auto known = requireMember(group, request); !known)
-            return known;
+        TRY(requireMember(group, request));
         const CurrentAssignment& current = group.member(request.memberId)->current;
         if (!acceptsEpoch(current, request.epoch, request.owned))
             return refusal(GroupError::FencedMemberEpoch,
@@ -152,8 +149,7 @@ void ConsumerMembers::replaceStaticMember(const std::string& groupId, const Memb
 
 GroupResult<ConsumerStatus> ConsumerMembers::leave(const ConsumerHeartbeat& request) {
     const ConsumerGroup& group = groupOf(request.groupId);
-    if (const auto known = requireMember(group, request); !known)
-        return std::unexpected(known.error());
+    TRY(requireMember(group, request));
     if (request.epoch == kStaticLeaveEpoch) {
         CurrentAssignment current = group.member(request.memberId)->current;
         current.epoch = kStaticLeaveEpoch;

@@ -54,8 +54,7 @@ GroupResult<void> ConsumerMembers::upgrade(const ClassicGroup& classic, const Co
     const auto group = toConsumerGroup(classic, m_seams.cluster);
     if (!group)
         return impossible(group.error());
-    if (auto admitted = admit(*group, request); !admitted)
-        return admitted;
+    TRY(admit(*group, request));
 
     log::info("groups", "group {} is upgraded to the consumer protocol", groupId);
     const bool wasRebalancing = !classic.isIn(GroupState::Stable); // then its assignment may be incomplete

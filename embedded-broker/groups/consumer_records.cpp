@@ -136,18 +136,14 @@ void applyTombstone(ConsumerGroup& group, const RegexKey& key) {
 
 template <class Key, class Value>
 Result<bool> applyAs(ConsumerGroupMap& groups, protocol::Reader& keyBody, const std::optional<Slice>& bytes) {
-    const auto key = Key::decode(keyBody, 0);
-    if (!key)
-        return std::unexpected(key.error());
+    const auto key = TRY(Key::decode(keyBody, 0));
     if (bytes) {
-        const auto value = protocol::decodeCoordinatorValue<Value>(*bytes);
-        if (!value)
-            return std::unexpected(value.error());
-        applyValue(groups[key->groupId], *key, *value);
+        const auto value = TRY(protocol::decodeCoordinatorValue<Value>(*bytes));
+        applyValue(groups[key.groupId], key, value);
     } else if constexpr (std::is_same_v<Key, EpochKey>) {
-        groups.erase(key->groupId);
-    } else if (const auto found = groups.find(key->groupId); found != groups.end()) {
-        applyTombstone(found->second, *key);
+        groups.erase(key.groupId);
+    } else if (const auto found = groups.find(key.groupId); found != groups.end()) {
+        applyTombstone(found->second, key);
     }
     return true;
 }

@@ -76,17 +76,15 @@ std::expected<ConsumerGroup, std::string> toConsumerGroup(const ClassicGroup& cl
         const auto subscription = readSubscription(member.protocols.front().metadata, cluster);
         if (!subscription)
             return std::unexpected("a member's subscription is malformed");
-        const auto assigned = readAssignment(member.assignment, cluster);
-        if (!assigned)
-            return std::unexpected(assigned.error());
+        const auto assigned = TRY(readAssignment(member.assignment, cluster));
         CurrentAssignment current{classic.generation(), classic.generation(), MemberState::Stable, {}, {}};
-        for (const auto& partition : *assigned) {
+        for (const auto& partition : assigned) {
             if (group.isOwned(partition))
                 return std::unexpected("its assignor gives a partition to several members");
             current.assigned.emplace(partition, current.epoch);
         }
         group.setCurrent(memberId, std::move(current));
-        group.setTarget(memberId, *assigned);
+        group.setTarget(memberId, assigned);
         group.setMetadata(memberId, {.instanceId = member.groupInstanceId,
                                      .rackId = subscription->rackId,
                                      .clientId = member.clientId,

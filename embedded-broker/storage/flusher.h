@@ -190,7 +190,7 @@ private:
     std::uint64_t m_trickle = 1;
     std::size_t m_trickleLogs = 0;
     bool m_trickleRunning = false;
-    Instant m_lastDue{};                       ///< the latest turn that was given to a log that can wait
+    Instant m_lastDue{};               ///< the latest turn that was given to a log that can wait
     Instant m_journalNext{};           ///< the next job does not start before
     bool m_journalFillRunning = false; ///< or was until a moment ago
     std::uint64_t m_journalBytes = 0;  ///< written since its next file got zeros

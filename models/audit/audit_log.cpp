@@ -92,10 +92,9 @@ QFuture<Result<qint64>> AuditLog::intend(const AuditEntry& entry) {
 QFuture<Result<void*>> AuditLog::close(qint64 id, Outcome outcome, const QString& after, const QString& detail) {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     auto future = m_database->run<void*>([=](store::Connection& connection) -> Result<void*> {
-        auto done = connection.execute("UPDATE audit SET ended_ms=?, outcome=?, after=CASE WHEN ?='' THEN after ELSE ? END, detail=? WHERE id=?",
-            {now, toString(outcome), after, after, detail, id});
-        if (!done)
-            return std::unexpected(done.error());
+        TRY(connection.execute(
+            "UPDATE audit SET ended_ms=?, outcome=?, after=CASE WHEN ?='' THEN after ELSE ? END, detail=? WHERE id=?",
+            {now, toString(outcome), after, after, detail, id}));
         return nullptr;
     });
     announce(future);
@@ -174,11 +173,9 @@ QFuture<Result<QList<AuditEntry>>> AuditLog::find(const AuditQuery& query) {
 QFuture<Result<AuditChoices>> AuditLog::choices() {
     return m_database->run<AuditChoices>([](store::Connection& connection) -> Result<AuditChoices> {
         AuditChoices choices;
-        auto clusters = connection.query("SELECT cluster_key, cluster_name, max(id) FROM audit GROUP BY cluster_key"
-                                         " ORDER BY cluster_name, cluster_key");
-        if (!clusters)
-            return std::unexpected(clusters.error());
-        for (const auto& row : *clusters)
+        auto clusters = TRY(connection.query("SELECT cluster_key, cluster_name, max(id) FROM audit GROUP BY cluster_key"
+                                             " ORDER BY cluster_name, cluster_key"));
+        for (const auto& row : clusters)
             choices.clusters.append({row[0].toString(), row[1].toString()});
         auto kinds = TRY(connection.query("SELECT DISTINCT kind FROM audit ORDER BY kind"));
         for (const auto& row : kinds)

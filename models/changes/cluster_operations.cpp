@@ -31,10 +31,9 @@ public:
         auto metadata = TRY(admin().metadata());
         if (metadata.brokers.isEmpty())
             return fail(ErrorCode::Unreachable, QCoreApplication::translate("Changes", "settings of all brokers"), QCoreApplication::translate("Changes", "no broker is up"));
-        auto entries = admin().configs({client::ResourceKind::Broker, QString::number(metadata.brokers.first().id)});
-        if (!entries)
-            return entries;
-        return client::sharedByBrokers(*entries);
+        auto entries =
+            TRY(admin().configs({client::ResourceKind::Broker, QString::number(metadata.brokers.first().id)}));
+        return client::sharedByBrokers(entries);
     }
     Result<QList<client::OffsetResult>> offsets(const QList<client::OffsetQuery>& queries) override {
         return admin().offsets(queries);
@@ -73,8 +72,7 @@ public:
         for (const auto& offset : offsets)
             (offset.offset < 0 ? forget : set).append(offset);
         if (!set.isEmpty())
-            if (auto done = each(admin().commitOffsets(plan, group, set)); !done)
-                return done;
+            TRY(each(admin().commitOffsets(plan, group, set)));
         return forget.isEmpty() ? Result<void>() : each(admin().deleteOffsets(plan, group, forget));
     }
     Result<client::OffsetResult> produce(const ApprovedPlan& plan, const ProduceMessage& message) override {

@@ -75,11 +75,9 @@ struct Verifier {
         Applied all{0, {}, true};
         QStringList seen;
         for (const auto& one : change.changes) {
-            const auto verified = std::visit(*this, one->change);
-            if (!verified)
-                return verified;
-            all.seen = all.seen && verified->seen;
-            seen.append(verified->verified);
+            const auto verified = TRY(std::visit(*this, one->change));
+            all.seen = all.seen && verified.seen;
+            seen.append(verified.verified);
         }
         all.verified = seen.size() <= 3 ? seen.join(u", "_qs)
                                         : Text::tr("%1 and %n more", nullptr, static_cast<int>(seen.size()) - 2)

@@ -249,12 +249,13 @@ void ConnectionStore::store(const ConnectionProfile& profile, int position) {
         profile.production, profile.readOnly};
     m_database
         ->run<void*>([values](store::Connection& connection) -> Result<void*> {
-            auto done = connection.execute("INSERT INTO connection(id, position, name, servers, properties, colour, production, read_only) VALUES(?,?,?,?,?,?,?,?)"
-                                           " ON CONFLICT(id) DO UPDATE SET position=excluded.position, name=excluded.name, servers=excluded.servers,"
-                                           " properties=excluded.properties, colour=excluded.colour, production=excluded.production, read_only=excluded.read_only",
-                values);
-            if (!done)
-                return std::unexpected(done.error());
+            TRY(connection.execute("INSERT INTO connection(id, position, name, servers, properties, colour, "
+                                   "production, read_only) VALUES(?,?,?,?,?,?,?,?)"
+                                   " ON CONFLICT(id) DO UPDATE SET position=excluded.position, name=excluded.name, "
+                                   "servers=excluded.servers,"
+                                   " properties=excluded.properties, colour=excluded.colour, "
+                                   "production=excluded.production, read_only=excluded.read_only",
+                                   values));
             return nullptr;
         })
         .then(this, [this](const Result<void*>& done) {

@@ -237,8 +237,7 @@ QList<Piece> MessageReader::readNow(quint64 number, const QList<Range>& ranges) 
     };
     using Wait = client::RecordReader::Wait;
     const auto begin = [&](Wait wait) -> Result<void> {
-        if (auto ready = connected(wait); !ready)
-            return ready;
+        TRY(connected(wait));
         return m_reader->assign(starts);
     };
     const bool remote = std::ranges::any_of(

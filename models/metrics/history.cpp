@@ -65,10 +65,9 @@ struct History::State {
             connection.query("SELECT id FROM series WHERE cluster=? AND quantity=? AND scope=? AND entity=?", names));
         qint64 id = rows.isEmpty() ? 0 : rows.first().first().toLongLong();
         if (id == 0 && make) {
-            auto made = connection.insert("INSERT INTO series(cluster, quantity, scope, entity) VALUES(?,?,?,?)", names);
-            if (!made)
-                return made;
-            id = *made;
+            auto made =
+                TRY(connection.insert("INSERT INTO series(cluster, quantity, scope, entity) VALUES(?,?,?,?)", names));
+            id = made;
         }
         if (id != 0)
             ids.insert({cluster, key}, id);
@@ -95,22 +94,21 @@ struct History::State {
         }
         if (rows.isEmpty())
             return {};
-        if (auto done = connection.executeEach("INSERT INTO sample(series, level, slot, low, high, total, count) VALUES(?,0,?,?,?,?,?)"
-                                               " ON CONFLICT DO UPDATE SET low=min(low, excluded.low), high=max(high, excluded.high), total=total+excluded.total, count=count+excluded.count",
-                rows);
-            !done)
-            return done;
+        TRY(connection.executeEach(
+            "INSERT INTO sample(series, level, slot, low, high, total, count) VALUES(?,0,?,?,?,?,?)"
+            " ON CONFLICT DO UPDATE SET low=min(low, excluded.low), high=max(high, excluded.high), "
+            "total=total+excluded.total, count=count+excluded.count",
+            rows));
         for (int level = 1; level < limits.levels.size(); ++level) {
             const qint64 step = limits.levels[level].stepMs, below = limits.levels[level - 1].stepMs;
             const qint64 fan = step / below;
             rows.clear();
             for (const auto& [id, first, last] : written)
                 rows.append({level, fan, id, level - 1, slotOf(first, step) * fan, (slotOf(last, step) + 1) * fan, fan});
-            if (auto done = connection.executeEach("INSERT OR REPLACE INTO sample(series, level, slot, low, high, total, count)"
-                                                   " SELECT series, ?, slot/?, min(low), max(high), sum(total), sum(count) FROM sample WHERE series=? AND level=? AND slot>=? AND slot<? GROUP BY slot/?",
-                    rows);
-                !done)
-                return done;
+            TRY(connection.executeEach("INSERT OR REPLACE INTO sample(series, level, slot, low, high, total, count)"
+                                       " SELECT series, ?, slot/?, min(low), max(high), sum(total), sum(count) FROM "
+                                       "sample WHERE series=? AND level=? AND slot>=? AND slot<? GROUP BY slot/?",
+                                       rows));
         }
         return {};
     }
@@ -125,8 +123,7 @@ struct History::State {
             QList<QList<QVariant>> rows;
             for (const auto& row : series)
                 rows.append({row[0], level, before});
-            if (auto done = connection.executeEach("DELETE FROM sample WHERE series=? AND level=? AND slot<?", rows); !done)
-                return done;
+            TRY(connection.executeEach("DELETE FROM sample WHERE series=? AND level=? AND slot<?", rows));
         }
         return {};
     }
@@ -134,8 +131,7 @@ struct History::State {
     Result<qint64> prune(Connection& connection, qint64 nowMs) {
         prunedMs = nowMs;
         auto done = connection.transaction([&](Connection& c) -> Result<void> {
-            if (auto old = dropOlder(c, nowMs, 1); !old)
-                return old;
+            TRY(dropOlder(c, nowMs, 1));
             if (auto old = c.execute("DELETE FROM log_end WHERE kept_ms<?", {nowMs - limits.logEndsKeepMs}); !old)
                 return old;
             if (auto old = c.execute("DELETE FROM event WHERE time_ms<?", {nowMs - limits.levels.last().keepMs}); !old)
@@ -189,20 +185,17 @@ struct History::State {
             const qint64 above = limits.levels[level + 1].stepMs;
             const qint64 begins = slot.isValid() ? slotOf(slot.toLongLong() * step, above) * above : toMs;
             if (begins > fromMs) {
-                auto coarser = pieces(connection, id, level + 1, fromMs, std::min(begins, toMs));
-                if (!coarser)
-                    return coarser;
-                all = std::move(*coarser);
+                auto coarser = TRY(pieces(connection, id, level + 1, fromMs, std::min(begins, toMs)));
+                all = std::move(coarser);
                 reached = begins;
             }
         }
         if (reached >= toMs)
             return all;
-        auto rows = connection.query("SELECT slot, low, high, total, count FROM sample WHERE series=? AND level=? AND slot>=? AND slot<? ORDER BY slot",
-            {id, level, slotOf(reached, step), slotOf(toMs - 1, step) + 1});
-        if (!rows)
-            return std::unexpected(rows.error());
-        for (const auto& row : *rows) {
+        auto rows = TRY(connection.query("SELECT slot, low, high, total, count FROM sample WHERE series=? AND level=? "
+                                         "AND slot>=? AND slot<? ORDER BY slot",
+                                         {id, level, slotOf(reached, step), slotOf(toMs - 1, step) + 1}));
+        for (const auto& row : rows) {
             const qint64 start = row[0].toLongLong() * step;
             all.append({start, start + step, row[1].toDouble(), row[2].toDouble(), row[3].toDouble(), row[4].toInt()});
         }
@@ -318,23 +311,21 @@ QFuture<Result<void*>> History::addEvents(const QString& cluster, const QList<Pa
         QList<QList<QVariant>> rows;
         for (const auto& e : events)
             rows.append({cluster, e.timeMs, known(e.kind), e.severity, e.broker, known(e.topic), known(e.group), known(e.title), known(e.detail), e.sinceMs, e.onChart});
-        auto done = connection.transaction([&](Connection& c) {
+        TRY(connection.transaction([&](Connection& c) {
             return c.executeEach("INSERT INTO event(cluster, time_ms, kind, severity, broker, topic, group_id, title, detail, since_ms, on_chart) VALUES(?,?,?,?,?,?,?,?,?,?,?)", rows);
-        });
-        if (!done)
-            return std::unexpected(done.error());
+        }));
         return nullptr;
     });
 }
 
 QFuture<Result<QList<PastEvent>>> History::readEvents(const QString& cluster, qint64 beforeMs, int count) {
     return m_database->run<QList<PastEvent>>([=](Connection& connection) -> Result<QList<PastEvent>> {
-        auto rows = connection.query("SELECT time_ms, kind, severity, broker, topic, group_id, title, detail, since_ms, on_chart FROM event WHERE cluster=? AND time_ms<? ORDER BY time_ms DESC, id DESC LIMIT ?",
-            {cluster, beforeMs, count});
-        if (!rows)
-            return std::unexpected(rows.error());
+        auto rows = TRY(
+            connection.query("SELECT time_ms, kind, severity, broker, topic, group_id, title, detail, since_ms, "
+                             "on_chart FROM event WHERE cluster=? AND time_ms<? ORDER BY time_ms DESC, id DESC LIMIT ?",
+                             {cluster, beforeMs, count}));
         QList<PastEvent> events;
-        for (auto row = rows->crbegin(); row != rows->crend(); ++row)
+        for (auto row = rows.crbegin(); row != rows.crend(); ++row)
             events.append({(*row)[0].toLongLong(), (*row)[1].toString(), (*row)[2].toInt(), (*row)[3].toInt(), (*row)[4].toString(), (*row)[5].toString(), (*row)[6].toString(),
                 (*row)[7].toString(), (*row)[8].toLongLong(), (*row)[9].toBool()});
         return events;
@@ -346,13 +337,11 @@ QFuture<Result<void*>> History::keepLogEnds(const QString& cluster, const QList<
         QList<QList<QVariant>> rows;
         for (const auto& end : ends)
             rows.append({cluster, known(end.topic), end.partition, end.offset, end.timeMs, nowMs});
-        auto done = connection.transaction([&](Connection& c) -> Result<void> {
+        TRY(connection.transaction([&](Connection& c) -> Result<void> {
             if (auto gone = c.execute("DELETE FROM log_end WHERE cluster=?", {cluster}); !gone)
                 return gone;
             return c.executeEach("INSERT OR REPLACE INTO log_end(cluster, topic, partition, offset, time_ms, kept_ms) VALUES(?,?,?,?,?,?)", rows);
-        });
-        if (!done)
-            return std::unexpected(done.error());
+        }));
         return nullptr;
     });
 }
@@ -392,13 +381,12 @@ QFuture<Result<void*>> History::forget(const QString& cluster) {
 QFuture<Result<Extent>> History::claim(const QString& key, const QString& clusterId) {
     return m_database->run<Extent>([state = m_state, key, clusterId](Connection& connection) -> Result<Extent> {
         Extent extent;
-        auto done = connection.transaction([&](Connection& c) -> Result<void> {
+        TRY(connection.transaction([&](Connection& c) -> Result<void> {
             if (!clusterId.isEmpty()) {
                 auto before = TRY(c.query("SELECT cluster_id FROM cluster WHERE key=?", {key}));
                 if (!before.isEmpty() && before.first().first().toString() != clusterId) {
                     state->ids.clear();
-                    if (auto gone = forgetAll(c, key); !gone)
-                        return gone;
+                    TRY(forgetAll(c, key));
                 }
                 if (auto kept = c.execute("INSERT OR REPLACE INTO cluster(key, cluster_id) VALUES(?,?)", {key, clusterId}); !kept)
                     return kept;
@@ -412,9 +400,7 @@ QFuture<Result<Extent>> History::claim(const QString& key, const QString& cluste
             if (const auto& row = rows->value(0); row.size() == 2 && row[0].isValid())
                 extent = {row[0].toLongLong() * coarse, row[1].isValid() ? (row[1].toLongLong() + 1) * fine : row[0].toLongLong() * coarse};
             return {};
-        });
-        if (!done)
-            return std::unexpected(done.error());
+        }));
         return extent;
     });
 }

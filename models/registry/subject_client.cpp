@@ -133,11 +133,9 @@ void SubjectClient::cancel() {
 
 Result<QStringList> SubjectClient::subjects(bool deletedToo) {
     const auto answer =
-        d->ask("GET", deletedToo ? u"/subjects?deleted=true"_s : u"/subjects"_s, {}, Text::tr("list subjects"));
-    if (!answer)
-        return std::unexpected(answer.error());
+        TRY(d->ask("GET", deletedToo ? u"/subjects?deleted=true"_s : u"/subjects"_s, {}, Text::tr("list subjects")));
     QStringList names;
-    for (const auto& each : answer->toArray())
+    for (const auto& each : answer.toArray())
         names.append(each.toString());
     names.sort();
     return names;
@@ -155,13 +153,11 @@ Result<QList<SchemaVersion>> SubjectClient::latest(int offset, int limit) {
 }
 
 Result<QList<int>> SubjectClient::versions(const QString& subject, bool deletedToo) {
-    const auto answer =
+    const auto answer = TRY(
         d->ask("GET", u"/subjects/%1/versions%2"_s.arg(encoded(subject), deletedToo ? u"?deleted=true"_s : QString()),
-               {}, subject);
-    if (!answer)
-        return std::unexpected(answer.error());
+               {}, subject));
     QList<int> numbers;
-    for (const auto& each : answer->toArray())
+    for (const auto& each : answer.toArray())
         numbers.append(each.toInt());
     std::sort(numbers.begin(), numbers.end());
     return numbers;
@@ -169,13 +165,11 @@ Result<QList<int>> SubjectClient::versions(const QString& subject, bool deletedT
 
 Result<SchemaVersion> SubjectClient::version(const QString& subject, int version, bool deletedToo) {
     const QString number = version < 0 ? u"latest"_s : QString::number(version);
-    const auto answer = d->ask(
+    const auto answer = TRY(d->ask(
         "GET",
         u"/subjects/%1/versions/%2%3"_s.arg(encoded(subject), number, deletedToo ? u"?deleted=true"_s : QString()), {},
-        subject);
-    if (!answer)
-        return std::unexpected(answer.error());
-    return versionOf(answer->toObject());
+        subject));
+    return versionOf(answer.toObject());
 }
 
 Result<QString> SubjectClient::level(const QString& subject) {
@@ -225,13 +219,10 @@ Result<int> SubjectClient::add(const client::ApprovedPlan&, const QString& subje
 }
 
 Result<void> SubjectClient::remove(const client::ApprovedPlan&, const QString& subject, int version, bool permanent) {
-    const auto answer =
-        d->ask("DELETE",
+    TRY(d->ask("DELETE",
                u"/subjects/%1/versions/%2%3"_s.arg( // at once: %2F and %3A are no places
                    encoded(subject), QString::number(version), permanent ? u"?permanent=true"_s : QString()),
-               {}, subject);
-    if (!answer)
-        return std::unexpected(answer.error());
+               {}, subject));
     return {};
 }
 

@@ -181,8 +181,7 @@ private:
     }
 
     Result<void> sendAll(const client::ApprovedPlan& plan) {
-        if (auto started = restartReader(); !started)
-            return started;
+        TRY(restartReader());
         int failures = 0;
         while (!leftOf(m_order.ranges, m_positions).isEmpty() && !m_control.stopping()) {
             if (m_control.paused()) {
@@ -200,13 +199,11 @@ private:
             const auto& error = sent.error();
             if (!m_prepared.transactional && m_idempotent && client::mayNotBeIdempotent(error)) {
                 m_idempotent = false; // nothing of the portion has left: it is sent by a plain producer
-                if (auto opened = openTarget(plan); !opened)
-                    return opened;
+                TRY(openTarget(plan));
                 m_positions = m_committed.positions;
                 m_tally = m_committed.tally;
                 m_inTransaction = false;
-                if (auto started = restartReader(); !started)
-                    return started;
+                TRY(restartReader());
                 continue;
             }
             const bool again = m_inTransaction && (error.code == ErrorCode::TimedOut || error.code == ErrorCode::Unreachable || error.code == ErrorCode::Internal || error.code == ErrorCode::Refused);
@@ -221,17 +218,14 @@ private:
             tell();
             m_control.waitFor(500ms * failures);
             // A new producer fences the old one and ends its transaction, committed or not: the group says which.
-            if (auto opened = openTarget(plan); !opened)
-                return opened;
+            TRY(openTarget(plan));
             m_positions = m_committed.positions;
             m_tally = m_committed.tally;
-            if (auto found = positionFromTarget(false); !found)
-                return found;
+            TRY(positionFromTarget(false));
             m_committed = {m_positions, m_tally};
             m_inTransaction = false;
             m_progress.waitingFor.clear();
-            if (auto started = restartReader(); !started)
-                return started;
+            TRY(restartReader());
         }
         return {};
     }
@@ -263,8 +257,7 @@ private:
                !m_control.stopping() && !m_control.paused()) {
             auto batch =
                 TRY(m_reader->poll(static_cast<int>(std::min<qint64>(1000, messagesMax - messages)), 4 << 20, 100ms));
-            if (auto fine = checkReadErrors(batch); !fine)
-                return fine;
+            TRY(checkReadErrors(batch));
             bool cut = false;
             for (const auto& record : batch.records) {
                 // At a slow rate a batch takes long: what is left of it is read again, if at all. A transaction must end long before its coordinator aborts it.
@@ -276,8 +269,7 @@ private:
                     continue; // beyond what is wanted, or after a jump
                 const auto place = placeOf(record);
                 if (place == Place::Wanted) {
-                    if (auto sent = sendOne(record); !sent)
-                        return sent;
+                    TRY(sendOne(record));
                     ++messages;
                     bytes += record.sizeBytes();
                 }
@@ -300,8 +292,7 @@ private:
         if (messages > 0 || m_inTransaction) {
             m_tally.sent += messages;
             m_tally.bytes += bytes;
-            if (auto done = commit(messages); !done)
-                return done;
+            TRY(commit(messages));
         } else {
             m_committed.positions = m_positions;
         }
@@ -312,14 +303,11 @@ private:
 
     Result<void> commit(qint64 messages) {
         auto offsets = TRY(toCommitted({m_positions, m_tally}, m_order.targetTopic, m_prepared.target.partitions));
-        if (auto arrived = m_producer->commit(groupOf(m_order.id), offsets,
-                                              m_prepared.transactional ? kCommitTimeout : std::chrono::seconds(320));
-            !arrived)
-            return arrived;
+        TRY(m_producer->commit(groupOf(m_order.id), offsets,
+                               m_prepared.transactional ? kCommitTimeout : std::chrono::seconds(320)));
         m_inTransaction = false;
         m_committed = {m_positions, m_tally};
-        if (auto kept = m_store.checkpoint(m_order.id, m_positions, m_tally); !kept)
-            return kept;
+        TRY(m_store.checkpoint(m_order.id, m_positions, m_tally));
         const auto now = Clock::now();
         const double seconds = std::chrono::duration<double>(now - m_lastCommit).count();
         if (seconds > 0)
@@ -331,8 +319,7 @@ private:
 
     Result<void> sendOne(const client::Record& record) {
         if (!m_inTransaction) {
-            if (auto begun = m_producer->begin(); !begun)
-                return begun;
+            TRY(m_producer->begin());
             m_inTransaction = true;
         }
         while (m_control.rate() > 0) {

@@ -261,12 +261,10 @@ void SecretService::changeVaultPassword(const QString& now, const QString& next,
             const auto bytes = readVaultFile(path); // what was asked to be kept before is in it: one thread, in the order asked
             if (!bytes)
                 return std::unexpected(bytes.error());
-            auto opened = openVault(*bytes, now);
-            if (!opened)
-                return opened;
+            auto opened = TRY(openVault(*bytes, now));
             auto key = TRY(VaultKey::derive(next, randomBytes(kSaltBytes), cost));
-            TRY(writeVaultFile(path, sealVault(opened->secrets, key)));
-            return OpenedVault{std::move(opened->secrets), std::move(key)};
+            TRY(writeVaultFile(path, sealVault(opened.secrets, key)));
+            return OpenedVault{std::move(opened.secrets), std::move(key)};
         },
         [this, receiver = QPointer<QObject>(context), deliver = std::move(deliver)](Result<OpenedVault> changed) {
             if (changed)

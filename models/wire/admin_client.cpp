@@ -81,12 +81,10 @@ Result<client::ClusterMetadata> AdminClient::metadata() {
 }
 
 Result<QSet<int>> AdminClient::requests() {
-    const auto answer = d->router.any<protocol::ApiVersionsResponse>(protocol::ApiVersionsRequest{},
-                                                                     QStringLiteral("API versions"), {.last = 0});
-    if (!answer)
-        return std::unexpected(answer.error());
+    const auto answer = TRY(d->router.any<protocol::ApiVersionsResponse>(protocol::ApiVersionsRequest{},
+                                                                         QStringLiteral("API versions"), {.last = 0}));
     QSet<int> keys;
-    for (const auto& api : answer->apiKeys)
+    for (const auto& api : answer.apiKeys)
         keys.insert(api.apiKey);
     return keys;
 }

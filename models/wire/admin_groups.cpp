@@ -99,14 +99,12 @@ Result<client::GroupDescription> AdminClient::group(const QString& id) {
     }
     protocol::DescribeGroupsRequest classic;
     classic.groups = {id.toStdString()};
-    const auto described = d->router.found<protocol::DescribeGroupsResponse>(find, classic, what, {},
-                                                                             RequestRouter::Kind::Question, codeOf);
-    if (!described)
-        return std::unexpected(described.error());
-    if (described->groups.empty())
+    const auto described = TRY(d->router.found<protocol::DescribeGroupsResponse>(
+        find, classic, what, {}, RequestRouter::Kind::Question, codeOf));
+    if (described.groups.empty())
         return fail(ErrorCode::Corrupt, what, QStringLiteral("missing from the broker's response"));
-    auto group = classicGroup(coordinator, described->groups[0]);
-    if (described->groups[0].errorCode == kGroupIdNotFound) { // so Kafka says from version 6 on what was a state before
+    auto group = classicGroup(coordinator, described.groups[0]);
+    if (described.groups[0].errorCode == kGroupIdNotFound) { // so Kafka says from version 6 on what was a state before
         if (auto other = TRY(shareOrStreamsGroup(d->router, coordinator, id)))
             return std::move(*other);
         group.error.reset();
