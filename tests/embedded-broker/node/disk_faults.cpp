@@ -2,12 +2,14 @@
 
 #include "tests/embedded-broker/node/message_load.h"
 #include "tests/support/faulty_disk.h"
+#include "tests/support/file_changes.h"
 
 #include <algorithm>
 #include <array>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
+#include <sstream>
 
 namespace tests {
 
@@ -18,6 +20,7 @@ using broker::Random;
 namespace {
 
 constexpr auto kWaitTimeout = 30s;
+constexpr std::string_view kNoRoom = "cannot accept records until disk space is available";
 
 std::string dataOf(const KillCluster& cluster, int id) {
     return cluster.directoryOf(id) + "/data";
@@ -78,8 +81,8 @@ DiskFaults::DiskFaults(KillCluster& cluster, std::shared_ptr<KillProgress> progr
 
 const std::vector<DiskFaults::Fault>& DiskFaults::all() {
     static const std::vector<Fault> faults{
-        {"no-space", &DiskFaults::noSpace, {"cannot accept records until disk space is available"}},
-        {"quota", &DiskFaults::quota, {"cannot accept records until disk space is available"}},
+        {"no-space", &DiskFaults::noSpace, {kNoRoom}},
+        {"quota", &DiskFaults::quota, {kNoRoom}},
         {"sync-error", &DiskFaults::syncError, {"Input/output error"}},
         {"read-only", &DiskFaults::readOnly, {"Read-only file system"}},
         {"partition-missing", &DiskFaults::partitionMissing, {"is missing"}},
@@ -97,6 +100,23 @@ const std::vector<DiskFaults::Fault>& DiskFaults::all() {
 
 // --- steps
 // ---------------------------------------------------------------------------------------------------------------
+
+std::string DiskFaults::awaitLogged(int victim, std::uintmax_t from,
+                                    const std::vector<std::string_view>& sentences) const {
+    const auto path = m_cluster.logOf(victim);
+    for (const auto end = std::chrono::steady_clock::now() + 2 * kWaitTimeout; !sentences.empty();) {
+        const FileChanges changes(path);
+        std::ifstream file(path);
+        file.seekg(static_cast<std::streamoff>(from));
+        std::stringstream text;
+        text << file.rdbuf();
+        if (std::ranges::any_of(sentences, [log = text.str()](auto sentence) { return log.contains(sentence); }))
+            break;
+        if (!changes.await(end))
+            return fmt::format("{} does not say '{}'", path, sentences.front());
+    }
+    return {};
+}
 
 std::string DiskFaults::startAgain(int victim) {
     m_cluster.start(victim);
@@ -160,11 +180,15 @@ std::string DiskFaults::flip(const std::vector<std::string>& files, Random& rand
 /// Nobody dies of it: the broker cannot accept records until disk space is available, and goes on.
 std::string DiskFaults::full(int victim, std::string_view order, Random& random) {
     auto& disk = *m_disks.at(victim);
+    const auto logged = fs::file_size(m_cluster.logOf(victim));
     disk.clear();
     disk.send(order);
     m_detail = disk.await(kWaitTimeout);
     if (m_detail.empty())
         return fmt::format("'{}' took no effect", order);
+    // The first to find no room may be zeros for the journal, which the broker does without.
+    if (auto trouble = awaitLogged(victim, logged, {kNoRoom}); !trouble.empty())
+        return trouble;
     const int other = random.below(3) == 0 ? victim % m_cluster.nodes() + 1 : 0;
     if (other > 0) { // the quorum may have to elect a leader, and a vote is written down
         m_cluster.kill(other);

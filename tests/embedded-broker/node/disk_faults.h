@@ -31,6 +31,10 @@ public:
     static const std::vector<Fault>& all();
     /// What exactly the last one did: "bit 3 of byte 812 of /...".
     [[nodiscard]] const std::string& detail() const { return m_detail; }
+    /// Until the victim's log has one of `sentences` behind byte `from`; what nobody reads is found a little later.
+    /// -> what went wrong
+    [[nodiscard]] std::string awaitLogged(int victim, std::uintmax_t from,
+                                          const std::vector<std::string_view>& sentences) const;
 
 private:
     std::string noSpace(int victim, broker::Random& random);

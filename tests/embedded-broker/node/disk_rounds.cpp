@@ -15,15 +15,12 @@
 #include "tests/embedded-broker/node/kill_runner.h"
 #include "tests/embedded-broker/node/message_load.h"
 #include "tests/embedded-broker/node/replica_files.h"
-#include "tests/support/file_changes.h"
 
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <fmt/chrono.h>
 #include <fmt/format.h>
-#include <fstream>
-#include <sstream>
 
 using namespace std::chrono_literals;
 
@@ -85,7 +82,7 @@ private:
         if (fault.name == "segment-bit" || fault.name == "index-bit" || fault.name == "partition-missing")
             if (auto trouble = m_load.verify(); !trouble.empty())
                 return trouble;
-        if (auto trouble = awaitNamed(victim, logged, fault); !trouble.empty())
+        if (auto trouble = m_disks.awaitLogged(victim, logged, fault.named); !trouble.empty())
             return trouble;
         if (auto trouble = goOn(); !trouble.empty())
             return trouble;
@@ -134,23 +131,6 @@ private:
                     if (auto wrong = tests::ReplicaFiles(entry.path().string(), true).await({}, kWaitTimeout);
                         !wrong.empty())
                         return wrong;
-        return {};
-    }
-
-    /// What was wrong stands in the log of who had it. What nobody reads is found a little later.
-    [[nodiscard]] std::string awaitNamed(int victim, std::uintmax_t from, const tests::DiskFaults::Fault& fault) const {
-        const auto path = m_cluster.logOf(victim);
-        for (const auto end = std::chrono::steady_clock::now() + kWaitTimeout; !fault.named.empty();) {
-            const tests::FileChanges changes(path);
-            std::ifstream file(path);
-            file.seekg(static_cast<std::streamoff>(from));
-            std::stringstream text;
-            text << file.rdbuf();
-            if (std::ranges::any_of(fault.named, [log = text.str()](auto sentence) { return log.contains(sentence); }))
-                break;
-            if (!changes.await(end))
-                return fmt::format("{} does not say '{}'", path, fault.named.front());
-        }
         return {};
     }
 
