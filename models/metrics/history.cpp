@@ -295,7 +295,7 @@ QFuture<Result<Past>> History::read(const QString& cluster, const QList<SeriesKe
             if (id == 0)
                 continue;
             auto pieces = TRY(state->pieces(connection, id, level, fromMs, toMs));
-            past.pieces.insert(key, std::move(pieces));
+            past.pieces.insert(key, pieces);
         }
         auto marks = TRY(connection.query("SELECT time_ms, kind, title, severity FROM event WHERE cluster=? AND "
                                           "time_ms>=? AND time_ms<? AND on_chart=1 ORDER BY time_ms DESC LIMIT 2000",
