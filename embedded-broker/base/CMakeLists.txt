@@ -1,3 +1,3 @@
 samsa_library(broker_base
-  SOURCES error.cpp buffer.cpp utf8.cpp java_properties.cpp jaas.cpp uuid.cpp log.cpp random.cpp java_hash.cpp disk.cpp posix_disk.cpp
+  SOURCES error.cpp buffer.cpp utf8.cpp java_properties.cpp jaas.cpp uuid.cpp log.cpp random.cpp heap.cpp java_hash.cpp disk.cpp posix_disk.cpp
   LINKS fmt::fmt Threads::Threads)

@@ -217,6 +217,13 @@ bool syncfsReportsErrors() {
     return tells;
 }
 
+bool isDirectory(int parent, const dirent64& entry) {
+    if (entry.d_type != DT_UNKNOWN && entry.d_type != DT_LNK)
+        return entry.d_type == DT_DIR;
+    struct stat facts {};
+    return ::fstatat(parent, entry.d_name, &facts, 0) == 0 && S_ISDIR(facts.st_mode);
+}
+
 int removeEntry(const char* path, const struct stat*, int, struct FTW*) { return std::remove(path); }
 
 class PosixDisk final : public Disk, public FileSystems {
@@ -251,28 +258,20 @@ public:
         const int fd = openQuietly(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
         if (fd < 0)
             return failed("list", path);
-        DIR* directory = ::fdopendir(fd);
-        if (directory == nullptr) {
-            const auto failure = failed("list", path);
-            ::close(fd);
-            return failure;
-        }
+        // Not readdir: it takes three more calls and 32 KB of memory for each of a start's thousands of directories.
         std::vector<DirectoryEntry> entries;
-        errno = 0;
-        while (const dirent* entry = ::readdir(directory)) {
-            const std::string_view name = entry->d_name;
-            if (name == "." || name == "..")
-                continue;
-            bool isDirectory = entry->d_type == DT_DIR;
-            if (entry->d_type == DT_UNKNOWN || entry->d_type == DT_LNK) {
-                struct stat facts {};
-                isDirectory = ::fstatat(::dirfd(directory), entry->d_name, &facts, 0) == 0 && S_ISDIR(facts.st_mode);
+        alignas(dirent64) std::array<char, 8192> buffer; // NOLINT: filled by the kernel
+        ssize_t got = 0;
+        while ((got = ::getdents64(fd, buffer.data(), buffer.size())) > 0 || (got < 0 && errno == EINTR)) {
+            for (ssize_t at = 0; at < got;) {
+                const auto* entry = reinterpret_cast<const dirent64*>(buffer.data() + at);
+                at += entry->d_reclen;
+                if (const std::string_view name = entry->d_name; name != "." && name != "..")
+                    entries.push_back({std::string(name), isDirectory(fd, *entry)});
             }
-            entries.push_back({std::string(name), isDirectory});
-            errno = 0;
         }
-        const int error = errno;
-        ::closedir(directory);
+        const int error = got < 0 ? errno : 0;
+        ::close(fd);
         if (error != 0)
             return std::unexpected<Error>(systemError("list", path, error));
         std::ranges::sort(entries, {}, &DirectoryEntry::name);

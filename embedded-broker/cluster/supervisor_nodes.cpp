@@ -1,5 +1,6 @@
 // The nodes of a supervisor: started, known to serve, stopped, paused, reaped, reported.
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/base/stop_signal.h"
 #include "embedded-broker/cluster/clocks.h"
 #include "embedded-broker/cluster/disks.h"
 #include "embedded-broker/cluster/listeners.h"
@@ -128,7 +129,7 @@ Result<void> Supervisor::addNode(const IncomingRequest&) {
 
 void Supervisor::stopNode(Node& one) {
     const bool paused = one.state == NodeState::Paused;
-    ::kill(one.pid, one.formatting ? SIGKILL : SIGTERM);
+    ::sigqueue(one.pid, one.formatting ? SIGKILL : SIGTERM, sigval{.sival_int = m_stopping ? kWholeClusterStops : 0});
     if (paused)
         ::kill(one.pid, SIGCONT);
     one.deadline = monotonic() + kStopTimeout;

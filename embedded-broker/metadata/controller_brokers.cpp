@@ -110,18 +110,26 @@ void QuorumController::Impl::acceptRegistration(const protocol::BrokerRegistrati
         epoch = existing->epoch;
         fenced = existing->fenced;
     } else if (existing != nullptr) {
-        // What the old incarnation led or was in sync with is over. Unclean: this one may lack records that were acknowledged.
+        // Unclean: this incarnation may lack records that the old one acknowledged.
         const bool diskGone = std::ranges::any_of(existing->directories, [&](const Uuid& directory) {
             return directory != Uuid{} && std::ranges::find(request.logDirs, directory) == request.logDirs.end();
         });
         const bool unclean = diskGone || request.previousBrokerEpoch != existing->epoch;
+        if (!unclean && existing->active()) {
+            // Nobody has missed it, as when the whole cluster restarts: it stays in sync and keeps what it led. In new
+            // leader epochs, because followers may have records that had not reached its disk.
+            fenced = false;
+            addLeaderEpochBumps(request.brokerId, records);
+        } else if (!addPartitionChanges(request.brokerId, kNoNode, unclean, records)) {
+            return fenceAndRetry(*existing, std::move(records),
+                                 [this, request, reply = std::move(reply)] { registerBroker(request, reply); });
+        }
         if (diskGone)
             log::warning("controller", "Broker {} rejoined with one of its log directories missing.", request.brokerId);
         else if (unclean)
             log::warning("controller",
                          "Broker {} rejoined and may have lost its latest records (epoch {} instead of {}).",
                          request.brokerId, request.previousBrokerEpoch, existing->epoch);
-        addPartitionChanges(request.brokerId, kNoNode, unclean, records);
     }
     protocol::RegisterBrokerRecord record;
     record.brokerId = request.brokerId;
@@ -242,6 +250,16 @@ void QuorumController::Impl::addFencing(const BrokerImage& broker, Records& out,
     out.emplace_back(change);
 }
 
+void QuorumController::Impl::fenceAndRetry(const BrokerImage& broker, Records portion, Task again) {
+    if (!broker.fenced) { // else its leaders would take it back into their in-sync sets
+        auto change = changeOf(broker);
+        change.fenced = kFence;
+        portion.emplace_back(change);
+    }
+    write(std::move(portion), [](bool) {});
+    m_seams.scheduler.post(guarded(std::move(again)));
+}
+
 void QuorumController::Impl::fence(NodeId id, std::string_view why) {
     const BrokerImage* broker = state().broker(id);
     if (!active() || broker == nullptr || broker->fenced)
@@ -312,7 +330,9 @@ void QuorumController::Impl::unregisterBroker(const protocol::UnregisterBrokerRe
     }
     Records records;
     // It stops being eligible too: whoever registers with this id later may have an empty disk.
-    addPartitionChanges(broker->id, kNoNode, true, records);
+    if (!addPartitionChanges(broker->id, kNoNode, true, records))
+        return fenceAndRetry(*broker, std::move(records),
+                             [this, request, reply = std::move(reply)] { unregisterBroker(request, reply); });
     protocol::UnregisterBrokerRecord record;
     record.brokerId = broker->id;
     record.brokerEpoch = broker->epoch;

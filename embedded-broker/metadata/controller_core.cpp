@@ -45,11 +45,7 @@ void QuorumController::Impl::write(Records records, std::function<void(bool)> do
         m_waiting.push_back({m_lastWritten, std::move(done)});
         return;
     }
-    std::vector<Slice> values;
-    values.reserve(records.size());
-    for (const auto& record : records)
-        values.push_back(encodeRecord(record));
-    const auto last = m_seams.raft.append(m_epoch, values);
+    const auto last = m_seams.raft.append(m_epoch, encodeRecords(records));
     if (!last) {
         log::warning("controller", "Cannot write: {}", last.error().message);
         deactivate(); // answers those before it first
@@ -115,6 +111,7 @@ void QuorumController::Impl::activate(QuorumEpoch epoch) {
         m_sessions[id].lastContact = now; // a fresh session; who is dead is found by asking, not by waiting
         probeAndFence(id);
     }
+    sweepPartitionsSoon(); // the last controller may have ended in the middle of it
     checkSessions();
     scheduleBalance(m_options.leaderImbalanceCheck);
     scheduleTokenSweep();

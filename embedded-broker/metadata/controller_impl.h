@@ -72,13 +72,21 @@ public:
     void probeAndFence(NodeId id);
     void fence(NodeId id, std::string_view why);
     void addFencing(const BrokerImage& broker, Records& out, bool controlledShutdown);
+    /// For a request that has to change more partitions than fit into a turn before it is answered: fences the broker,
+    /// writes `portion`, and calls `again` in a later turn.
+    void fenceAndRetry(const BrokerImage& broker, Records portion, Task again);
     void checkSessions();
     KafkaError checkBrokerEpoch(NodeId id, BrokerEpoch epoch) const;
     [[nodiscard]] bool leadsAny(NodeId id) const;
 
     // --- partitions ----------------------------------------------------------------------------------------------------
     /// What follows for all partitions when `removed` may lead no more, or `added` may lead from now on (kNoNode: neither).
-    void addPartitionChanges(NodeId removed, NodeId added, bool unclean, Records& out);
+    /// False: these are only the first thousand. sweepPartitions() goes on in the next turn, but not as `unclean`.
+    bool addPartitionChanges(NodeId removed, NodeId added, bool unclean, Records& out);
+    /// A portion a turn, until no inactive broker leads or is in sync, and whatever can have a leader has one.
+    void sweepPartitions();
+    void sweepPartitionsSoon();
+    void addLeaderEpochBumps(NodeId leader, Records& out) const;
     [[nodiscard]] PartitionChangeOptions changeOptions(const TopicImage& topic, const PartitionState& partition) const;
     [[nodiscard]] std::int32_t minIsr(const std::string& topic) const;
     void alterPartition(const protocol::AlterPartitionRequest& request, std::int16_t version, Reply<protocol::AlterPartitionResponse> reply);
@@ -164,6 +172,7 @@ private:
     std::deque<Waiting> m_waiting;
     std::map<NodeId, Session> m_sessions;
     std::map<NodeId, bool> m_probing; ///< true: once more when the answer is there
+    bool m_sweepPosted = false;
     TimerId m_sessionTimer = 0;
     TimerId m_balanceTimer = 0;
     TimerId m_tokenTimer = 0;

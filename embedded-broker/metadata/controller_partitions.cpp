@@ -11,12 +11,14 @@
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
+#include <utility>
 
 namespace broker::metadata {
 
 namespace {
 
 constexpr auto kBalanceDelay = seconds(2); ///< after a preferred leader is in sync again: others may follow it
+constexpr std::size_t kChangesATurn = 1000; ///< a few milliseconds
 
 bool contains(const std::vector<NodeId>& list, NodeId node) { return std::ranges::find(list, node) != list.end(); }
 
@@ -60,7 +62,7 @@ PartitionChangeOptions QuorumController::Impl::changeOptions(const TopicImage& t
     return options;
 }
 
-void QuorumController::Impl::addPartitionChanges(NodeId removed, NodeId added, bool unclean, Records& out) {
+bool QuorumController::Impl::addPartitionChanges(NodeId removed, NodeId added, bool unclean, Records& out) {
     for (const auto& [name, topic] : state().topics()) {
         std::optional<PartitionChangeOptions> ofTopic;
         for (std::size_t i = 0; i < topic->partitions.size(); ++i) {
@@ -82,9 +84,50 @@ void QuorumController::Impl::addPartitionChanges(NodeId removed, NodeId added, b
             options.targetIsr = partition.isr;
             if (removed != kNoNode)
                 std::erase(options.targetIsr, removed);
-            if (auto change = changePartition(topic->id, static_cast<PartitionIndex>(i), partition, options))
-                out.emplace_back(std::move(*change));
+            auto change = changePartition(topic->id, static_cast<PartitionIndex>(i), partition, options);
+            if (!change)
+                continue;
+            if (out.size() >= kChangesATurn) {
+                sweepPartitionsSoon();
+                return false;
+            }
+            out.emplace_back(std::move(*change));
         }
+    }
+    return true;
+}
+
+void QuorumController::Impl::sweepPartitionsSoon() {
+    if (std::exchange(m_sweepPosted, true))
+        return;
+    m_seams.scheduler.post(guarded([this] {
+        m_sweepPosted = false;
+        if (active())
+            sweepPartitions();
+    }));
+}
+
+void QuorumController::Impl::sweepPartitions() {
+    Records records;
+    for (const auto& [id, broker] : state().brokers()) {
+        addPartitionChanges(broker->active() ? kNoNode : id, broker->active() ? id : kNoNode, false, records);
+        if (records.empty())
+            continue;
+        if (broker->inControlledShutdown)
+            m_sessions[id].shutdownOffset = m_seams.raft.logEndOffset() + std::ssize(records) - 1;
+        sweepPartitionsSoon();
+        return write(std::move(records), [](bool) {});
+    }
+}
+
+void QuorumController::Impl::addLeaderEpochBumps(NodeId leader, Records& out) const {
+    protocol::PartitionChangeRecord record;
+    record.leader = leader;
+    for (const auto& [name, topic] : state().topics()) {
+        record.topicId = topic->id;
+        for (record.partitionId = 0; record.partitionId < std::ssize(topic->partitions); ++record.partitionId)
+            if (topic->partitions[static_cast<std::size_t>(record.partitionId)]->leader == leader)
+                out.emplace_back(record);
     }
 }
 
@@ -110,6 +153,7 @@ void QuorumController::Impl::alterPartition(const protocol::AlterPartitionReques
         auto& topicAnswer = response->topics.emplace_back();
         topicAnswer.topicId = topicRequest.topicId;
         const TopicImage* topic = state().topic(topicRequest.topicId);
+        std::optional<PartitionChangeOptions> ofTopic;
         for (const auto& asked : topicRequest.partitions) {
             auto& answer = topicAnswer.partitions.emplace_back();
             answer.partitionIndex = asked.partitionIndex;
@@ -160,7 +204,7 @@ void QuorumController::Impl::alterPartition(const protocol::AlterPartitionReques
                 answer.errorCode = code(error);
                 continue;
             }
-            PartitionChangeOptions options = changeOptions(*topic, *partition);
+            auto& options = ofTopic ? *ofTopic : ofTopic.emplace(changeOptions(*topic, *partition));
             options.election = Election::Online;
             options.targetIsr = isr;
             options.recoveryState = asked.leaderRecoveryState;

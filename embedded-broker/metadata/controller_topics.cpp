@@ -23,7 +23,7 @@ namespace broker::metadata {
 namespace {
 
 constexpr std::int32_t kPartitionsPerRequestMax = 10'000; ///< of one answer; Kafka's own batch limit is of the same order
-constexpr std::int64_t kPartitionsATurn = 2000;           ///< some milliseconds
+constexpr std::int64_t kPartitionsATurn = 1000;           ///< a few milliseconds
 
 std::int64_t partitionsOf(const protocol::CreateTopicsRequest::CreatableTopic& topic, std::int32_t whenNotSaid) {
     return std::max<std::int64_t>(topic.numPartitions == -1 && topic.assignments.empty() ? whenNotSaid
@@ -307,9 +307,13 @@ void QuorumController::Impl::createTopics(const protocol::CreateTopicsRequest& r
             continue;
         }
         collisions.emplace(collisionKey(topic.name), topic.name);
-        if (records.empty() && mine.size() < kPartitionsPerRequestMax / request.topics.size())
-            records.reserve(mine.size() * request.topics.size()); // most are alike
-        records.insert(records.end(), std::make_move_iterator(mine.begin()), std::make_move_iterator(mine.end()));
+        if (!records.empty()) {
+            std::ranges::move(mine, std::back_inserter(records));
+            continue;
+        }
+        records = std::move(mine);
+        if (records.size() < kPartitionsPerRequestMax / request.topics.size())
+            records.reserve(records.size() * request.topics.size()); // most are alike
     }
     if (request.validateOnly) {
         for (auto& result : response.topics)

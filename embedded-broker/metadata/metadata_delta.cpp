@@ -50,7 +50,7 @@ MetadataDelta MetadataDelta::between(ImagePtr base, const ImagePtr& next) {
             delta.m_changedPartitions[topic->id];
         for (std::size_t i = 0; i < topic->partitions.size(); ++i)
             if (old == nullptr || i >= old->partitions.size() || *old->partitions[i] != *topic->partitions[i])
-                delta.m_changedPartitions[topic->id].insert(static_cast<PartitionIndex>(i));
+                delta.m_changedPartitions[topic->id].push_back(static_cast<PartitionIndex>(i));
     }
     const auto changes = [](const auto& from, const auto& to, auto& out) {
         for (const auto& [key, value] : from)
@@ -293,7 +293,7 @@ void MetadataDelta::applyPartition(const protocol::PartitionRecord& r) {
     } else {
         topic->partitions[index] = std::move(state);
     }
-    m_changedPartitions[r.topicId].insert(r.partitionId);
+    m_changedPartitions[r.topicId].push_back(r.partitionId);
 }
 
 void MetadataDelta::applyPartitionChange(const protocol::PartitionChangeRecord& r) {
@@ -333,7 +333,7 @@ void MetadataDelta::applyPartitionChange(const protocol::PartitionChangeRecord& 
     }
     ++state->partitionEpoch;
     slot = std::move(state);
-    m_changedPartitions[r.topicId].insert(r.partitionId);
+    m_changedPartitions[r.topicId].push_back(r.partitionId);
 }
 
 void MetadataDelta::removeTopic(const Uuid& id) {
@@ -371,7 +371,7 @@ void MetadataDelta::clearElr(const std::string& topicName) {
             state->elr.clear();
             state->lastKnownElr.clear();
             slot = std::move(state);
-            m_changedPartitions[id].insert(static_cast<PartitionIndex>(i));
+            m_changedPartitions[id].push_back(static_cast<PartitionIndex>(i));
         }
     }
 }
@@ -380,6 +380,10 @@ ImagePtr MetadataDelta::finish(Offset offset, QuorumEpoch epoch) {
     auto image = std::make_shared<MetadataImage>(*m_base);
     image->m_offset = offset;
     image->m_epoch = epoch;
+    for (auto& [id, indexes] : m_changedPartitions) {
+        std::ranges::sort(indexes);
+        indexes.erase(std::ranges::unique(indexes).begin(), indexes.end());
+    }
     if (m_topics) {
         image->m_topics = std::exchange(m_topics, nullptr);
         image->m_topicsById = std::exchange(m_topicsById, nullptr);

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 #include <utility>
+#include <vector>
 
 namespace broker::protocol {
 struct ClientQuotaRecord;
@@ -27,8 +28,8 @@ public:
     ImagePtr finish(Offset offset, QuorumEpoch epoch);
 
     [[nodiscard]] const ImagePtr& base() const { return m_base; }
-    /// Partitions made or changed, by topic; of topics that exist after it.
-    [[nodiscard]] const std::map<Uuid, std::set<PartitionIndex>>& changedPartitions() const { return m_changedPartitions; }
+    /// Partitions made or changed, by topic; of topics that exist after it. Ascending, once it is finished.
+    [[nodiscard]] const std::map<Uuid, std::vector<PartitionIndex>>& changedPartitions() const { return m_changedPartitions; }
     /// Topics that are gone: id and name.
     [[nodiscard]] const std::map<Uuid, std::string>& deletedTopics() const { return m_deletedTopics; }
     /// Registered, unregistered or changed.
@@ -55,7 +56,7 @@ private:
     ImagePtr m_base;
     bool m_touched = false;
     bool m_featuresChanged = false;
-    std::map<Uuid, std::set<PartitionIndex>> m_changedPartitions;
+    std::map<Uuid, std::vector<PartitionIndex>> m_changedPartitions;
     std::map<Uuid, std::string> m_deletedTopics;
     std::set<NodeId> m_changedBrokers;
     std::set<ConfigResource> m_changedConfigs;

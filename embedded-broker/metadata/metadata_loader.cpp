@@ -5,12 +5,13 @@
 #include "embedded-broker/metadata/record.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace broker::metadata {
 
 namespace {
-constexpr std::size_t kRecordsATurn = 2000; ///< a few milliseconds
+constexpr std::size_t kRecordsATurn = 1000; ///< a few milliseconds
 } // namespace
 
 MetadataLoader::MetadataLoader(Scheduler* scheduler)
@@ -20,7 +21,19 @@ MetadataLoader::MetadataLoader(Scheduler* scheduler)
 void MetadataLoader::addPublisher(MetadataPublisher* publisher) { m_publishers.push_back(publisher); }
 
 void MetadataLoader::onCommit(const std::vector<raft::Batch>& batches) {
-    take({.batches = batches, .snapshot = {}, .leader = {}});
+    const bool idle = m_raftEvents.empty();
+    m_raftEvents.emplace_back();
+    std::size_t records = 0;
+    for (const auto& batch : batches) {
+        if (records > 0 && records + batch.records.size() > kRecordsATurn) {
+            m_raftEvents.emplace_back();
+            records = 0;
+        }
+        m_raftEvents.back().batches.push_back(batch);
+        records += batch.records.size();
+    }
+    if (idle)
+        goOn();
 }
 void MetadataLoader::onSnapshot(const raft::Batch& state) {
     take({.batches = {}, .snapshot = state, .leader = {}});
@@ -36,6 +49,7 @@ void MetadataLoader::take(RaftEvent said) {
 }
 
 void MetadataLoader::goOn() {
+    std::size_t left = m_scheduler != nullptr ? kRecordsATurn : std::numeric_limits<std::size_t>::max();
     while (!m_raftEvents.empty() && !m_failed) {
         const RaftEvent& next = m_raftEvents.front();
         if (next.leader) {
@@ -44,7 +58,7 @@ void MetadataLoader::goOn() {
                 publisher->onController(m_leader.leader, m_leader.epoch);
         } else if (next.snapshot) {
             load(*next.snapshot);
-        } else if (!read(next.batches)) {
+        } else if (!read(next.batches, left)) {
             m_scheduler->post([this, alive = std::weak_ptr(m_alive)] {
                 if (!alive.expired())
                     goOn();
@@ -55,16 +69,16 @@ void MetadataLoader::goOn() {
     }
 }
 
-bool MetadataLoader::read(const std::vector<raft::Batch>& batches) {
-    // Batches given together are one change, so that a node that starts does not publish its history step by step.
+bool MetadataLoader::read(const std::vector<raft::Batch>& batches, std::size_t& left) {
     if (!m_reading)
         m_reading.emplace(MetadataDelta(m_image), 0, 0, m_inTransaction);
     auto& reading = *m_reading;
-    for (std::size_t left = kRecordsATurn; reading.batch < batches.size(); ++reading.batch, reading.record = 0) {
+    for (; reading.batch < batches.size(); ++reading.batch, reading.record = 0) {
         const auto& batch = batches[reading.batch];
         for (; !batch.control && reading.record < batch.records.size(); ++reading.record) {
-            if (left-- == 0 && m_scheduler != nullptr)
+            if (left == 0)
                 return false;
+            --left;
             auto record = decode(batch.baseOffset, batch.records[reading.record]);
             if (!record)
                 return true;

@@ -1,7 +1,7 @@
 #pragma once
 // Turns committed batches into images and hands them to publishers. One per node, broker or controller; it is the
-// quorum's listener. Publishers are called in the order added; what the quorum gives together is one image. Thousands
-// of records are read a portion a turn, and everything that comes after them waits.
+// quorum's listener. Publishers are called in the order added. Batches that the quorum gives together are one image, up
+// to a thousand records; a batch is never divided. They are read a portion a turn, and whatever comes after them waits.
 
 #include "embedded-broker/metadata/metadata_delta.h"
 #include "embedded-broker/metadata/metadata_image.h"
@@ -52,8 +52,8 @@ private:
     };
     void take(RaftEvent said);
     void goOn();
-    /// False: there is more, for another turn.
-    bool read(const std::vector<raft::Batch>& batches);
+    /// Up to `left` records, which it counts down. False: there is more, for another turn.
+    bool read(const std::vector<raft::Batch>& batches, std::size_t& left);
     void apply(Record record);
     void load(const raft::Batch& state);
     void publish(const MetadataDelta& delta);

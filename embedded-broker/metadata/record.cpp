@@ -37,10 +37,7 @@ Result<Record> decodeBody(std::uint32_t type, std::int16_t version, protocol::Re
     }
 }
 
-} // namespace
-
-Slice encodeRecord(const Record& record) {
-    protocol::Writer writer;
+void encodeInto(protocol::Writer& writer, const Record& record) {
     std::visit(
         [&]<class Message>(const Message& message) {
             constexpr auto version = writtenVersion<Message>();
@@ -50,7 +47,32 @@ Slice encodeRecord(const Record& record) {
             message.encode(writer, version);
         },
         record.body);
+}
+
+} // namespace
+
+Slice encodeRecord(const Record& record) {
+    protocol::Writer writer;
+    encodeInto(writer, record);
     return writer.finishAsSlice();
+}
+
+std::vector<Slice> encodeRecords(const std::vector<Record>& records) {
+    protocol::Writer writer;
+    std::vector<std::size_t> ends;
+    ends.reserve(records.size());
+    for (const auto& record : records) {
+        encodeInto(writer, record);
+        ends.push_back(writer.size());
+    }
+    const Slice all = writer.finishAsSlice();
+    std::vector<Slice> values;
+    values.reserve(records.size());
+    for (std::size_t begin = 0; const std::size_t end : ends) {
+        values.push_back(all.sub(begin, end - begin));
+        begin = end;
+    }
+    return values;
 }
 
 Result<Record> decodeRecord(const Slice& bytes) {

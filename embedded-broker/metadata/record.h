@@ -32,6 +32,7 @@
 
 #include <string>
 #include <variant>
+#include <vector>
 
 namespace broker::metadata {
 
@@ -61,6 +62,8 @@ struct Record {
 
 /// As Kafka writes it at metadata.version 30; what only a later level has is written at that level alone.
 Slice encodeRecord(const Record& record);
+/// The same of each, in one piece of memory.
+std::vector<Slice> encodeRecords(const std::vector<Record>& records);
 /// Unsupported for types and versions of a newer engine, Corrupt for bytes that are not a record.
 Result<Record> decodeRecord(const Slice& bytes);
 /// "PartitionRecord(...)", for logs.

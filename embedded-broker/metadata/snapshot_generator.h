@@ -1,6 +1,6 @@
 #pragma once
 // Decides when the metadata are written down as a whole, as every Kafka node does for itself: after so many bytes of records, or at the first
-// change after so long. Never in the middle of a metadata transaction. Owned by the node; loop thread.
+// change after so long; and at a stop, to spare the next start a long replay. Never in the middle of a metadata transaction. Owned by the node; loop thread.
 
 #include "embedded-broker/base/error.h"
 #include "embedded-broker/base/scheduler.h"
@@ -28,15 +28,22 @@ public:
     void changed(const ImagePtr& image, std::uint64_t bytes, WallMs timestamp, bool inTransaction);
     /// `image` is a snapshot itself.
     void loaded(WallMs timestamp);
+    /// The node is stopping. `done` runs when a last snapshot is written, has failed, or is not worth writing.
+    void stop(std::function<void()> done);
 
 private:
+    void write();
+
     Options m_options;
     Scheduler& m_scheduler;
     Write m_write;
     std::uint64_t m_bytes = 0;   ///< since the last one
     Instant m_since;             ///< when that was
     WallMs m_timestamp = -1;
+    ImagePtr m_unwritten;        ///< the latest image; null when a snapshot has it, or within a transaction
     bool m_writing = false;
+    bool m_stopped = false;
+    std::function<void()> m_onStopped;
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
 };
 

@@ -131,7 +131,6 @@ void BrokerLifecycle::beat() {
     request.brokerId = m_config.nodeId;
     request.brokerEpoch = m_epoch;
     request.currentMetadataOffset = m_loaded;
-    request.wantFence = m_state == State::CatchingUp && m_loaded < m_epoch;
     request.wantShutDown = m_state == State::Leaving;
     const Duration interval = m_config.durationMs("broker.heartbeat.interval.ms");
     m_controller.call<protocol::BrokerHeartbeatResponse>(
@@ -151,7 +150,7 @@ void BrokerLifecycle::beat() {
                 return registerNow();
             }
             if (code == KafkaError::None) {
-                if (m_state == State::CatchingUp && !response->isFenced) {
+                if (m_state == State::CatchingUp && response->isCaughtUp && !response->isFenced) {
                     m_state = State::Running;
                     log::info("node", "unfenced");
                     if (m_onRunning)

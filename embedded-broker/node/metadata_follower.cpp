@@ -25,9 +25,9 @@ void MetadataFollower::onMetadata(const metadata::MetadataDelta& delta, const me
     if (!m_started) {
         startWhenCurrent();
     } else if (m_callbacks.replicas) {
-        const auto changes = replication::changesFor(m_self, delta, *image);
+        auto changes = replication::changesFor(m_self, delta, *image);
         if (!changes.changed.empty() || !changes.removed.empty() || changes.brokersChanged)
-            m_callbacks.replicas(changes);
+            m_callbacks.replicas(std::move(changes));
     }
     if (m_callbacks.brokerBack && m_started)
         for (const NodeId id : delta.changedBrokers())

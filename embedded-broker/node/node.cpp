@@ -6,7 +6,6 @@
 #include "embedded-broker/handlers/replica_selector.h"
 #include "embedded-broker/handlers/session.h"
 #include "embedded-broker/metadata/features.h"
-#include "embedded-broker/metadata/image_records.h"
 #include "embedded-broker/metadata/metadata_loader.h"
 #include "embedded-broker/metadata/quorum_controller.h"
 #include "embedded-broker/node/broker_lifecycle.h"
@@ -22,6 +21,7 @@
 #include "embedded-broker/node/quota_settings.h"
 #include "embedded-broker/node/replication_links.h"
 #include "embedded-broker/node/security_setup.h"
+#include "embedded-broker/node/snapshot_writer.h"
 #include "embedded-broker/node/socket_server.h"
 #include "embedded-broker/node/topic_config.h"
 #include "embedded-broker/node/transaction_parts.h"
@@ -63,6 +63,11 @@ public:
             m_logs->forgetBrokerEpoch(); // what was acknowledged may be gone: the next start must not claim otherwise
             fatal(error);
         });
+        TRY(m_logs->lock());
+        TRY(m_security.load(m_config, m_seams.disk, m_seams.makeTls));
+        // Already now: a controller takes a node that does not listen for dead, and moves all that it leads.
+        m_socketServer = std::make_unique<SocketServer>(m_config, m_security, m_seams.network);
+        TRY(m_socketServer->listen());
         TRY(m_logs->open());
         m_context.reset(new handlers::BrokerContext{.scheduler = m_seams.scheduler,
                                                     .random = m_seams.random,
@@ -70,7 +75,6 @@ public:
                                                     .settings = brokerSettings(m_config, m_logs->clusterId())});
         m_context->logs = m_logs.get();
         m_context->checkPool = m_seams.checkPool != nullptr ? m_seams.checkPool : &m_seams.pool;
-        TRY(m_security.load(m_config, m_seams.disk, m_seams.makeTls));
         m_context->authorizer = m_security.authorizer();
         TRY(buildQuorum());
         if (m_config.isBroker)
@@ -78,8 +82,7 @@ public:
         applyQuotaSettings(m_config, m_topicConfigs, *m_context);
         if (m_config.isController)
             TRY(buildController());
-        if (const auto listening = m_socketServer->open([this] { return m_follower->started(); }); !listening)
-            return listening;
+        m_socketServer->serve(*m_context, *m_sessions, [this] { return m_follower->started(); });
         m_metadataEndAtStart = m_raftLog->endOffset();
         TRY(m_raft->start());
         if (isEmptied(m_config, m_seams.disk))
@@ -89,11 +92,11 @@ public:
         return {};
     }
 
-    void stop() {
+    void stop(StopScope scope) {
         if (std::exchange(m_stopping, true))
             return;
         log::info("node", "stopping");
-        if (!m_lifecycle || !m_config.flag("controlled.shutdown.enable"))
+        if (!m_lifecycle || scope == StopScope::WholeCluster || !m_config.flag("controlled.shutdown.enable"))
             return leaveQuorum();
         m_lifecycle->leave(kLeaveMax, [this, alive = m_alive] {
             if (*alive)
@@ -142,15 +145,7 @@ private:
         m_transport->onLeaderEndpoint(std::bind_front(&raft::RaftDriver::noteLeaderEndpoint, m_raft.get()));
         m_raft->setListener(&m_loader);
         m_loader.onFailed([this](const Error& error) { fatal(error); });
-        m_snapshots = std::make_unique<metadata::SnapshotGenerator>(
-            metadata::SnapshotGenerator::Options{.bytes = static_cast<std::uint64_t>(m_config.number("metadata.log.max.record.bytes.between.snapshots")),
-                                                 .interval = m_config.durationMs("metadata.log.max.snapshot.interval.ms")},
-            m_seams.scheduler, [this](const metadata::ImagePtr& image, WallMs timestamp, std::function<void(Result<void>)> done) {
-                std::vector<Slice> values;
-                for (const auto& record : metadata::imageRecords(*image))
-                    values.push_back(metadata::encodeRecord(record));
-                m_raft->writeSnapshot({image->epoch(), image->offset() + 1}, timestamp, std::move(values), std::move(done));
-            });
+        m_snapshots = makeSnapshotGenerator(m_config, m_seams.scheduler, m_seams.pool, *m_raft);
         m_loader.setSnapshots(m_snapshots.get());
 
         ControllerChannel::Options channel;
@@ -176,24 +171,23 @@ private:
         if (m_config.isBroker)
             m_sessions->hold();
         m_sessions->onClosed([this](std::uint64_t connection) { connectionClosed(connection); });
-        m_socketServer = std::make_unique<SocketServer>(m_config, m_security, m_seams.network, *m_context, *m_sessions);
 
         MetadataFollower::Callbacks callbacks;
         callbacks.beforeReplicas = [this](const metadata::MetadataImage& image) {
             if (m_links)
                 m_links->update(image);
         };
-        callbacks.firstReplicas = [this](const replication::MetadataChanges& all) {
+        callbacks.firstReplicas = [this](replication::MetadataChanges all) {
             if (m_replicas)
-                m_replicas->applyFirst(all);
+                m_replicas->applyFirst(std::move(all));
             m_seams.scheduler.post([this, alive = m_alive] {
                 if (*alive)
                     m_socketServer->admitWaiting();
             });
         };
-        callbacks.replicas = [this](const replication::MetadataChanges& changes) {
+        callbacks.replicas = [this](replication::MetadataChanges changes) {
             if (m_replicas)
-                m_replicas->apply(changes);
+                m_replicas->apply(std::move(changes));
         };
         callbacks.reconfigure = [this](const std::string& topic) {
             m_effectNotice.look(settings::Scope::Topic, m_context->image->config(metadata::ResourceType::Topic, topic));
@@ -372,7 +366,7 @@ private:
             m_context->waiters.until(
                 [this] {
                     const auto* self = m_context->image->broker(m_config.nodeId);
-                    return self != nullptr && !self->fenced;
+                    return self != nullptr && self->epoch >= m_lifecycle->epoch() && !self->fenced;
                 },
                 seconds(60), [this](bool) { signalReady(); });
         });
@@ -497,7 +491,7 @@ private:
     void leaveQuorum() {
         m_raft->stop(kResignMax, [this, alive = m_alive] {
             if (*alive)
-                closeAll();
+                m_snapshots->stop([this] { closeAll(); });
         });
     }
 
@@ -583,6 +577,6 @@ Node::~Node() = default;
 void Node::onReady(std::function<void()> handler) { m_impl->ready = std::move(handler); }
 void Node::onStopped(std::function<void(Result<void>)> handler) { m_impl->stopped = std::move(handler); }
 Result<void> Node::start() { return m_impl->start(); }
-void Node::stop() { m_impl->stop(); }
+void Node::stop(StopScope scope) { m_impl->stop(scope); }
 
 } // namespace broker::node

@@ -2,7 +2,7 @@
 // One node of a cluster: broker, controller or both, built from its settings and the seams of base/, so that it runs alike on
 // real sockets and files and in a simulator. Loop thread only.
 //
-//   start():  lock and recover the directories (blocking) -> listeners -> quorum -> register -> catch up -> unfenced -> ready
+//   start():  lock the directories -> listen -> recover them (blocking) -> quorum -> register -> catch up -> unfenced -> ready
 //   stop():   hand leaderships over (at most a second) -> leave the quorum -> everything on disk, the clean-shutdown marker
 
 #include "embedded-broker/base/disk.h"
@@ -27,6 +27,11 @@ struct NodeSeams {
     DiskPool* checkPool = nullptr;    ///< for what takes processor time and no disk; null: `pool`
 };
 
+enum class StopScope : std::uint8_t {
+    Node,         ///< the others go on, and take over what it leads
+    WholeCluster, ///< leaders and in-sync sets stay as they are, for the next start
+};
+
 class Node {
 public:
     Node(BrokerConfig config, NodeSeams seams);
@@ -41,7 +46,7 @@ public:
 
     /// Blocks for the disk only. After an error the node is of no use.
     Result<void> start();
-    void stop();
+    void stop(StopScope scope = StopScope::Node);
 
 private:
     class Impl;

@@ -25,30 +25,21 @@ security::SaslUsers usersInMetadata(const handlers::BrokerContext& broker, const
 
 } // namespace
 
-SocketServer::SocketServer(BrokerConfig& config, const SecuritySetup& security, Network& plain,
-                           handlers::BrokerContext& broker, handlers::Sessions& sessions)
+SocketServer::SocketServer(BrokerConfig& config, const SecuritySetup& security, Network& plain)
     : m_config(config)
     , m_security(security)
-    , m_plain(plain)
-    , m_broker(broker)
-    , m_sessions(sessions) {}
+    , m_plain(plain) {}
 
-Result<void> SocketServer::open(std::function<bool()> knowsCluster) {
-    m_knowsCluster = std::move(knowsCluster);
+Result<void> SocketServer::listen() {
     const auto frameMax = static_cast<std::uint32_t>(m_config.number("socket.request.max.bytes"));
-    const auto users = usersInMetadata(m_broker, m_config.text("delegation.token.secret.key"));
     for (const NamedListener& listener : m_config.listeners) {
-        handlers::Sessions::ListenerFacts facts;
-        facts.role = m_config.isControllerListener(listener.name) ? handlers::Role::Controller : handlers::Role::Broker;
-        facts.name = listener.name;
-        facts.interBroker = facts.role == handlers::Role::Controller || listener.name == m_config.interBrokerListener;
-        facts.security = m_security.listenerSecurity(m_config, listener, users);
-        auto opened = m_security.networkFor(listener.name, m_plain)
-                          .listen(listener.endpoint, frameMax, [this, facts](std::shared_ptr<Connection> connection) {
-                              if (facts.role == handlers::Role::Broker && !m_knowsCluster())
-                                  return holdBack(std::move(connection), facts);
-                              m_sessions.accept(std::move(connection), facts);
-                          });
+        const auto accept = [this, index = m_listeners.size()](std::shared_ptr<Connection> connection) {
+            const auto& facts = m_facts.at(index);
+            if (facts.role == handlers::Role::Broker && !m_knowsCluster())
+                return holdBack(std::move(connection), facts);
+            m_sessions->accept(std::move(connection), facts);
+        };
+        auto opened = m_security.networkFor(listener.name, m_plain).listen(listener.endpoint, frameMax, accept);
         if (!opened)
             return std::unexpected(opened.error());
         for (NamedListener& advertised : m_config.advertised)
@@ -58,6 +49,20 @@ Result<void> SocketServer::open(std::function<bool()> knowsCluster) {
         m_listeners.push_back(std::move(*opened));
     }
     return {};
+}
+
+void SocketServer::serve(handlers::BrokerContext& broker, handlers::Sessions& sessions,
+                         std::function<bool()> knowsCluster) {
+    m_sessions = &sessions;
+    m_knowsCluster = std::move(knowsCluster);
+    const auto users = usersInMetadata(broker, m_config.text("delegation.token.secret.key"));
+    for (const NamedListener& listener : m_config.listeners) {
+        auto& facts = m_facts.emplace_back();
+        facts.role = m_config.isControllerListener(listener.name) ? handlers::Role::Controller : handlers::Role::Broker;
+        facts.name = listener.name;
+        facts.interBroker = facts.role == handlers::Role::Controller || listener.name == m_config.interBrokerListener;
+        facts.security = m_security.listenerSecurity(m_config, listener, users);
+    }
 }
 
 void SocketServer::holdBack(std::shared_ptr<Connection> connection, const handlers::Sessions::ListenerFacts& facts) {
@@ -71,7 +76,7 @@ void SocketServer::admitWaiting() {
     for (auto& each : std::exchange(m_heldBack, {})) {
         if (!*each.open)
             continue;
-        m_sessions.accept(each.connection, each.facts);
+        m_sessions->accept(each.connection, each.facts);
         each.connection->setReading(true);
     }
 }

@@ -16,12 +16,13 @@ namespace broker::node {
 class SocketServer {
 public:
     /// `plain`: for listeners without TLS. All outlive it.
-    SocketServer(BrokerConfig& config, const SecuritySetup& security, Network& plain, handlers::BrokerContext& broker,
-                 handlers::Sessions& sessions);
+    SocketServer(BrokerConfig& config, const SecuritySetup& security, Network& plain);
 
-    /// Listens on all listeners; an advertised port that was 0 becomes the one that was found. Until `knowsCluster`,
-    /// who comes to a broker's listener is held back.
-    Result<void> open(std::function<bool()> knowsCluster);
+    /// Listens on all listeners; an advertised port that was 0 becomes the one that was found. Connections wait in the
+    /// system's backlog until the loop runs.
+    Result<void> listen();
+    /// Before the loop runs. Until `knowsCluster`, who comes to a broker's listener is held back.
+    void serve(handlers::BrokerContext& broker, handlers::Sessions& sessions, std::function<bool()> knowsCluster);
     /// Those who were held back.
     void admitWaiting();
     void close();
@@ -37,8 +38,8 @@ private:
     BrokerConfig& m_config;
     const SecuritySetup& m_security;
     Network& m_plain;
-    handlers::BrokerContext& m_broker;
-    handlers::Sessions& m_sessions;
+    handlers::Sessions* m_sessions = nullptr;
+    std::vector<handlers::Sessions::ListenerFacts> m_facts; ///< beside m_listeners
     std::function<bool()> m_knowsCluster;
     std::vector<HeldBack> m_heldBack;
     std::vector<std::unique_ptr<Listener>> m_listeners;

@@ -32,6 +32,10 @@ MetadataChanges changesFor(NodeId self, const metadata::MetadataDelta& delta, co
             if (old->partitions[index]->hasReplica(self))
                 changes.removed.push_back({name, static_cast<PartitionIndex>(index)});
     }
+    std::size_t most = 0;
+    for (const auto& [id, indexes] : delta.changedPartitions())
+        most += indexes.size();
+    changes.changed.reserve(most);
     for (const auto& [id, indexes] : delta.changedPartitions()) {
         const auto* topic = image.topic(id);
         if (!topic)
@@ -53,6 +57,7 @@ MetadataChanges changesFor(NodeId self, const metadata::MetadataDelta& delta, co
 
 MetadataChanges allFor(NodeId self, const metadata::MetadataImage& image) {
     MetadataChanges changes;
+    changes.changed.reserve(image.partitionCount());
     for (const auto& [name, topic] : image.topics())
         for (std::size_t index = 0; index < topic->partitions.size(); ++index)
             if (topic->partitions[index]->hasReplica(self))

@@ -85,9 +85,9 @@ public:
     // --- metadata ----------------------------------------------------------------------------------------------------
     /// Creates and deletes logs, changes roles, starts and stops fetching; of many partitions a portion a turn, and at
     /// once whichever somebody asks for. Waiting requests that lost their leader are answered in a later turn.
-    void apply(const MetadataChanges& changes);
+    void apply(MetadataChanges changes);
     /// The first time, with everything: logs on disk that the metadata do not give to this broker are set aside (-stray).
-    void applyFirst(const MetadataChanges& all);
+    void applyFirst(MetadataChanges all);
     /// Topic settings (or the broker's defaults) changed.
     void reconfigure(const std::string& topic);
     [[nodiscard]] ReplicationThrottle& leaderThrottle() { return m_leaderThrottle; }
@@ -130,7 +130,7 @@ private:
     };
 
     void applyNow(const TopicPartition& tp, const std::optional<PartitionChange>& change);
-    void applySoon(const TopicPartition& tp, std::optional<PartitionChange> change);
+    void applySoon(TopicPartition tp, std::optional<PartitionChange> change);
     /// What the metadata said of it last, if that was not done yet.
     void applyDue(const TopicPartition& tp);
     /// One portion of what is due; the next follows in another turn.

@@ -15,15 +15,17 @@ constexpr std::size_t kChunkSize = 200;        ///< partitions that take a role 
 constexpr std::size_t kRechecksPerTurn = 2000; ///< partitions that only look again, which costs far less
 } // namespace
 
-void ReplicaManager::apply(const MetadataChanges& changes) {
+void ReplicaManager::apply(MetadataChanges changes) {
     if (m_stopped)
         return;
     m_settingsOf.reset();
     const bool few = changes.removed.size() + changes.changed.size() <= kChunkSize;
     for (const auto& tp : changes.removed)
         few ? applyNow(tp, std::nullopt) : applySoon(tp, std::nullopt);
-    for (const auto& change : changes.changed)
-        few ? applyNow(change.tp, change) : applySoon(change.tp, change);
+    for (auto& change : changes.changed) {
+        auto tp = change.tp;
+        few ? applyNow(tp, std::move(change)) : applySoon(std::move(tp), std::move(change));
+    }
     if (changes.brokersChanged)
         m_looked = ByPartition::key_type{};
     work();
@@ -34,11 +36,11 @@ void ReplicaManager::applyNow(const TopicPartition& tp, const std::optional<Part
     change ? applyOne(*change) : remove(tp, true);
 }
 
-void ReplicaManager::applySoon(const TopicPartition& tp, std::optional<PartitionChange> change) {
+void ReplicaManager::applySoon(TopicPartition tp, std::optional<PartitionChange> change) {
     if (!m_due.insert_or_assign(tp, std::move(change)).second)
         return;
     // Coordinators first: whole groups wait for one partition of theirs.
-    tp.topic.starts_with("__") ? m_dueOrder.push_front(tp) : m_dueOrder.push_back(tp);
+    tp.topic.starts_with("__") ? m_dueOrder.push_front(std::move(tp)) : m_dueOrder.push_back(std::move(tp));
 }
 
 void ReplicaManager::applyDue(const TopicPartition& tp) {
@@ -115,7 +117,7 @@ std::shared_ptr<Partition> ReplicaManager::held(const TopicPartition& tp) const 
     return it == m_partitions.end() ? nullptr : it->second;
 }
 
-void ReplicaManager::applyFirst(const MetadataChanges& all) {
+void ReplicaManager::applyFirst(MetadataChanges all) {
     if (m_stopped)
         return;
     std::unordered_map<TopicPartition, Uuid> ours;
@@ -132,7 +134,7 @@ void ReplicaManager::applyFirst(const MetadataChanges& all) {
             log::error(kMetadataLog, "{}-{}: cannot set the log aside: {}", tp.topic, tp.partition,
                        aside.error().message);
     }
-    apply(all);
+    apply(std::move(all));
 }
 
 void ReplicaManager::applyOne(const PartitionChange& change) {

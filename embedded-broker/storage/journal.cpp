@@ -6,6 +6,7 @@
 #include "embedded-broker/storage/journal_repair.h"
 
 #include <algorithm>
+#include <cstring>
 #include <utility>
 #include <fmt/format.h>
 
@@ -38,7 +39,7 @@ std::uint64_t entryBytes(const JournalEntry& entry) {
 std::size_t encodeEntry(const JournalEntry& entry, std::uint64_t generation, std::byte* at) {
     auto* body = at + kEntryHeaderBytes;
     for (const auto& piece : entry.pieces)
-        body = std::ranges::copy(piece.bytes(), body).out;
+        body = std::copy_n(piece.data(), piece.size(), body); // GCC 12 makes ranges::copy a loop over single bytes
     const auto size = static_cast<std::size_t>(body - at);
     std::fill_n(at, kEntryHeaderBytes, std::byte{0});
     storeBig(at, kMagic);
@@ -46,7 +47,7 @@ std::size_t encodeEntry(const JournalEntry& entry, std::uint64_t generation, std
     at[12] = static_cast<std::byte>(entry.kind);
     storeBig(at + 16, generation);
     storeBig(at + 24, entry.key.partition);
-    std::ranges::copy(std::as_bytes(std::span(entry.key.topicId.bytes)), at + 28);
+    std::memcpy(at + 28, entry.key.topicId.bytes.data(), entry.key.topicId.bytes.size());
     storeBig(at + 4, protocol::crc32c(Bytes(at, size).subspan(kCrcCoversFromByte)));
     return size;
 }

@@ -7,6 +7,7 @@
 #include "embedded-broker/storage/log_core.h"
 
 #include <algorithm>
+#include <cstring>
 #include <fmt/format.h>
 #include <limits>
 #include <unordered_map>
@@ -93,7 +94,7 @@ void keep(LogCore& core, Checked& batch, Offset base, LeaderEpoch epoch) {
     const auto own = size <= kCopyWholeBytes ? size : kBatchHeaderBytes;
     auto memory = std::make_shared_for_overwrite<std::byte[]>(own);
     const std::span head(memory.get(), own);
-    std::ranges::copy(batch.bytes.bytes().first(own), head.begin());
+    std::memcpy(head.data(), batch.bytes.data(), own);
     stampOffsetAndEpoch(head, base, epoch);
     auto rest = batch.bytes.sub(own, size - own);
     auto& header = batch.header;

@@ -1,5 +1,6 @@
 #include "embedded-broker/storage/log_manager.h"
 
+#include "embedded-broker/base/heap.h"
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/storage/log_manager_impl.h"
 #include "embedded-broker/storage/retention.h"
@@ -7,7 +8,6 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <limits>
-#include <malloc.h>
 #include <utility>
 
 namespace broker::storage {
@@ -214,7 +214,7 @@ void LogManager::Impl::checkpoint(std::size_t logsMax) {
     if (!m_flusher.lazySyncsPending())
         storeCheckpoints();
     if (std::exchange(m_checkpointFreed, 0) >= kWorthReturning)
-        ::malloc_trim(0); // the load is over: a process that once held a lot gives it back to the machine
+        releaseFreeMemory();
 }
 
 void LogManager::Impl::collectCheckpoints(LogRoot& root, OffsetMap& recovery, OffsetMap& high, OffsetMap& starts) {
@@ -323,6 +323,7 @@ void LogManager::onFatal(std::function<void(const Error&)> handler) { m_impl->m_
 void LogManager::onDamage(std::function<void(const TopicPartition&, Offset)> handler) {
     m_impl->m_checker.onDamage(std::move(handler));
 }
+Result<void> LogManager::lock() { return m_impl->lock(); }
 Result<void> LogManager::open() { return m_impl->open(); }
 bool LogManager::wasCleanStop() const { return m_impl->m_clean; }
 BrokerEpoch LogManager::previousBrokerEpoch() const { return m_impl->m_previousEpoch; }

@@ -102,7 +102,10 @@ public:
     /// truncateTo(from) does the cut. Said once for each such batch, in a turn of its own, from open() on.
     void onDamage(std::function<void(const TopicPartition&, Offset from)> handler);
 
-    /// Blocking. Busy (another engine runs on a directory), InvalidArgument (not formatted, another cluster's or node's), or IoError.
+    /// Takes the directories without changing them. Busy (another engine runs on one), InvalidArgument (not formatted,
+    /// another cluster's or node's), or IoError.
+    Result<void> lock();
+    /// Blocking: lock(), if that was not called, and the recovery of all logs.
     Result<void> open();
     [[nodiscard]] bool wasCleanStop() const;       ///< of the previous run, all directories
     /// For BrokerRegistration's previousBrokerEpoch: what the previous clean stop recorded, or, after a crash, the last registration that

@@ -18,6 +18,7 @@ public:
     Impl(LogManagerSeams seams, LogManagerOptions options);
     ~Impl();
 
+    Result<void> lock();
     Result<void> open();
     Result<void> openRoot(const std::string& path);
     Result<void> recallBrokerEpoch();

@@ -53,12 +53,18 @@ Result<void> LogManager::Impl::openRoot(const std::string& path) {
     return {};
 }
 
-Result<void> LogManager::Impl::open() {
+Result<void> LogManager::Impl::lock() {
     if (m_options.logDirs.empty())
         return fail(ErrorCode::InvalidArgument, "log.dirs is empty");
     for (const auto& path : m_options.logDirs) {
         TRY(openRoot(path));
     }
+    return {};
+}
+
+Result<void> LogManager::Impl::open() {
+    if (m_roots.empty())
+        TRY(lock());
     if (!m_clean)
         m_previousEpoch = -1;
     // Whatever happens from here on is not a clean stop until the marker is written again.

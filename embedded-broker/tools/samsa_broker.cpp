@@ -15,6 +15,7 @@
 #include "embedded-broker/base/disk.h"
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/base/no_dump.h"
+#include "embedded-broker/base/stop_signal.h"
 #include "embedded-broker/net/disk_pool.h"
 #include "embedded-broker/net/event_loop.h"
 #include "embedded-broker/net/tcp_network.h"
@@ -109,7 +110,7 @@ Result<Options> parseArguments(int argc, char** argv) {
 /// SIGTERM and SIGINT as events of the loop.
 class Signals final : public net::Pollable {
 public:
-    Signals(net::EventLoop& loop, std::function<void()> onStop) : m_loop(loop), m_onStop(std::move(onStop)) {
+    Signals(net::EventLoop& loop, std::function<void(node::StopScope)> onStop) : m_loop(loop), m_onStop(std::move(onStop)) {
         sigset_t set;
         sigemptyset(&set);
         sigaddset(&set, SIGTERM);
@@ -135,12 +136,12 @@ public:
     void onEvents(std::uint32_t) override {
         signalfd_siginfo info{};
         while (::read(m_descriptor, &info, sizeof info) == sizeof info)
-            m_onStop();
+            m_onStop(info.ssi_code == SI_QUEUE && info.ssi_int == kWholeClusterStops ? node::StopScope::WholeCluster : node::StopScope::Node);
     }
 
 private:
     net::EventLoop& m_loop;
-    std::function<void()> m_onStop;
+    std::function<void(node::StopScope)> m_onStop;
     int m_descriptor = -1;
 };
 
@@ -244,7 +245,7 @@ Result<void> run(const Options& options) {
         outcome = std::move(result);
         loop.stop();
     });
-    const Signals signals(loop, [&] { node.stop(); });
+    const Signals signals(loop, [&](node::StopScope scope) { node.stop(scope); });
     TRY(node.start());
     loop.run();
     return outcome;
@@ -256,6 +257,7 @@ int main(int argc, char** argv) {
     broker::allowNoDump();
     Signals::block();
     raiseDescriptorLimit();
+    prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0); // else the heap of each thread takes megabytes, however little it holds
     const auto options = parseArguments(argc, argv);
     if (!options) {
         fmt::print(stderr, "{}\n", options.error().message);

@@ -60,7 +60,7 @@ public:
         for (int id = 1; id <= 3; ++id)
             metadata(id);
         report("each broker is asked for all metadata");
-        set(2, "topic-1", "retention.ms", "1000000");
+        set(2, "topic-0", "retention.ms", "1000000");
         settle();
         report("a topic gets a setting");
         set(4, "", "log.retention.ms", "2000000");
