@@ -4,7 +4,7 @@
 //   loop-turns --broker PATH [--partitions 10000] [--topics 100] [--idle 30] [--directory DIR] [--port 24000]
 //
 // Three brokers are started and asked for one thing after the other. Each line: the longest turn of each broker's loop,
-// in milliseconds of processor time, which do not depend on what else the machine does.
+// in milliseconds of processor time, and by the clock. --idle 0 leaves out the minute in which nothing is asked.
 #include "embedded-broker/protocol/messages/create_topics_request.h"
 #include "embedded-broker/protocol/messages/create_topics_response.h"
 #include "embedded-broker/protocol/messages/delete_topics_request.h"
@@ -69,9 +69,11 @@ public:
         create("tuned", 200, 1, true);
         settle();
         report("200 topics with a setting are made");
-        std::this_thread::sleep_for(65s); // checkpoints
-        report("a minute passes");
-        idle(idleSeconds);
+        if (idleSeconds > 0) {
+            std::this_thread::sleep_for(65s); // checkpoints
+            report("a minute passes");
+            idle(idleSeconds);
+        }
         m_cluster.kill(3);
         settle(3);
         report("broker 3 is killed: the others lead");

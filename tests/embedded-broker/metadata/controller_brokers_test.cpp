@@ -234,7 +234,8 @@ private slots:
         SimController sim;
         sim.join(1);
         const Uuid topic = createTopic(sim, "orders", {1});
-        sim.registerBroker(sim.registration(1, 2, sim.epochs[1])); // the same address: the old process is gone
+        sim.heartbeat(1, false, true);
+        sim.registerBroker(sim.registration(1, 2, sim.epochs[1]));
         const auto fenced = *sim.image().partition(topic, 0);
         QCOMPARE(fenced.leader, kNoLeader);
         QVERIFY(fenced.isr.empty() && fenced.elr == std::vector<NodeId>{1});
@@ -244,6 +245,27 @@ private slots:
         QVERIFY(back.isr == std::vector<NodeId>{1} && back.elr.empty());
         QCOMPARE(back.leaderRecoveryState, kRecovered);
         QVERIFY(back.leaderEpoch >= 2);
+    }
+
+    void aBrokerThatNobodyMissedGoesOnLeadingInANewEpoch() {
+        SimController sim;
+        for (const NodeId id : {1, 2, 3})
+            sim.join(id);
+        const Uuid led = createTopic(sim, "led", {1, 2, 3});
+        const Uuid followed = createTopic(sim, "followed", {2, 1, 3});
+        const auto before = *sim.image().partition(followed, 0);
+        const auto oldEpoch = sim.epochs[1];
+        sim.registerBroker(sim.registration(1, 2, oldEpoch));
+        QVERIFY(sim.image().broker(1)->active() && sim.image().broker(1)->epoch > oldEpoch);
+        QCOMPARE(sim.image().partition(led, 0)->leader, 1);
+        QCOMPARE(sim.image().partition(led, 0)->leaderEpoch, 1);
+        QCOMPARE(sim.image().partition(led, 0)->isr, (std::vector<NodeId>{1, 2, 3}));
+        QVERIFY(*sim.image().partition(followed, 0) == before);
+
+        sim.beating = {2, 3}; // it dies before its first heartbeat
+        sim.run(seconds(3));
+        QCOMPARE(sim.image().partition(led, 0)->leader, 2);
+        QVERIFY(!sim.image().partition(followed, 0)->inIsr(1));
     }
 
     void anUncleanReturnIsOnlyTheLastKnownLeader() {
@@ -334,8 +356,8 @@ private slots:
             sim.join(id);
         sim.beating = {1, 2};
         const Uuid topic = createTopic(sim, "orders", {1, 2});
-        sim.registerBroker(sim.registration(1, 2, sim.epochs[1]));
-        sim.heartbeat(1);
+        sim.heartbeat(1, false, true);
+        sim.join(1, 2, sim.epochs[1]);
         QCOMPARE(sim.image().partition(topic, 0)->leader, 2);
         QCOMPARE(errorOf(alterIsr(sim, 2, topic, {2, 1})), 0);
         sim.run(seconds(3));

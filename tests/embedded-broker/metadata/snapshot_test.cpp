@@ -270,6 +270,34 @@ private slots:
         loader.onCommit({batchOf(8, 9, {end})});
         QCOMPARE(written, (std::vector<Offset>{2, 6, 8}));
     }
+
+    void aStopWaitsForASnapshotThatIsWorthWriting_data() {
+        QTest::addColumn<int>("kilobytes");
+        QTest::addColumn<bool>("inTransaction");
+        QTest::addColumn<bool>("writes");
+        QTest::newRow("little to replay") << 10 << false << false;
+        QTest::newRow("much to replay") << 1000 << false << true;
+        QTest::newRow("within a transaction") << 1000 << true << false;
+        QTest::newRow("one is under way") << 30'000 << false << true;
+    }
+    void aStopWaitsForASnapshotThatIsWorthWriting() {
+        QFETCH(const int, kilobytes);
+        QFETCH(const bool, inTransaction);
+        QFETCH(const bool, writes);
+        tests::ManualScheduler scheduler;
+        std::vector<std::function<void(Result<void>)>> writing;
+        SnapshotGenerator generator({}, scheduler, [&](const ImagePtr&, WallMs, std::function<void(Result<void>)> done) {
+            writing.push_back(std::move(done));
+        });
+        generator.changed(std::make_shared<MetadataImage>(), static_cast<std::uint64_t>(kilobytes) << 10, 0, inTransaction);
+        bool stopped = false;
+        generator.stop([&] { stopped = true; });
+        QCOMPARE(writing.size(), std::size_t{writes});
+        QCOMPARE(stopped, !writes);
+        for (const auto& finish : writing)
+            finish(fail(ErrorCode::NoSpace, "full"));
+        QVERIFY(stopped);
+    }
 };
 
 SAMSA_TEST(SnapshotTest)

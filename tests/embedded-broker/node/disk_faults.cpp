@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <fstream>
 #include <sstream>
+#include <utility>
 
 namespace tests {
 
@@ -22,15 +23,15 @@ namespace {
 constexpr auto kWaitTimeout = 30s;
 constexpr std::string_view kNoRoom = "cannot accept records until disk space is available";
 
-std::string dataOf(const KillCluster& cluster, int id) {
-    return cluster.directoryOf(id) + "/data";
-}
-
-/// Files in the directories of `data` whose names begin with `topic`, by the end of their names; sorted.
-std::vector<std::string> filesOf(const std::string& data, std::initializer_list<std::string_view> topics,
+/// Files in the partition directories whose names begin with one of `topics`, by the end of their names; sorted.
+std::vector<std::string> filesOf(const std::vector<std::string>& logDirs,
+                                 std::initializer_list<std::string_view> topics,
                                  std::initializer_list<std::string_view> endings) {
+    std::vector<fs::directory_entry> partitions;
+    for (const auto& logDir : logDirs)
+        partitions.insert(partitions.end(), fs::directory_iterator(logDir), {});
     std::vector<std::string> files;
-    for (const auto& partition : fs::directory_iterator(data)) {
+    for (const auto& partition : partitions) {
         const auto name = partition.path().filename().string();
         if (!partition.is_directory() || name.ends_with("-stray") || name.ends_with("-delete") ||
             std::ranges::none_of(topics, [&](auto topic) { return name.starts_with(topic); }))
@@ -118,11 +119,20 @@ std::string DiskFaults::awaitLogged(int victim, std::uintmax_t from,
     return {};
 }
 
-std::string DiskFaults::startAgain(int victim) {
-    m_cluster.start(victim);
-    return m_cluster.waitReady(victim, kWaitTimeout)
-               ? std::string()
-               : fmt::format("node {} does not get ready again: {}", victim, m_cluster.describe(victim));
+std::string DiskFaults::startAgain(int victim, const char* option) {
+    std::vector<int> starting{victim};
+    if (std::exchange(m_allDown, false)) {
+        m_detail += "; all nodes were down";
+        for (int id = 1; id <= m_cluster.nodes(); ++id)
+            if (id != victim)
+                starting.push_back(id);
+    }
+    for (const int id : starting)
+        m_cluster.start(id, id == victim ? option : nullptr);
+    for (const int id : starting)
+        if (!m_cluster.waitReady(id, kWaitTimeout))
+            return fmt::format("node {} does not get ready again: {}", id, m_cluster.describe(id));
+    return {};
 }
 
 bool DiskFaults::awaitEnd(int victim) {
@@ -139,12 +149,19 @@ void DiskFaults::moment(Random& random) {
     m_progress->await(m_progress->count() + random.below(300), 500ms);
 }
 
-template <class Spoil>
-std::string DiskFaults::whileDown(int victim, bool cleanly, Spoil spoil) {
+std::string DiskFaults::takeDown(int victim, bool cleanly, Random& random) {
+    m_allDown = random.below(3) == 0;
     if (!cleanly)
-        m_cluster.kill(victim);
-    else if (!m_cluster.stop(victim))
-        return fmt::format("node {} does not stop cleanly: {}", victim, m_cluster.logOf(victim));
+        m_allDown ? m_cluster.killAll() : m_cluster.kill(victim);
+    else if (!(m_allDown ? m_cluster.stopAll() : m_cluster.stop(victim)))
+        return fmt::format("a node does not stop cleanly: see {}", m_cluster.logOf(victim));
+    return {};
+}
+
+template <class Spoil>
+std::string DiskFaults::whileDown(int victim, bool cleanly, Random& random, Spoil spoil) {
+    if (auto trouble = takeDown(victim, cleanly, random); !trouble.empty())
+        return trouble;
     if (auto trouble = spoil(); !trouble.empty())
         return trouble;
     return startAgain(victim);
@@ -222,7 +239,7 @@ std::string DiskFaults::syncError(int victim, Random& random) {
     static constexpr std::array<std::string_view, 3> kWhere{kSegment, ".samsa-journal", kMetadata};
     const auto where = kWhere[random.below(kWhere.size())];
     if (where == kSegment) { // segments are synced when a journal file is full, and the first after a start is small
-        if (auto trouble = whileDown(victim, false, [] { return std::string(); }); !trouble.empty())
+        if (auto trouble = whileDown(victim, false, random, [] { return std::string(); }); !trouble.empty())
             return trouble;
     }
     disk.send(fmt::format("sync-fails {}", where));
@@ -241,7 +258,7 @@ std::string DiskFaults::syncError(int victim, Random& random) {
     if (where == kMetadata && !m_cluster.waitReady(other, kWaitTimeout))
         return fmt::format("node {} does not get ready again: {}", other, m_cluster.describe(other));
     moment(random);
-    return whileDown(victim, false, [&] {
+    return whileDown(victim, false, random, [&] {
         m_detail += fmt::format(", {} pages lost", losePages(m_cluster.directoryOf(victim)));
         return std::string();
     });
@@ -279,9 +296,9 @@ std::string DiskFaults::readOnly(int victim, Random& random) {
 std::string DiskFaults::partitionMissing(int victim, Random& random) {
     // After a clean stop, which says in its checkpoints what there was. A broker that died is out of the in-sync sets,
     // and fills itself without a word.
-    return whileDown(victim, true, [&] {
+    return whileDown(victim, true, random, [&] {
         // One with records: an empty one is made again without a word.
-        const auto segments = filesOf(dataOf(m_cluster, victim), {kKillTopic, "__consumer_offsets"}, {".log"});
+        const auto segments = filesOf(m_cluster.logDirsOf(victim), {kKillTopic, "__consumer_offsets"}, {".log"});
         m_detail = fs::path(segments.at(random.below(segments.size()))).parent_path().string();
         fs::remove_all(m_detail);
         return std::string();
@@ -290,11 +307,10 @@ std::string DiskFaults::partitionMissing(int victim, Random& random) {
 
 /// An empty disk is not taken for a new node's: somebody has to say that it was replaced.
 std::string DiskFaults::directoryReplaced(int victim, Random& random) {
-    if (random.below(2) == 0)
-        m_cluster.kill(victim);
-    else if (!m_cluster.stop(victim))
-        return fmt::format("node {} does not stop cleanly: {}", victim, m_cluster.logOf(victim));
-    m_detail = dataOf(m_cluster, victim);
+    if (auto trouble = takeDown(victim, random.below(2) == 0, random); !trouble.empty())
+        return trouble;
+    const auto logDirs = m_cluster.logDirsOf(victim);
+    m_detail = logDirs[random.below(logDirs.size())];
     fs::remove_all(m_detail);
     fs::create_directory(m_detail);
     {
@@ -304,53 +320,50 @@ std::string DiskFaults::directoryReplaced(int victim, Random& random) {
     m_cluster.start(victim, "--formatted");
     if (!awaitEnd(victim))
         return fmt::format("node {} starts on a disk that is not its own", victim);
-    m_cluster.start(victim, "--replace-disk");
-    return m_cluster.waitReady(victim, kWaitTimeout)
-               ? std::string()
-               : fmt::format("node {} does not get ready on its new disk: {}", victim, m_cluster.describe(victim));
+    return startAgain(victim, "--replace-disk");
 }
 
 std::string DiskFaults::segmentBit(int victim, Random& random) {
-    return whileDown(victim, random.below(2) == 0, [&] {
-        return flip(filesOf(dataOf(m_cluster, victim), {kKillTopic, "__consumer_offsets"}, {".log"}), random);
+    return whileDown(victim, random.below(2) == 0, random, [&] {
+        return flip(filesOf(m_cluster.logDirsOf(victim), {kKillTopic, "__consumer_offsets"}, {".log"}), random);
     });
 }
 
 std::string DiskFaults::indexBit(int victim, Random& random) {
-    return whileDown(victim, true, [&] { // else a young one has no indexes yet
-        return flip(filesOf(dataOf(m_cluster, victim), {kKillTopic, "__consumer_offsets"},
+    return whileDown(victim, true, random, [&] { // else a young one has no indexes yet
+        return flip(filesOf(m_cluster.logDirsOf(victim), {kKillTopic, "__consumer_offsets"},
                             {".index", ".timeindex", ".snapshot", ".producers"}),
                     random);
     });
 }
 
 std::string DiskFaults::checkpointBit(int victim, Random& random) {
-    return whileDown(victim, random.below(2) == 0, [&] {
-        auto files = filesOf(dataOf(m_cluster, victim), {kKillTopic, "__consumer_offsets"},
+    return whileDown(victim, random.below(2) == 0, random, [&] {
+        auto files = filesOf(m_cluster.logDirsOf(victim), {kKillTopic, "__consumer_offsets"},
                              {"leader-epoch-checkpoint", "partition.metadata"});
         for (const auto* name : {"recovery-point-offset-checkpoint", "replication-offset-checkpoint",
                                  "log-start-offset-checkpoint", "samsa.broker-epoch", ".kafka_cleanshutdown"})
-            if (const auto path = dataOf(m_cluster, victim) + "/" + name; fs::exists(path) && fs::file_size(path) > 0)
-                for (int i = 0; i < 3; ++i) // there are many partitions, and one of these
-                    files.push_back(path);
+            for (const auto& logDir : m_cluster.logDirsOf(victim))
+                if (const auto path = fs::path(logDir) / name; fs::exists(path) && fs::file_size(path) > 0)
+                    files.insert(files.end(), 3, path.string()); // there are many partitions, and one of these
         return flip(files, random);
     });
 }
 
 /// Only a broker that died has one.
 std::string DiskFaults::journalBit(int victim, Random& random) {
-    return whileDown(victim, false, [&] {
+    return whileDown(victim, false, random, [&] {
         std::vector<std::string> files;
         for (const auto* name : {".samsa-journal-0", ".samsa-journal-1"})
-            if (const auto path = dataOf(m_cluster, victim) + "/" + name; fs::exists(path))
+            if (const auto path = m_cluster.logDirsOf(victim).front() + "/" + name; fs::exists(path))
                 files.push_back(path);
         return flip(files, random);
     });
 }
 
 std::string DiskFaults::metadataBit(int victim, Random& random) {
-    return whileDown(victim, random.below(2) == 0, [&] {
-        return flip(filesOf(dataOf(m_cluster, victim), {"__cluster_metadata"}, {".log"}), random);
+    return whileDown(victim, random.below(2) == 0, random, [&] {
+        return flip(filesOf(m_cluster.logDirsOf(victim), {"__cluster_metadata"}, {".log"}), random);
     });
 }
 

@@ -52,9 +52,12 @@ private:
     std::string full(int victim, std::string_view order, broker::Random& random);
     /// The victim ends while `spoil` is done to its files, cleanly or not; then it starts.
     template <class Spoil>
-    std::string whileDown(int victim, bool cleanly, Spoil spoil);
+    std::string whileDown(int victim, bool cleanly, broker::Random& random, Spoil spoil);
+    /// Every third time all the others go with it: then it is still in sync, and a leader, when it comes back.
+    std::string takeDown(int victim, bool cleanly, broker::Random& random);
     std::string flip(const std::vector<std::string>& files, broker::Random& random);
-    std::string startAgain(int victim);
+    /// With the others, if they went with it.
+    std::string startAgain(int victim, const char* option = nullptr);
     /// The victim is to end by itself: true when it did.
     bool awaitEnd(int victim);
     void moment(broker::Random& random);
@@ -63,6 +66,7 @@ private:
     std::shared_ptr<KillProgress> m_progress;
     std::map<int, std::unique_ptr<DiskOrders>> m_disks;
     std::string m_detail;
+    bool m_allDown = false;
     std::mutex m_mutex; ///< guards the two below
     std::condition_variable m_ended;
     std::set<int> m_mayEnd; ///< who is expected to end, until it has

@@ -3,8 +3,7 @@
 // what was wrong.
 //
 //   disk_rounds --broker PATH [--rounds 60] [--seed 1] [--only FAULT,...] [--directory DIR] [--port 23000] [--nodes 3]
-//   [--partitions 3] [--rate 500]
-//               [--set NAME=VALUE]...
+//               [--log-dirs 1] [--partitions 3] [--rate 500] [--set NAME=VALUE]...
 //
 // PATH is a samsa-broker-faulty-disk. Each round has a seed of its own, one above the last one's: it says the fault,
 // the victim, and all that is left to chance. Exit code 0 = all rounds held; else the command that repeats the round
@@ -21,6 +20,7 @@
 #include <filesystem>
 #include <fmt/chrono.h>
 #include <fmt/format.h>
+#include <thread>
 
 using namespace std::chrono_literals;
 
@@ -59,9 +59,9 @@ public:
             const auto& fault = *m_faults[seed % m_faults.size()];
             if (auto trouble = oneRound(number, seed, fault); !trouble.empty())
                 return fmt::format("round {} ({}: {}): {}\nrepeat it: disk_rounds --broker {} --directory {} --rounds "
-                                   "1 --seed {} --only {}",
+                                   "1 --seed {} --only {} --log-dirs {}",
                                    number, fault.name, m_disks.detail(), trouble, m_options.cluster.broker,
-                                   m_options.cluster.directory, seed, fault.name);
+                                   m_options.cluster.directory, seed, fault.name, m_options.cluster.logDirs);
         }
         if (const int unknown = m_load.finish(kWaitTimeout); unknown > 0)
             return fmt::format("{} messages were neither acknowledged nor refused", unknown);
@@ -117,20 +117,37 @@ private:
 
     std::string checkReplicas() {
         const auto acknowledged = m_load.acknowledged();
-        for (int id = 1; id <= m_cluster.nodes(); ++id)
+        for (int id = 1; id <= m_cluster.nodes(); ++id) {
+            const auto logDirs = m_cluster.logDirsOf(id);
             for (std::size_t partition = 0; partition < acknowledged.size(); ++partition) {
-                tests::ReplicaFiles replica(
-                    fmt::format("{}/data/{}-{}", m_cluster.directoryOf(id), tests::kKillTopic, partition));
-                if (auto wrong = replica.await(acknowledged[partition], kWaitTimeout); !wrong.empty())
+                const auto name = fmt::format("/{}-{}", tests::kKillTopic, partition);
+                if (auto wrong = tests::ReplicaFiles(holderOf(logDirs, name) + name).await(acknowledged[partition], kWaitTimeout);
+                    !wrong.empty())
                     return wrong;
             }
-        for (int id = 1; id <= m_cluster.nodes(); ++id)
-            for (const auto& entry : std::filesystem::directory_iterator(m_cluster.directoryOf(id) + "/data"))
-                if (entry.path().filename().string().starts_with("__consumer_offsets-") &&
-                    !entry.path().string().ends_with("-stray"))
-                    if (auto wrong = tests::ReplicaFiles(entry.path().string(), true).await({}, kWaitTimeout);
-                        !wrong.empty())
-                        return wrong;
+            for (const auto& logDir : logDirs)
+                if (auto wrong = checkCommittedOffsets(logDir); !wrong.empty())
+                    return wrong;
+        }
+        return {};
+    }
+
+    /// The log directory that has a partition's directory, which a broker makes a moment after the log.
+    static std::string holderOf(const std::vector<std::string>& logDirs, const std::string& name) {
+        for (const auto end = std::chrono::steady_clock::now() + kWaitTimeout; std::chrono::steady_clock::now() < end;
+             std::this_thread::sleep_for(20ms))
+            for (const auto& logDir : logDirs)
+                if (std::filesystem::exists(logDir + name))
+                    return logDir;
+        return logDirs.front();
+    }
+
+    static std::string checkCommittedOffsets(const std::string& logDir) {
+        for (const auto& entry : std::filesystem::directory_iterator(logDir))
+            if (entry.path().filename().string().starts_with("__consumer_offsets-") &&
+                !entry.path().string().ends_with("-stray"))
+                if (auto wrong = tests::ReplicaFiles(entry.path().string(), true).await({}, kWaitTimeout); !wrong.empty())
+                    return wrong;
         return {};
     }
 

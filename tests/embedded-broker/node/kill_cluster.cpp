@@ -1,5 +1,7 @@
 #include "tests/embedded-broker/node/kill_cluster.h"
 
+#include "embedded-broker/base/stop_signal.h"
+
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
@@ -7,6 +9,7 @@
 #include <fcntl.h>
 #include <filesystem>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <fstream>
 #include <poll.h>
 #include <sys/prctl.h>
@@ -37,9 +40,9 @@ KillCluster::KillCluster(KillClusterOptions options) : m_options(std::move(optio
         const auto client = fmt::format("PLAINTEXT://127.0.0.1:{}", m_options.firstPort + id - 1);
         std::ofstream properties(node + "/server.properties");
         properties << fmt::format("process.roles={}\nnode.id={}\nlisteners={}\nadvertised.listeners={}\ncontroller.listener.names=CONTROLLER\n"
-                                  "inter.broker.listener.name=PLAINTEXT\ncontroller.quorum.voters={}\nlog.dirs={}/data\n",
+                                  "inter.broker.listener.name=PLAINTEXT\ncontroller.quorum.voters={}\nlog.dirs={}\n",
                                   controller ? "broker,controller" : "broker", id,
-                                  controller ? fmt::format("{},CONTROLLER://127.0.0.1:{}", client, controllerPort(id)) : client, client, voters, node);
+                                  controller ? fmt::format("{},CONTROLLER://127.0.0.1:{}", client, controllerPort(id)) : client, client, voters, fmt::join(logDirsOf(id), ","));
         properties << fmt::format("default.replication.factor={0}\nmin.insync.replicas={1}\noffsets.topic.replication.factor={0}\n"
                                   "transaction.state.log.replication.factor={0}\ntransaction.state.log.min.isr={1}\n"
                                   "offsets.topic.num.partitions=8\ngroup.initial.rebalance.delay.ms=0\n",
@@ -116,8 +119,33 @@ bool KillCluster::stop(int id) {
     if (node.pid <= 0)
         return false;
     *node.killed = true;
-    const int process = static_cast<int>(::syscall(SYS_pidfd_open, node.pid, 0)); // readable when it has ended
     ::kill(node.pid, SIGTERM);
+    return awaitStop(id);
+}
+
+void KillCluster::killAll() {
+    for (const auto& [id, node] : m_nodes)
+        pause(id);
+    for (const auto& [id, node] : m_nodes)
+        kill(id);
+}
+
+bool KillCluster::stopAll() {
+    if (std::ranges::any_of(m_nodes, [](const auto& each) { return each.second.pid <= 0; }))
+        return false;
+    for (const auto& [id, node] : m_nodes) {
+        *node.killed = true;
+        ::sigqueue(node.pid, SIGTERM, sigval{.sival_int = broker::kWholeClusterStops});
+    }
+    bool clean = true;
+    for (const auto& [id, node] : m_nodes)
+        clean = awaitStop(id) && clean;
+    return clean;
+}
+
+bool KillCluster::awaitStop(int id) {
+    auto& node = m_nodes.at(id);
+    const int process = static_cast<int>(::syscall(SYS_pidfd_open, node.pid, 0)); // readable when it has ended
     pollfd wait{process, POLLIN, 0};
     const bool ended = ::poll(&wait, 1, 30'000) == 1;
     ::close(process);
@@ -170,6 +198,12 @@ std::string KillCluster::bootstrap() const {
 
 std::string KillCluster::directoryOf(int id) const {
     return fmt::format("{}/node-{}", m_options.directory, id);
+}
+std::vector<std::string> KillCluster::logDirsOf(int id) const {
+    std::vector<std::string> all{directoryOf(id) + "/data"};
+    for (int n = 2; n <= m_options.logDirs; ++n)
+        all.push_back(fmt::format("{}/disk-{}-data", directoryOf(id), n));
+    return all;
 }
 std::string KillCluster::logOf(int id) const {
     return directoryOf(id) + "/broker.log";

@@ -21,6 +21,7 @@ struct KillClusterOptions {
     std::uint16_t firstPort = 0;///< the client ports of all nodes, then as many controller ports
     int nodes = 3;              ///< the first three are controllers, of fewer than three the first
     std::vector<std::string> settings; ///< "name=value", added to each node's properties
+    int logDirs = 1;                   ///< of each node
 };
 
 class KillCluster {
@@ -39,6 +40,10 @@ public:
     /// SIGTERM: it ends in its own way. SIGKILL when it has not after half a minute. -> whether it ended by itself,
     /// with exit code 0
     bool stop(int id);
+    /// All at once, so that none of them sees another go.
+    void killAll();
+    /// As `samsa cluster down` does. -> whether all ended by themselves, with exit code 0
+    bool stopAll();
     /// SIGSTOP and SIGCONT: it hangs, and comes back believing what it believed.
     void pause(int id) const;
     void resume(int id) const;
@@ -48,7 +53,8 @@ public:
     [[nodiscard]] std::string describe(int id);
     [[nodiscard]] std::string bootstrap() const;
     [[nodiscard]] std::string logOf(int id) const;
-    [[nodiscard]] std::string directoryOf(int id) const; ///< server.properties, broker.log and data/
+    [[nodiscard]] std::string directoryOf(int id) const; ///< server.properties, broker.log and the log directories
+    [[nodiscard]] std::vector<std::string> logDirsOf(int id) const; ///< the first has the journal and the metadata
     [[nodiscard]] int nodes() const { return m_options.nodes; }
     /// Of a topic: as many as there are brokers, three at most.
     [[nodiscard]] int replicas() const { return std::min(m_options.nodes, 3); }
@@ -60,6 +66,9 @@ private:
         std::thread watcher;  ///< waits for the process to end
         std::shared_ptr<std::atomic<bool>> killed; ///< by us
     };
+    /// Waits for the end of one that was told to stop.
+    bool awaitStop(int id);
+
     KillClusterOptions m_options;
     std::function<void(int id)> m_watcher;
     std::map<int, NodeProcess> m_nodes;

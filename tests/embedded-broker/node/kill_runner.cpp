@@ -24,6 +24,7 @@ bool parseKillOptions(int argc, char** argv, KillOptions& options, const KillArg
         {"--directory", [&](const char* value) { options.cluster.directory = value; }},
         {"--port", [&](const char* value) { options.cluster.firstPort = static_cast<std::uint16_t>(std::atoi(value)); }},
         {"--nodes", number(options.cluster.nodes)},
+        {"--log-dirs", number(options.cluster.logDirs)},
         {"--rounds", number(options.rounds)},
         {"--all", number(options.all)},
         {"--pause", number(options.pausePercent)},

@@ -104,6 +104,7 @@ public:
         heartbeat(id);
     }
 
+    void addPublisher(broker::metadata::MetadataPublisher* publisher) { m_loader.addPublisher(publisher); }
     [[nodiscard]] const broker::metadata::MetadataImage& image() const { return *m_loader.image(); }
     [[nodiscard]] broker::metadata::QuorumController& controller() { return *m_controller; }
     [[nodiscard]] broker::raft::RaftDriver& raft() { return *m_raft; }
