@@ -220,7 +220,7 @@ bool syncfsReportsErrors() {
 bool isDirectory(int parent, const dirent64& entry) {
     if (entry.d_type != DT_UNKNOWN && entry.d_type != DT_LNK)
         return entry.d_type == DT_DIR;
-    struct stat facts {};
+    struct stat facts{};
     return ::fstatat(parent, entry.d_name, &facts, 0) == 0 && S_ISDIR(facts.st_mode);
 }
 

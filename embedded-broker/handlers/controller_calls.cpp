@@ -42,6 +42,8 @@ namespace {
 using metadata::QuorumController;
 using protocol::KafkaError;
 
+constexpr std::size_t kTopicsEncodedHere = 500;
+
 template <class Response>
 constexpr bool kHasErrorCode = requires(Response response) { response.errorCode; };
 
@@ -85,10 +87,14 @@ void call(BrokerContext& broker, const Request<Message>& request, const Message&
         return answerNotController<Response>(request);
     (broker.controller->*member)(
         message,
-        [request, finish = std::move(finish)](Response response) {
+        [&broker, request, finish = std::move(finish)](Response response) {
             if (lostLeadership(response))
                 return request.notController();
             finish(response);
+            // It lists all settings of each topic. Only a client's request may outlive the node, in the pool.
+            if constexpr (std::is_same_v<Response, protocol::CreateTopicsResponse>)
+                if (response.topics.size() > kTopicsEncodedHere && broker.checkPool != nullptr && request.origin().open)
+                    return request.replyFromPool(*broker.checkPool, std::move(response));
             request.reply(response);
         },
         arguments...);

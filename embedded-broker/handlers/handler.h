@@ -18,7 +18,7 @@
 #include "embedded-broker/base/error.h"
 #include "embedded-broker/base/ids.h"
 #include "embedded-broker/base/network.h"
-#include "embedded-broker/base/time.h"
+#include "embedded-broker/base/scheduler.h"
 #include "embedded-broker/protocol/api_table.h"
 #include "embedded-broker/protocol/codec.h"
 
@@ -112,6 +112,16 @@ public:
         }
         response.encode(writer, version());
         finishAnswer(std::move(writer));
+    }
+    /// The same for a response of megabytes: it is encoded, and freed, in the pool.
+    template <class Message>
+    void replyFromPool(DiskPool& pool, Message response) const {
+        response.throttleTimeMs = throttleTimeMs();
+        const auto writer = std::make_shared<protocol::Writer>(beginAnswer());
+        pool.submit(
+            origin().connection,
+            [writer, response = std::move(response), version = version()] { response.encode(*writer, version); },
+            [writer, self = *this] { self.finishAnswer(std::move(*writer)); });
     }
     /// Response header and body as somebody else encoded them (an envelope's answer); must carry this request's correlation id.
     void replyRaw(Payload response) const;

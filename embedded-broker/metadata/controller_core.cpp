@@ -174,10 +174,6 @@ void QuorumController::allocateProducerIds(const protocol::AllocateProducerIdsRe
 void QuorumController::brokerConnectionDied(NodeId broker) {
     m_impl->probeAndFence(broker);
 }
-void QuorumController::deleteTopics(const protocol::DeleteTopicsRequest& request,
-                                    Reply<protocol::DeleteTopicsResponse> reply, const MutationQuota& quota) {
-    m_impl->deleteTopics(request, std::move(reply), quota);
-}
 void QuorumController::createPartitions(const protocol::CreatePartitionsRequest& request,
                                         Reply<protocol::CreatePartitionsResponse> reply, const MutationQuota& quota) {
     m_impl->createPartitions(request, std::move(reply), quota);

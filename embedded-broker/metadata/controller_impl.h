@@ -79,9 +79,11 @@ public:
     KafkaError checkBrokerEpoch(NodeId id, BrokerEpoch epoch) const;
     [[nodiscard]] bool leadsAny(NodeId id) const;
 
-    // --- partitions ----------------------------------------------------------------------------------------------------
-    /// What follows for all partitions when `removed` may lead no more, or `added` may lead from now on (kNoNode: neither).
-    /// False: these are only the first thousand. sweepPartitions() goes on in the next turn, but not as `unclean`.
+    // --- partitions
+    // ----------------------------------------------------------------------------------------------------
+    /// What follows for all partitions when `removed` may lead no more, or `added` may lead from now on (kNoNode:
+    /// neither). False: these are only the first thousand. sweepPartitions() goes on in the next turn, but not as
+    /// `unclean`.
     bool addPartitionChanges(NodeId removed, NodeId added, bool unclean, Records& out);
     /// A portion a turn, until no inactive broker leads or is in sync, and whatever can have a leader has one.
     void sweepPartitions();

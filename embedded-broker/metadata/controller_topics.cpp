@@ -17,6 +17,8 @@
 #include <memory>
 #include <set>
 #include <string_view>
+#include <unordered_set>
+#include <utility>
 
 namespace broker::metadata {
 
@@ -24,6 +26,7 @@ namespace {
 
 constexpr std::int32_t kPartitionsPerRequestMax = 10'000; ///< of one answer; Kafka's own batch limit is of the same order
 constexpr std::int64_t kPartitionsATurn = 1000;           ///< a few milliseconds
+constexpr std::int64_t kWorkOfATopic = 4;                 ///< counted in partitions
 
 std::int64_t partitionsOf(const protocol::CreateTopicsRequest::CreatableTopic& topic, std::int32_t whenNotSaid) {
     return std::max<std::int64_t>(topic.numPartitions == -1 && topic.assignments.empty() ? whenNotSaid
@@ -37,42 +40,75 @@ ApiError charge(const MutationQuota& quota, std::size_t partitions) {
     return apiError(KafkaError::ThrottlingQuotaExceeded, "This client has used up its controller_mutation_rate.");
 }
 
-/// A request for so many partitions that they are made in several turns.
-struct Creation {
-    protocol::CreateTopicsRequest request;
-    std::size_t next = 0; ///< topic
-    protocol::CreateTopicsResponse response;
-    std::function<void(protocol::CreateTopicsResponse)> reply;
-    MutationQuota quota;
-};
-
-/// What one part writes is committed before what the next one does, and answered in that order.
-template <class Controller>
-void createNext(Controller& controller, const std::shared_ptr<Creation>& creation) {
-    const auto& topics = creation->request.topics;
-    protocol::CreateTopicsRequest part;
-    part.timeoutMs = creation->request.timeoutMs;
-    part.validateOnly = creation->request.validateOnly;
-    for (std::int64_t partitions = 0; creation->next < topics.size() && partitions < kPartitionsATurn;
-         ++creation->next) {
-        partitions += partitionsOf(topics[creation->next], controller.m_options.defaultPartitions);
-        part.topics.push_back(topics[creation->next]);
-    }
-    const bool last = creation->next == topics.size();
-    controller.createTopics(
-        part,
-        [creation, last](protocol::CreateTopicsResponse answer) {
-            std::ranges::move(answer.topics, std::back_inserter(creation->response.topics));
-            if (last)
-                creation->reply(std::move(creation->response));
-        },
-        creation->quota);
-    if (!last)
-        controller.m_seams.scheduler.post([&controller, alive = std::weak_ptr(controller.m_alive), creation] {
-            if (!alive.expired())
-                createNext(controller, creation);
-        });
+/// Of the `topics` that exist, those whose names collide with one that is asked for, by collisionKey().
+std::map<std::string, std::string> collidingTopics(const MetadataImage::Topics& topics,
+                                                   const protocol::CreateTopicsRequest& request) {
+    std::set<std::string> keys;
+    for (const auto& topic : request.topics)
+        if (topic.name.find_first_of("._") != std::string::npos)
+            keys.insert(collisionKey(topic.name));
+    std::map<std::string, std::string> found;
+    if (keys.empty())
+        return found;
+    for (const auto& [name, topic] : topics)
+        if (auto key = collisionKey(name); keys.contains(key))
+            found.emplace(std::move(key), name);
+    return found;
 }
+
+auto& resultsOf(protocol::CreateTopicsResponse& response) {
+    return response.topics;
+}
+auto& resultsOf(protocol::DeleteTopicsResponse& response) {
+    return response.responses;
+}
+
+/// A request for so many topics or partitions that it is carried out in several turns. What one part writes is
+/// committed before what the next one does, and answered in that order.
+template <class Request, class Response>
+class InParts : public std::enable_shared_from_this<InParts<Request, Response>> {
+public:
+    using Topic = typename decltype(Request::topics)::value_type;
+    struct Steps {
+        Scheduler& scheduler;
+        std::weak_ptr<bool> alive;
+        std::function<std::int64_t(const Topic&)> partitionsOf;
+        std::function<void(const Request&, std::function<void(Response)>)> carryOut;
+        std::function<void(Response)> reply;
+    };
+
+    InParts(Request request, Steps steps)
+        : m_topics(std::exchange(request.topics, {}))
+        , m_part(std::move(request))
+        , m_steps(std::move(steps)) {}
+
+    void next() {
+        m_part.topics.clear();
+        for (std::int64_t work = 0; m_next < m_topics.size() && work < kPartitionsATurn; ++m_next) {
+            work += kWorkOfATopic + std::max<std::int64_t>(m_steps.partitionsOf(m_topics[m_next]), 0);
+            m_part.topics.push_back(std::move(m_topics[m_next]));
+        }
+        const bool last = m_next == m_topics.size();
+        const auto self = this->shared_from_this();
+        m_steps.carryOut(m_part, [self, last](Response answer) {
+            std::ranges::move(resultsOf(answer), std::back_inserter(resultsOf(self->m_response)));
+            if (last)
+                self->m_steps.reply(std::move(self->m_response));
+        });
+        if (!last)
+            m_steps.scheduler.post([self] {
+                if (!self->m_steps.alive.expired())
+                    self->next();
+            });
+    }
+
+private:
+    std::vector<Topic> m_topics;
+    std::size_t m_next = 0;
+    Request m_part;
+    Steps m_steps;
+    Response m_response;
+};
 
 } // namespace
 
@@ -155,9 +191,39 @@ void QuorumController::createTopics(const protocol::CreateTopicsRequest& request
         names.insert(topic.name);
     }
     // What is refused for the sake of the whole request is looked at as a whole.
-    if (partitions <= kPartitionsATurn || partitions > kPartitionsPerRequestMax || names.size() < request.topics.size())
+    if (partitions > kPartitionsPerRequestMax || names.size() < request.topics.size())
         return m_impl->createTopics(request, std::move(reply), quota);
-    createNext(*m_impl, std::make_shared<Creation>(Creation{request, 0, {}, std::move(reply), quota}));
+    using Creation = InParts<protocol::CreateTopicsRequest, protocol::CreateTopicsResponse>;
+    Creation::Steps steps{
+        .scheduler = m_impl->m_seams.scheduler,
+        .alive = m_impl->m_alive,
+        .partitionsOf = [this](const auto& topic) { return partitionsOf(topic, m_impl->m_options.defaultPartitions); },
+        .carryOut = [this, quota](const auto& part, auto done) { m_impl->createTopics(part, std::move(done), quota); },
+        .reply = std::move(reply)};
+    std::make_shared<Creation>(request, std::move(steps))->next();
+}
+
+void QuorumController::deleteTopics(const protocol::DeleteTopicsRequest& request,
+                                    Reply<protocol::DeleteTopicsResponse> reply, const MutationQuota& quota) {
+    auto whole = request;
+    for (auto& name : std::exchange(whole.topicNames, {})) // before v6
+        whole.topics.emplace_back().name = std::move(name);
+    const auto imageOf = [this](const auto& topic) {
+        return topic.name ? state()->topic(std::string_view(*topic.name)) : state()->topic(topic.topicId);
+    };
+    // A topic that is named twice is only noticed within one part.
+    std::unordered_set<const TopicImage*> named;
+    for (const auto& topic : whole.topics)
+        if (const TopicImage* image = imageOf(topic); image != nullptr && !named.insert(image).second)
+            return m_impl->deleteTopics(whole, std::move(reply), quota);
+    using Deletion = InParts<protocol::DeleteTopicsRequest, protocol::DeleteTopicsResponse>;
+    Deletion::Steps steps{
+        .scheduler = m_impl->m_seams.scheduler,
+        .alive = m_impl->m_alive,
+        .partitionsOf = [](const auto&) { return 0; }, // one record removes them all
+        .carryOut = [this, quota](const auto& part, auto done) { m_impl->deleteTopics(part, std::move(done), quota); },
+        .reply = std::move(reply)};
+    std::make_shared<Deletion>(std::move(whole), std::move(steps))->next();
 }
 
 void QuorumController::Impl::createTopics(const protocol::CreateTopicsRequest& request,
@@ -167,9 +233,7 @@ void QuorumController::Impl::createTopics(const protocol::CreateTopicsRequest& r
     std::map<std::string, int> asked;
     for (const auto& topic : request.topics)
         ++asked[topic.name];
-    std::map<std::string, std::string> collisions; // key -> name of a topic that is, or is about to be
-    for (const auto& [name, topic] : state().topics())
-        collisions.emplace(collisionKey(name), name);
+    auto collisions = collidingTopics(state().topics(), request); // and those that are about to exist
 
     Records records;
     std::int64_t partitionsAsked = 0;
@@ -332,7 +396,7 @@ void QuorumController::Impl::createTopics(const protocol::CreateTopicsRequest& r
                     refused.errorMessage = defaultMessage(KafkaError::NotController);
                     result = std::move(refused);
                 }
-        reply(response);
+        reply(std::move(response));
     });
 }
 
@@ -359,13 +423,11 @@ void QuorumController::Impl::deleteTopics(const protocol::DeleteTopicsRequest& r
         records.emplace_back(record);
         return ApiError{};
     };
-    auto asked = request.topics;
-    for (const auto& name : request.topicNames) // before v6
-        asked.emplace_back().name = name;
-    for (const auto& topic : asked) {
+    const bool disabled = settings::valueOf("delete.topic.enable", settingLayers()) == "false";
+    for (const auto& topic : request.topics) {
         if (!active()) {
             add(topic.name, topic.topicId, apiError(KafkaError::NotController));
-        } else if (settings::valueOf("delete.topic.enable", settingLayers()) == "false") {
+        } else if (disabled) {
             add(topic.name, topic.topicId, apiError(KafkaError::TopicDeletionDisabled));
         } else if (topic.name && !topic.topicId.isZero()) {
             add(topic.name, topic.topicId, apiError(KafkaError::InvalidRequest, "You may not specify both topic name and topic id."));

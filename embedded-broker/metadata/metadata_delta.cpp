@@ -82,8 +82,8 @@ TopicImage* MetadataDelta::topicForWrite(const Uuid& id) {
     if (it == m_topicsById->end())
         return nullptr;
     auto copy = std::make_shared<TopicImage>(*it->second);
-    it->second = copy;
-    (*m_topics)[copy->name] = copy;
+    m_topicsById->set(id, copy);
+    m_topics->set(copy->name, copy);
     m_openTopics[id] = copy;
     return copy.get();
 }
@@ -196,8 +196,8 @@ void MetadataDelta::apply(const Record& record) {
                 auto topic = std::make_shared<TopicImage>();
                 topic->name = r.name;
                 topic->id = r.topicId;
-                topicsForWrite()[r.name] = topic;
-                (*m_topicsById)[r.topicId] = topic;
+                topicsForWrite().set(r.name, topic);
+                m_topicsById->set(r.topicId, topic);
                 m_openTopics[r.topicId] = topic;
                 m_changedPartitions[r.topicId];
             },
@@ -217,7 +217,7 @@ void MetadataDelta::apply(const Record& record) {
                 if (next->empty())
                     configs.erase(resource);
                 else
-                    configs[resource] = std::move(next);
+                    configs.set(resource, std::move(next));
                 m_changedConfigs.insert(resource);
             },
             [&](const protocol::FeatureLevelRecord& r) {
@@ -342,16 +342,16 @@ void MetadataDelta::removeTopic(const Uuid& id) {
     if (it == m_topicsById->end())
         return;
     const TopicPtr topic = it->second;
-    m_topicsById->erase(it);
+    m_topicsById->erase(id);
     if (const auto named = m_topics->find(topic->name); named != m_topics->end() && named->second->id == id)
-        m_topics->erase(named);
+        m_topics->erase(topic->name);
     m_openTopics.erase(id);
     m_changedPartitions.erase(id);
     m_partitionCount -= static_cast<std::ptrdiff_t>(topic->partitions.size());
     if (m_base->topic(id) != nullptr)
         m_deletedTopics[id] = topic->name;
     const ConfigResource resource{ResourceType::Topic, topic->name};
-    if (configsForWrite().erase(resource) != 0)
+    if (configsForWrite().erase(resource))
         m_changedConfigs.insert(resource);
 }
 

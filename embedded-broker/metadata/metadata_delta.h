@@ -29,7 +29,9 @@ public:
 
     [[nodiscard]] const ImagePtr& base() const { return m_base; }
     /// Partitions made or changed, by topic; of topics that exist after it. Ascending, once it is finished.
-    [[nodiscard]] const std::map<Uuid, std::vector<PartitionIndex>>& changedPartitions() const { return m_changedPartitions; }
+    [[nodiscard]] const std::map<Uuid, std::vector<PartitionIndex>>& changedPartitions() const {
+        return m_changedPartitions;
+    }
     /// Topics that are gone: id and name.
     [[nodiscard]] const std::map<Uuid, std::string>& deletedTopics() const { return m_deletedTopics; }
     /// Registered, unregistered or changed.

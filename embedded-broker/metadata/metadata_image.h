@@ -9,6 +9,7 @@
 #include "embedded-broker/base/ids.h"
 #include "embedded-broker/base/uuid.h"
 #include "embedded-broker/metadata/client_quotas.h"
+#include "embedded-broker/metadata/shared_map.h"
 #include "embedded-broker/security/acl_set.h"
 #include "embedded-broker/security/delegation_token.h"
 #include "embedded-broker/security/scram.h"
@@ -19,7 +20,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -114,10 +114,10 @@ using ConfigMap = std::map<std::string, std::string>;
 
 class MetadataImage {
 public:
-    using Topics = std::map<std::string, TopicPtr, std::less<>>;
-    using TopicsById = std::unordered_map<Uuid, TopicPtr>;
+    using Topics = SharedMap<std::string, TopicPtr>;
+    using TopicsById = SharedMap<Uuid, TopicPtr>;
     using Brokers = std::map<NodeId, BrokerPtr>;
-    using Configs = std::map<ConfigResource, std::shared_ptr<const ConfigMap>>;
+    using Configs = SharedMap<ConfigResource, std::shared_ptr<const ConfigMap>>;
     using Features = std::map<std::string, std::int16_t>;
     using Controllers = std::map<NodeId, ControllerImage>;
     /// By user and mechanism.

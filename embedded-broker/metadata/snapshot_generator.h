@@ -1,6 +1,7 @@
 #pragma once
-// Decides when the metadata are written down as a whole, as every Kafka node does for itself: after so many bytes of records, or at the first
-// change after so long; and at a stop, to spare the next start a long replay. Never in the middle of a metadata transaction. Owned by the node; loop thread.
+// Decides when the metadata are written down as a whole, as every Kafka node does for itself: after so many bytes of
+// records, or at the first change after so long; and at a stop, to spare the next start a long replay. Never in the
+// middle of a metadata transaction. Owned by the node; loop thread.
 
 #include "embedded-broker/base/error.h"
 #include "embedded-broker/base/scheduler.h"
@@ -40,7 +41,7 @@ private:
     std::uint64_t m_bytes = 0;   ///< since the last one
     Instant m_since;             ///< when that was
     WallMs m_timestamp = -1;
-    ImagePtr m_unwritten;        ///< the latest image; null when a snapshot has it, or within a transaction
+    ImagePtr m_unwritten; ///< the latest image; null when a snapshot has it, or within a transaction
     bool m_writing = false;
     bool m_stopped = false;
     std::function<void()> m_onStopped;

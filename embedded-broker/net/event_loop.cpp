@@ -21,6 +21,7 @@ constexpr int kDrainRoundsMax = 1000;
 constexpr std::uint64_t kWakeupToken = 0;
 constexpr int kRoundsMax = 4;                                   ///< of posted tasks a turn,
 constexpr Duration kShortTurn = std::chrono::microseconds(200); ///< as long as it is short
+constexpr Duration kPostedTimeMax = milliseconds(3);            ///< then the sockets come before the next posted task
 
 Instant monotonicNow() {
     timespec ts{};
@@ -169,8 +170,15 @@ int EventLoop::takeForeignTasks() {
 void EventLoop::runPosted() {
     std::vector<Task> tasks;
     tasks.swap(m_posted); // what these post runs in the next turn
-    for (auto& task : tasks)
-        task();
+    // Not from the start of the turn: busy sockets must not leave them one task a turn.
+    const Instant until = tasks.size() > 1 ? monotonicNow() + kPostedTimeMax : Instant{};
+    for (auto task = tasks.begin(); task != tasks.end();) {
+        (*task++)();
+        if (task != tasks.end() && !m_stop && monotonicNow() > until) {
+            m_posted.insert(m_posted.begin(), std::make_move_iterator(task), std::make_move_iterator(tasks.end()));
+            return;
+        }
+    }
 }
 
 void EventLoop::runTimers() {

@@ -1,10 +1,11 @@
 #pragma once
-// The one thread of a broker that owns its state: epoll for sockets, a timer queue, and tasks posted from itself or from
-// other threads. It sleeps until something happens: an idle loop with no timers never wakes.
+// The one thread of a broker that owns its state: epoll for sockets, a timer queue, and tasks posted from itself or
+// from other threads. It sleeps until something happens: an idle loop with no timers never wakes.
 //
-// One turn: wait -> sockets -> posted tasks -> due timers -> end-of-turn hooks (writes gathered in the turn leave together).
-// When more than 100 ms have passed since the last turn ended, sockets are read until they are quiet before a timer fires:
-// a process that was stopped must not believe that its peers were.
+// One turn: wait -> sockets -> posted tasks -> due timers -> end-of-turn hooks (writes gathered in the turn leave
+// together). When posted tasks have run for a few milliseconds, the rest are left to the next turn, in order. When more
+// than 100 ms have passed since the last turn ended, sockets are read until they are quiet before a timer fires: a
+// process that was stopped must not believe that its peers were.
 
 #include "embedded-broker/base/error.h"
 #include "embedded-broker/base/scheduler.h"

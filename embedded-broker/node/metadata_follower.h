@@ -14,7 +14,8 @@ class MetadataFollower final : public metadata::MetadataPublisher {
 public:
     struct Callbacks {
         std::function<void(const metadata::MetadataImage&)> beforeReplicas; ///< connections learn where the brokers are
-        std::function<void(replication::MetadataChanges)> firstReplicas; ///< all of them, once; what else lies on disk is stray
+        std::function<void(replication::MetadataChanges)>
+            firstReplicas; ///< all of them, once; what else lies on disk is stray
         std::function<void(replication::MetadataChanges)> replicas;
         std::function<void(const std::string& topic)> reconfigure;
         std::function<void()> brokerSettings; ///< this broker's, or all brokers'

@@ -577,6 +577,8 @@ Node::~Node() = default;
 void Node::onReady(std::function<void()> handler) { m_impl->ready = std::move(handler); }
 void Node::onStopped(std::function<void(Result<void>)> handler) { m_impl->stopped = std::move(handler); }
 Result<void> Node::start() { return m_impl->start(); }
-void Node::stop(StopScope scope) { m_impl->stop(scope); }
+void Node::stop(StopScope scope) {
+    m_impl->stop(scope);
+}
 
 } // namespace broker::node

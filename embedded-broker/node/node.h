@@ -1,9 +1,10 @@
 #pragma once
-// One node of a cluster: broker, controller or both, built from its settings and the seams of base/, so that it runs alike on
-// real sockets and files and in a simulator. Loop thread only.
+// One node of a cluster: broker, controller or both, built from its settings and the seams of base/, so that it runs
+// alike on real sockets and files and in a simulator. Loop thread only.
 //
-//   start():  lock the directories -> listen -> recover them (blocking) -> quorum -> register -> catch up -> unfenced -> ready
-//   stop():   hand leaderships over (at most a second) -> leave the quorum -> everything on disk, the clean-shutdown marker
+//   start():  lock the directories -> listen -> recover them (blocking) -> quorum -> register -> catch up -> unfenced
+//   -> ready stop():   hand leaderships over (at most a second) -> leave the quorum -> everything on disk, the
+//   clean-shutdown marker
 
 #include "embedded-broker/base/disk.h"
 #include "embedded-broker/base/network.h"

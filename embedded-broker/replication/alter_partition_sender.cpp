@@ -10,7 +10,7 @@ namespace broker::replication {
 namespace {
 constexpr Duration kBackoffMin = milliseconds(20);
 constexpr Duration kBackoffMax = milliseconds(500);
-constexpr std::size_t kProposalsARequest = 1000; ///< a few milliseconds of the controller's loop
+constexpr std::size_t kProposalsARequest = 500; ///< a few milliseconds of the controller's loop
 
 AlterIsrResult meaning(std::int16_t code) {
     switch (static_cast<protocol::KafkaError>(code)) {

@@ -25,6 +25,7 @@
 #include <set>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 namespace broker::replication {
@@ -88,7 +89,7 @@ public:
     void apply(MetadataChanges changes);
     /// The first time, with everything: logs on disk that the metadata do not give to this broker are set aside (-stray).
     void applyFirst(MetadataChanges all);
-    /// Topic settings (or the broker's defaults) changed.
+    /// Topic settings (or the broker's defaults) changed. Of many topics a portion a turn, like apply().
     void reconfigure(const std::string& topic);
     [[nodiscard]] ReplicationThrottle& leaderThrottle() { return m_leaderThrottle; }
     [[nodiscard]] ReplicationThrottle& followerThrottle() { return m_followerThrottle; }
@@ -133,6 +134,7 @@ private:
     void applySoon(TopicPartition tp, std::optional<PartitionChange> change);
     /// What the metadata said of it last, if that was not done yet.
     void applyDue(const TopicPartition& tp);
+    void reconfigureIfStale(const std::string& topic);
     /// One portion of what is due; the next follows in another turn.
     void work();
     void workOn();
@@ -162,6 +164,7 @@ private:
         m_due;                                     ///< roles not taken yet; nothing: the replica is gone from here
     std::deque<TopicPartition> m_dueOrder;         ///< some of them may be done by now
     std::optional<ByPartition::key_type> m_looked; ///< brokers came or went, and partitions up to this one know
+    std::unordered_set<std::string> m_staleTopics; ///< their partitions do not have the current settings yet
     std::optional<TopicSettings> m_settingsOf;     ///< partitions of a topic come together
     std::vector<std::weak_ptr<Partition>>
         m_lagging; ///< led here, and a replica may be behind: the others cannot have to leave the in-sync set

@@ -50,6 +50,10 @@ void ReplicaManager::applyDue(const TopicPartition& tp) {
 
 void ReplicaManager::work() {
     m_settingsOf.reset(); // the metadata may have changed since the last turn
+    for (std::size_t n = 0; n < kChunkSize && !m_staleTopics.empty(); ++n)
+        reconfigureIfStale(*m_staleTopics.begin());
+    if (!m_staleTopics.empty())
+        return workOn();
     for (std::size_t n = 0; n < kChunkSize && !m_dueOrder.empty(); ++n) {
         const auto tp = std::move(m_dueOrder.front());
         m_dueOrder.pop_front();
@@ -107,8 +111,11 @@ const ReplicaManager::TopicSettings& ReplicaManager::settingsOf(const std::strin
 }
 
 std::shared_ptr<Partition> ReplicaManager::find(const TopicPartition& tp) {
+    // Who asks for it does not see that the others are not done yet.
+    if (!m_staleTopics.empty())
+        reconfigureIfStale(tp.topic);
     if (!m_due.empty())
-        applyDue(tp); // who asks for it does not see that the others are not done yet
+        applyDue(tp);
     return held(tp);
 }
 
@@ -251,6 +258,15 @@ void ReplicaManager::removeFromTopic(const TopicPartition& tp) {
 
 void ReplicaManager::reconfigure(const std::string& topic) {
     m_settingsOf.reset();
+    m_staleTopics.insert(topic);
+    workOn();
+}
+
+void ReplicaManager::reconfigureIfStale(const std::string& name) {
+    const auto stale = m_staleTopics.extract(name);
+    if (stale.empty())
+        return;
+    const std::string& topic = stale.value();
     const auto& settings = settingsOf(topic);
     m_seams.logs.reconfigure(topic, settings.log);
     if (const auto found = m_byTopic.find(topic); found != m_byTopic.end())

@@ -7,8 +7,8 @@
 
 #include <algorithm>
 #include <cstring>
-#include <utility>
 #include <fmt/format.h>
+#include <utility>
 
 namespace broker::storage {
 namespace {

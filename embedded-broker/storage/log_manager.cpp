@@ -323,7 +323,9 @@ void LogManager::onFatal(std::function<void(const Error&)> handler) { m_impl->m_
 void LogManager::onDamage(std::function<void(const TopicPartition&, Offset)> handler) {
     m_impl->m_checker.onDamage(std::move(handler));
 }
-Result<void> LogManager::lock() { return m_impl->lock(); }
+Result<void> LogManager::lock() {
+    return m_impl->lock();
+}
 Result<void> LogManager::open() { return m_impl->open(); }
 bool LogManager::wasCleanStop() const { return m_impl->m_clean; }
 BrokerEpoch LogManager::previousBrokerEpoch() const { return m_impl->m_previousEpoch; }

@@ -110,7 +110,9 @@ Result<Options> parseArguments(int argc, char** argv) {
 /// SIGTERM and SIGINT as events of the loop.
 class Signals final : public net::Pollable {
 public:
-    Signals(net::EventLoop& loop, std::function<void(node::StopScope)> onStop) : m_loop(loop), m_onStop(std::move(onStop)) {
+    Signals(net::EventLoop& loop, std::function<void(node::StopScope)> onStop)
+        : m_loop(loop)
+        , m_onStop(std::move(onStop)) {
         sigset_t set;
         sigemptyset(&set);
         sigaddset(&set, SIGTERM);
@@ -136,7 +138,8 @@ public:
     void onEvents(std::uint32_t) override {
         signalfd_siginfo info{};
         while (::read(m_descriptor, &info, sizeof info) == sizeof info)
-            m_onStop(info.ssi_code == SI_QUEUE && info.ssi_int == kWholeClusterStops ? node::StopScope::WholeCluster : node::StopScope::Node);
+            m_onStop(info.ssi_code == SI_QUEUE && info.ssi_int == kWholeClusterStops ? node::StopScope::WholeCluster
+                                                                                     : node::StopScope::Node);
     }
 
 private:

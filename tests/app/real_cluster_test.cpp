@@ -105,9 +105,12 @@ private slots:
         const auto port = QString::number(ClusterHome::freePorts());
         const auto up = samsa({u"cluster"_s, u"up"_s, u"--port"_s, port, u"--set"_s, u"num.partitions=6"_s});
         QVERIFY2(up.code == 0, up.err);
-        const auto sent = tests::run(u"kcat"_s, {u"-P"_s, u"-b"_s, u"localhost:"_s + port, u"-t"_s, u"orders"_s}, "one\n");
+        const auto sent =
+            tests::run(u"kcat"_s, {u"-P"_s, u"-b"_s, u"localhost:"_s + port, u"-t"_s, u"orders"_s}, "one\n");
         QVERIFY2(sent.code == 0, sent.err);
-        const auto handovers = [] { return samsa({u"cluster"_s, u"logs"_s, u"-n"_s, u"10000"_s}).out.count("is preparing to shut down"); };
+        const auto handovers = [] {
+            return samsa({u"cluster"_s, u"logs"_s, u"-n"_s, u"10000"_s}).out.count("is preparing to shut down");
+        };
         QCOMPARE(samsa({u"cluster"_s, u"restart"_s, u"local"_s, u"2"_s}).code, 0);
         QCOMPARE(handovers(), 1);
         QCOMPARE(samsa({u"cluster"_s, u"down"_s}).code, 0);

@@ -219,6 +219,37 @@ private slots:
         QVERIFY(!cluster.image().topicConfig("one", "retention.ms"));
     }
 
+    void manyTopicsAreDeletedInOneRequest() {
+        constexpr std::size_t kTopics = 700;
+        Cluster cluster;
+        protocol::CreateTopicsRequest creation;
+        protocol::DeleteTopicsRequest deletion;
+        for (std::size_t i = 0; i < kTopics; ++i) {
+            auto& topic = creation.topics.emplace_back();
+            topic.name = "topic-" + std::to_string(i);
+            topic.numPartitions = 1;
+            topic.replicationFactor = 1;
+            deletion.topicNames.push_back(topic.name);
+        }
+        const auto remove = [&] {
+            return cluster.ask<protocol::DeleteTopicsResponse>(
+                [&](auto reply) { cluster.controller().deleteTopics(deletion, reply); });
+        };
+        QCOMPARE(cluster.create(creation).topics.size(), kTopics);
+        QCOMPARE(cluster.image().partitionCount(), kTopics);
+        const auto response = remove();
+        QCOMPARE(response.responses.size(), kTopics);
+        for (std::size_t i = 0; i < kTopics; ++i) {
+            QCOMPARE(response.responses[i].name, deletion.topicNames[i]);
+            QCOMPARE(int(response.responses[i].errorCode), 0);
+        }
+        QVERIFY(cluster.image().topics().empty());
+
+        cluster.create(creation);
+        deletion.topicNames.emplace_back("topic-0");
+        QCOMPARE(int(remove().responses.back().errorCode), codeOf(KafkaError::InvalidRequest));
+    }
+
     void partitionsAreAdded() {
         Cluster cluster;
         cluster.create("grows", 1, 2);

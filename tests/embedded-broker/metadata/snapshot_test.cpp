@@ -286,10 +286,12 @@ private slots:
         QFETCH(const bool, writes);
         tests::ManualScheduler scheduler;
         std::vector<std::function<void(Result<void>)>> writing;
-        SnapshotGenerator generator({}, scheduler, [&](const ImagePtr&, WallMs, std::function<void(Result<void>)> done) {
-            writing.push_back(std::move(done));
-        });
-        generator.changed(std::make_shared<MetadataImage>(), static_cast<std::uint64_t>(kilobytes) << 10, 0, inTransaction);
+        SnapshotGenerator generator({}, scheduler,
+                                    [&](const ImagePtr&, WallMs, std::function<void(Result<void>)> done) {
+                                        writing.push_back(std::move(done));
+                                    });
+        generator.changed(std::make_shared<MetadataImage>(), static_cast<std::uint64_t>(kilobytes) << 10, 0,
+                          inTransaction);
         bool stopped = false;
         generator.stop([&] { stopped = true; });
         QCOMPARE(writing.size(), std::size_t{writes});

@@ -61,6 +61,23 @@ private slots:
         QVERIFY(posts > 1);
     }
 
+    void aLongTurnLeavesTheOtherTasksInOrder() {
+        net::EventLoop loop;
+        std::string order;
+        loop.post([&] {
+            order += 'a';
+            loop.post([&] { order += 'd'; });
+            std::this_thread::sleep_for(milliseconds(10)); // at least as long on any machine
+        });
+        loop.post([&] { order += 'b'; });
+        loop.post([&] { order += 'c'; });
+        loop.turn(Duration{0});
+        QCOMPARE(order, "a");
+        for (int turn = 0; turn < 3; ++turn)
+            loop.turn(Duration{0});
+        QCOMPARE(order, "abcd");
+    }
+
     void otherThreadsWakeIt() {
         net::EventLoop loop;
         std::thread other([&] { loop.postFromAnyThread([&] { loop.stop(); }); });

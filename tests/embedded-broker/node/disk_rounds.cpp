@@ -121,7 +121,8 @@ private:
             const auto logDirs = m_cluster.logDirsOf(id);
             for (std::size_t partition = 0; partition < acknowledged.size(); ++partition) {
                 const auto name = fmt::format("/{}-{}", tests::kKillTopic, partition);
-                if (auto wrong = tests::ReplicaFiles(holderOf(logDirs, name) + name).await(acknowledged[partition], kWaitTimeout);
+                if (auto wrong = tests::ReplicaFiles(holderOf(logDirs, name) + name)
+                                     .await(acknowledged[partition], kWaitTimeout);
                     !wrong.empty())
                     return wrong;
             }
@@ -146,7 +147,8 @@ private:
         for (const auto& entry : std::filesystem::directory_iterator(logDir))
             if (entry.path().filename().string().starts_with("__consumer_offsets-") &&
                 !entry.path().string().ends_with("-stray"))
-                if (auto wrong = tests::ReplicaFiles(entry.path().string(), true).await({}, kWaitTimeout); !wrong.empty())
+                if (auto wrong = tests::ReplicaFiles(entry.path().string(), true).await({}, kWaitTimeout);
+                    !wrong.empty())
                     return wrong;
         return {};
     }

@@ -39,10 +39,13 @@ KillCluster::KillCluster(KillClusterOptions options) : m_options(std::move(optio
         const bool controller = id <= controllers;
         const auto client = fmt::format("PLAINTEXT://127.0.0.1:{}", m_options.firstPort + id - 1);
         std::ofstream properties(node + "/server.properties");
-        properties << fmt::format("process.roles={}\nnode.id={}\nlisteners={}\nadvertised.listeners={}\ncontroller.listener.names=CONTROLLER\n"
+        properties << fmt::format("process.roles={}\nnode.id={}\nlisteners={}\nadvertised.listeners={}\ncontroller."
+                                  "listener.names=CONTROLLER\n"
                                   "inter.broker.listener.name=PLAINTEXT\ncontroller.quorum.voters={}\nlog.dirs={}\n",
                                   controller ? "broker,controller" : "broker", id,
-                                  controller ? fmt::format("{},CONTROLLER://127.0.0.1:{}", client, controllerPort(id)) : client, client, voters, fmt::join(logDirsOf(id), ","));
+                                  controller ? fmt::format("{},CONTROLLER://127.0.0.1:{}", client, controllerPort(id))
+                                             : client,
+                                  client, voters, fmt::join(logDirsOf(id), ","));
         properties << fmt::format("default.replication.factor={0}\nmin.insync.replicas={1}\noffsets.topic.replication.factor={0}\n"
                                   "transaction.state.log.replication.factor={0}\ntransaction.state.log.min.isr={1}\n"
                                   "offsets.topic.num.partitions=8\ngroup.initial.rebalance.delay.ms=0\n",

@@ -22,7 +22,8 @@ bool parseKillOptions(int argc, char** argv, KillOptions& options, const KillArg
     std::map<std::string_view, std::function<void(const char*)>> values{
         {"--broker", [&](const char* value) { options.cluster.broker = value; }},
         {"--directory", [&](const char* value) { options.cluster.directory = value; }},
-        {"--port", [&](const char* value) { options.cluster.firstPort = static_cast<std::uint16_t>(std::atoi(value)); }},
+        {"--port",
+         [&](const char* value) { options.cluster.firstPort = static_cast<std::uint16_t>(std::atoi(value)); }},
         {"--nodes", number(options.cluster.nodes)},
         {"--log-dirs", number(options.cluster.logDirs)},
         {"--rounds", number(options.rounds)},

@@ -32,8 +32,8 @@ struct KillArguments {
     std::map<std::string_view, std::function<void()>> flags;
 };
 
-/// --broker PATH, --directory DIR, --port FIRST, --nodes N, --log-dirs N, --rounds N, --all N, --pause PERCENT, --partitions N, --seed S, --set NAME=VALUE, and
-/// `own`. False: prints how it is used.
+/// --broker PATH, --directory DIR, --port FIRST, --nodes N, --log-dirs N, --rounds N, --all N, --pause PERCENT,
+/// --partitions N, --seed S, --set NAME=VALUE, and `own`. False: prints how it is used.
 bool parseKillOptions(int argc, char** argv, KillOptions& options, const KillArguments& own);
 
 /// What is put on the cluster while brokers die.
