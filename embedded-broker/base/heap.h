@@ -3,7 +3,20 @@
 
 namespace broker {
 
-/// Gives free memory back to the system. Takes milliseconds: for when a load is over.
-void releaseFreeMemory();
+/// For when a load is over: what is freed during its lifetime goes back to the system. Left to itself, mimalloc 2.0
+/// does that at a later allocation, which an idle broker never makes. One at a time.
+class MemoryRelease {
+public:
+    MemoryRelease();
+    ~MemoryRelease();
+    MemoryRelease(const MemoryRelease&) = delete;
+    MemoryRelease& operator=(const MemoryRelease&) = delete;
+
+    /// Also what the heap keeps in reserve. Takes milliseconds.
+    static void trim();
+
+private:
+    long m_usualDelayMs = 0;
+};
 
 } // namespace broker

@@ -9,7 +9,8 @@ namespace broker::replication {
 
 namespace {
 constexpr std::string_view kLog = "replication";
-}
+constexpr Duration kExpansionRetry = milliseconds(500);
+} // namespace
 
 Partition::Partition(Seams seams, TopicPartition tp, Uuid topicId, std::shared_ptr<storage::Log> log)
     : m_seams(std::move(seams)), m_tp(std::move(tp)), m_topicId(topicId), m_log(std::move(log)),
@@ -243,10 +244,15 @@ void Partition::isrAnswered(AlterIsrResult answer, const IsrProposal& proposal, 
     watchLag(); // a new member may hold less than the log has by now
     advance();
     if (answer == AlterIsrResult::Accepted)
-        send(m_isr.nextExpansion(m_highWatermark, m_seams.scheduler.now()));
-    else
-        tell(Notice::Later,
-             Notice::None); // where somebody was refused, the next news of brokers or the next fetch asks again
+        return send(m_isr.nextExpansion(m_highWatermark, m_seams.scheduler.now()));
+    // The reason may be gone by now, and the follower of an idle partition never names it again.
+    if (answer == AlterIsrResult::Ineligible && !std::exchange(m_expansionDue, true))
+        m_seams.scheduler.after(kExpansionRetry, [weak = weak_from_this()] {
+            if (const auto self = weak.lock()) {
+                self->m_expansionDue = false;
+                self->eligibilityChanged();
+            }
+        });
 }
 
 void Partition::watchLag() {

@@ -153,6 +153,7 @@ private:
     Offset m_reportedLogStart = kNoOffset; ///< the log's start that they know of
     Throttled m_throttled;
     bool m_lagWatched = false;
+    bool m_expansionDue = false; ///< the controller refused one, and a timer will propose it again
 };
 
 } // namespace broker::replication

@@ -194,6 +194,7 @@ void LogManager::Impl::retainFrom(const TopicPartition& first) {
 }
 
 void LogManager::Impl::checkpoint(std::size_t logsMax) {
+    const MemoryRelease release;
     const bool all = logsMax == kEveryLog || m_logs.size() <= kFewLogs;
     auto at = m_checkpointed ? m_logs.upper_bound(*m_checkpointed) : m_logs.begin();
     for (; at != m_logs.end() && logsMax > 0; ++at, --logsMax) {
@@ -214,7 +215,7 @@ void LogManager::Impl::checkpoint(std::size_t logsMax) {
     if (!m_flusher.lazySyncsPending())
         storeCheckpoints();
     if (std::exchange(m_checkpointFreed, 0) >= kWorthReturning)
-        releaseFreeMemory();
+        MemoryRelease::trim();
 }
 
 void LogManager::Impl::collectCheckpoints(LogRoot& root, OffsetMap& recovery, OffsetMap& high, OffsetMap& starts) {

@@ -42,7 +42,7 @@ private slots:
         for (PartitionIndex index = 0; index < 2500; ++index)
             sender.propose({reservedUuid(9), index}, {});
         controller.scheduler.run();
-        QCOMPARE(controller.sizes, (std::vector<std::size_t>{1000, 1000, 500}));
+        QCOMPARE(controller.sizes, (std::vector<std::size_t>{500, 500, 500, 500, 500}));
         QCOMPARE(accepted, 2500);
     }
 };

@@ -160,6 +160,28 @@ private slots:
         QCOMPARE(f.proposed.size(), std::size_t{2});
     }
 
+    /// Follower 2 stays in sync over a restart, and the proposal for follower 1 still has its old broker epoch.
+    void aRefusedExpansionOfAnIdlePartitionIsProposedAgain() {
+        Follower f;
+        f.partition->lead({.leader = kSelf, .leaderEpoch = 3, .partitionEpoch = 4, .replicas = {1, 2, kSelf}, .isr = {kSelf, 2}});
+        const auto fetch = [&](NodeId follower, BrokerEpoch epoch) {
+            FetchParams params;
+            params.replica = follower;
+            params.replicaEpoch = epoch;
+            FetchEntry entry;
+            entry.offset = 0;
+            QVERIFY(f.partition->followerFetched(params, entry) == ReplicaError::None);
+        };
+        fetch(2, 7);
+        fetch(1, 8);
+        fetch(2, 20);
+        QCOMPARE(f.proposed.size(), std::size_t{1});
+        f.partition->isrAnswered(AlterIsrResult::Ineligible, f.proposed.back(), {});
+        f.scheduler.advance(seconds(1));
+        QCOMPARE(f.proposed.size(), std::size_t{2});
+        QVERIFY((f.proposed.back().isr == decltype(IsrProposal::isr){{kSelf, 9}, {2, 20}, {1, 8}}));
+    }
+
     /// The answer to what was asked in an older epoch arrives after the metadata: the partition would wait for metadata that are here
     /// already, and never be fetched again.
     void aLateFencedAnswerDoesNotStopTheNewEpoch() {
