@@ -1,6 +1,7 @@
 #pragma once
-// An ordered map whose copies share what neither has changed: a copy with one change costs a small fraction of the whole.
-// Entries lie in sorted pages, and a page is copied when it is written to. Copies may be read by different threads.
+// An ordered map whose copies share what neither has changed: a copy with one change costs a small fraction of the
+// whole. Entries lie in sorted pages, and a page is copied when it is written to. Copies may be read by different
+// threads.
 
 #include <algorithm>
 #include <cstddef>

@@ -163,7 +163,8 @@ private slots:
     /// Follower 2 stays in sync over a restart, and the proposal for follower 1 still has its old broker epoch.
     void aRefusedExpansionOfAnIdlePartitionIsProposedAgain() {
         Follower f;
-        f.partition->lead({.leader = kSelf, .leaderEpoch = 3, .partitionEpoch = 4, .replicas = {1, 2, kSelf}, .isr = {kSelf, 2}});
+        f.partition->lead(
+            {.leader = kSelf, .leaderEpoch = 3, .partitionEpoch = 4, .replicas = {1, 2, kSelf}, .isr = {kSelf, 2}});
         const auto fetch = [&](NodeId follower, BrokerEpoch epoch) {
             FetchParams params;
             params.replica = follower;

@@ -299,8 +299,10 @@ void SimTransactions::read(int partition) {
 
 std::string SimTransactions::verify(Duration limit) {
     m_reading.clear();
-    for (int partition = 0; partition < m_cluster.partitions(); ++partition)
+    for (int partition = 0; partition < m_cluster.partitions(); ++partition) {
+        m_reading[partition] = {}; // also one whose leader is not known yet
         read(partition);
+    }
     const bool done = m_cluster.runUntil(limit, [&] { return std::ranges::all_of(m_reading, [](const auto& item) { return item.second.done; }); });
     if (!m_violation.empty())
         return m_violation;
