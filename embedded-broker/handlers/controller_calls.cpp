@@ -153,6 +153,7 @@ void handleUnregisterBroker(BrokerContext& broker, Request<protocol::UnregisterB
     call<protocol::UnregisterBrokerRequest, Response>(broker, request, *request, &QuorumController::unregisterBroker, [](Response&) {});
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature of every handler
 void handleUnregisterController(BrokerContext& broker, Request<protocol::UnregisterControllerRequest> request) {
     using Response = protocol::UnregisterControllerResponse;
     if (!Access(broker, request.origin()).cluster(Operation::Alter)) {
