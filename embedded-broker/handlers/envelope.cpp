@@ -24,17 +24,25 @@ void answer(const RequestContext& request, KafkaError error) {
     request.reply(response);
 }
 
+/// Answers of a controller are never files, and nearly always one piece already.
+Slice inOnePiece(const Payload& response) {
+    if (response.parts().size() == 1)
+        if (const auto* only = std::get_if<Slice>(&response.parts().front()))
+            return *only;
+    std::vector<std::byte> bytes;
+    bytes.reserve(response.size());
+    for (const auto& part : response.parts())
+        if (const auto* slice = std::get_if<Slice>(&part))
+            bytes.insert(bytes.end(), slice->bytes().begin(), slice->bytes().end());
+    return Slice::take(std::move(bytes));
+}
+
 class EnvelopePath final : public ReplyPath {
 public:
     explicit EnvelopePath(RequestContext outer) : m_outer(std::move(outer)) {}
     void answer(Payload response) override {
-        std::vector<std::byte> bytes;
-        bytes.reserve(response.size());
-        for (const auto& part : response.parts()) // answers of a controller are never files
-            if (const auto* slice = std::get_if<Slice>(&part))
-                bytes.insert(bytes.end(), slice->bytes().begin(), slice->bytes().end());
         protocol::EnvelopeResponse envelope;
-        envelope.responseData = Slice::take(std::move(bytes));
+        envelope.responseData = inOnePiece(response);
         m_outer.reply(envelope);
     }
     void nothing() override { handlers::answer(m_outer, KafkaError::UnknownServerError); }

@@ -82,7 +82,7 @@ public:
     // --- partitions
     // ----------------------------------------------------------------------------------------------------
     /// What follows for all partitions when `removed` may lead no more, or `added` may lead from now on (kNoNode:
-    /// neither). False: these are only the first thousand. sweepPartitions() goes on in the next turn, but not as
+    /// neither). False: these are only the first portion. sweepPartitions() goes on in the next turn, but not as
     /// `unclean`.
     bool addPartitionChanges(NodeId removed, NodeId added, bool unclean, Records& out);
     /// A portion a turn, until no inactive broker leads or is in sync, and whatever can have a leader has one.

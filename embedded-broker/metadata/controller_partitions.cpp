@@ -18,7 +18,7 @@ namespace broker::metadata {
 namespace {
 
 constexpr auto kBalanceDelay = seconds(2); ///< after a preferred leader is in sync again: others may follow it
-constexpr std::size_t kChangesATurn = 1000; ///< a few milliseconds
+constexpr std::size_t kChangesATurn = 500; ///< a few milliseconds
 
 bool contains(const std::vector<NodeId>& list, NodeId node) { return std::ranges::find(list, node) != list.end(); }
 

@@ -11,7 +11,7 @@
 namespace broker::metadata {
 
 namespace {
-constexpr std::size_t kRecordsATurn = 1000; ///< a few milliseconds
+constexpr std::size_t kRecordsATurn = 500; ///< a few milliseconds
 } // namespace
 
 MetadataLoader::MetadataLoader(Scheduler* scheduler)

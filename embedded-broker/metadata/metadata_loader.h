@@ -1,7 +1,8 @@
 #pragma once
 // Turns committed batches into images and hands them to publishers. One per node, broker or controller; it is the
 // quorum's listener. Publishers are called in the order added. Batches that the quorum gives together are one image, up
-// to a thousand records; a batch is never divided. They are read a portion a turn, and whatever comes after them waits.
+// to a few hundred records; a batch is never divided. They are read a portion a turn, and whatever comes after them
+// waits.
 
 #include "embedded-broker/metadata/metadata_delta.h"
 #include "embedded-broker/metadata/metadata_image.h"

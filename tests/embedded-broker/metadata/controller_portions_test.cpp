@@ -13,7 +13,8 @@
 using namespace broker;
 using namespace broker::metadata;
 
-constexpr std::ptrdiff_t kManyPartitions = 3500;
+constexpr std::ptrdiff_t kManyPartitions = 1800;
+constexpr std::ptrdiff_t kPortion = 500;
 
 /// Three brokers with a replica of each partition, min.insync.replicas=2. Watches the size of what is published.
 class CrowdedCluster final : public MetadataPublisher {
@@ -68,12 +69,12 @@ private slots:
         cluster.sim.run(milliseconds(100));
         QCOMPARE(cluster.trusting(3), 0);
         QCOMPARE(cluster.led(), kManyPartitions);
-        QCOMPARE(cluster.mostAtOnce, std::size_t{1000});
+        QCOMPARE(cluster.mostAtOnce, std::size_t{kPortion});
     }
 
     void aBrokerMayStopWhenAllKnowItsLastSuccessor() {
         CrowdedCluster cluster;
-        const Offset withFirstPortion = cluster.sim.raft().logEndOffset() + 1000;
+        const Offset withFirstPortion = cluster.sim.raft().logEndOffset() + kPortion;
         QVERIFY(!cluster.sim.heartbeat(1, true).shouldShutDown);
         for (const NodeId other : {2, 3}) {
             protocol::BrokerHeartbeatRequest request;
@@ -98,7 +99,7 @@ private slots:
         cluster.sim.heartbeat(2);
         cluster.sim.run(milliseconds(100));
         QCOMPARE(cluster.led(), kManyPartitions);
-        QCOMPARE(cluster.mostAtOnce, std::size_t{1000});
+        QCOMPARE(cluster.mostAtOnce, std::size_t{kPortion});
     }
 
     void aBrokerThatLostRecordsIsTrustedNowhereOnceItIsRegistered_data() {
@@ -117,7 +118,7 @@ private slots:
         QCOMPARE(response.brokerEpoch, cluster.sim.image().broker(2)->epoch);
         QCOMPARE(cluster.trusting(2), 0);
         QCOMPARE(cluster.led(), kManyPartitions);
-        QCOMPARE(cluster.mostAtOnce, std::size_t{1000});
+        QCOMPARE(cluster.mostAtOnce, std::size_t{kPortion});
     }
 
     void anUnregisteredBrokerIsTrustedNowhere() {
@@ -142,7 +143,7 @@ private slots:
         controller.onController(kNoNode, cluster.sim.raft().epoch());
         cluster.sim.run(milliseconds(100));
         QVERIFY(cluster.sim.image().broker(3)->fenced);
-        QCOMPARE(cluster.trusting(3), kManyPartitions - 1000);
+        QCOMPARE(cluster.trusting(3), kManyPartitions - kPortion);
 
         controller.onController(tests::simulation::SimController::kNode, cluster.sim.raft().epoch());
         cluster.sim.run(milliseconds(100));
