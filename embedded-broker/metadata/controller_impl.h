@@ -79,8 +79,7 @@ public:
     KafkaError checkBrokerEpoch(NodeId id, BrokerEpoch epoch) const;
     [[nodiscard]] bool leadsAny(NodeId id) const;
 
-    // --- partitions
-    // ----------------------------------------------------------------------------------------------------
+    // --- partitions --------------------------------------------------------------------------------------------------
     /// What follows for all partitions when `removed` may lead no more, or `added` may lead from now on (kNoNode:
     /// neither). False: these are only the first portion. sweepPartitions() goes on in the next turn, but not as
     /// `unclean`.
@@ -108,8 +107,9 @@ public:
     // --- topics --------------------------------------------------------------------------------------------------------
     void createTopics(const protocol::CreateTopicsRequest& request, Reply<protocol::CreateTopicsResponse> reply,
                       const MutationQuota& quota);
-    void deleteTopics(const protocol::DeleteTopicsRequest& request, Reply<protocol::DeleteTopicsResponse> reply,
-                      const MutationQuota& quota);
+    /// Only those that `atArrival` has, too: the client's rights were not checked for a topic that was created since.
+    void deleteTopics(const protocol::DeleteTopicsRequest& request, const MetadataImage& atArrival,
+                      Reply<protocol::DeleteTopicsResponse> reply, const MutationQuota& quota);
     void createPartitions(const protocol::CreatePartitionsRequest& request,
                           Reply<protocol::CreatePartitionsResponse> reply, const MutationQuota& quota);
     /// Checks one partition's manual assignment.

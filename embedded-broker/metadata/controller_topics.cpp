@@ -208,21 +208,24 @@ void QuorumController::deleteTopics(const protocol::DeleteTopicsRequest& request
     auto whole = request;
     for (auto& name : std::exchange(whole.topicNames, {})) // before v6
         whole.topics.emplace_back().name = std::move(name);
-    const auto imageOf = [this](const auto& topic) {
-        return topic.name ? state()->topic(std::string_view(*topic.name)) : state()->topic(topic.topicId);
+    const ImagePtr atArrival = state();
+    const auto imageOf = [&](const auto& topic) {
+        return topic.name ? atArrival->topic(std::string_view(*topic.name)) : atArrival->topic(topic.topicId);
     };
     // A topic that is named twice is only noticed within one part.
     std::unordered_set<const TopicImage*> named;
     for (const auto& topic : whole.topics)
         if (const TopicImage* image = imageOf(topic); image != nullptr && !named.insert(image).second)
-            return m_impl->deleteTopics(whole, std::move(reply), quota);
+            return m_impl->deleteTopics(whole, *atArrival, std::move(reply), quota);
     using Deletion = InParts<protocol::DeleteTopicsRequest, protocol::DeleteTopicsResponse>;
-    Deletion::Steps steps{
-        .scheduler = m_impl->m_seams.scheduler,
-        .alive = m_impl->m_alive,
-        .partitionsOf = [](const auto&) { return 0; }, // one record removes them all
-        .carryOut = [this, quota](const auto& part, auto done) { m_impl->deleteTopics(part, std::move(done), quota); },
-        .reply = std::move(reply)};
+    Deletion::Steps steps{.scheduler = m_impl->m_seams.scheduler,
+                          .alive = m_impl->m_alive,
+                          .partitionsOf = [](const auto&) { return 0; }, // one record removes them all
+                          .carryOut =
+                              [this, atArrival, quota](const auto& part, auto done) {
+                                  m_impl->deleteTopics(part, *atArrival, std::move(done), quota);
+                              },
+                          .reply = std::move(reply)};
     std::make_shared<Deletion>(std::move(whole), std::move(steps))->next();
 }
 
@@ -400,7 +403,7 @@ void QuorumController::Impl::createTopics(const protocol::CreateTopicsRequest& r
     });
 }
 
-void QuorumController::Impl::deleteTopics(const protocol::DeleteTopicsRequest& request,
+void QuorumController::Impl::deleteTopics(const protocol::DeleteTopicsRequest& request, const MetadataImage& atArrival,
                                           Reply<protocol::DeleteTopicsResponse> reply, const MutationQuota& quota) {
     using Response = protocol::DeleteTopicsResponse;
     Response response;
@@ -423,6 +426,10 @@ void QuorumController::Impl::deleteTopics(const protocol::DeleteTopicsRequest& r
         records.emplace_back(record);
         return ApiError{};
     };
+    const auto find = [&](const auto& nameOrId) {
+        const TopicImage* topic = atArrival.topic(nameOrId);
+        return topic != nullptr ? state().topic(topic->id) : nullptr;
+    };
     const bool disabled = settings::valueOf("delete.topic.enable", settingLayers()) == "false";
     for (const auto& topic : request.topics) {
         if (!active()) {
@@ -432,7 +439,7 @@ void QuorumController::Impl::deleteTopics(const protocol::DeleteTopicsRequest& r
         } else if (topic.name && !topic.topicId.isZero()) {
             add(topic.name, topic.topicId, apiError(KafkaError::InvalidRequest, "You may not specify both topic name and topic id."));
         } else if (topic.name) {
-            const TopicImage* image = state().topic(*topic.name);
+            const TopicImage* image = find(*topic.name);
             if (image == nullptr)
                 add(topic.name, {}, apiError(KafkaError::UnknownTopicOrPartition));
             else
@@ -440,7 +447,7 @@ void QuorumController::Impl::deleteTopics(const protocol::DeleteTopicsRequest& r
         } else if (topic.topicId.isZero()) {
             add(std::nullopt, {}, apiError(KafkaError::InvalidRequest, "Neither topic name nor id were specified."));
         } else {
-            const TopicImage* image = state().topic(topic.topicId);
+            const TopicImage* image = find(topic.topicId);
             if (image == nullptr)
                 add(std::nullopt, topic.topicId, apiError(KafkaError::UnknownTopicId));
             else

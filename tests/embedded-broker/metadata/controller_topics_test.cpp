@@ -250,6 +250,21 @@ private slots:
         QCOMPARE(int(remove().responses.back().errorCode), codeOf(KafkaError::InvalidRequest));
     }
 
+    /// The client's rights were checked against the topics that existed then.
+    void aLongDeletionSparesATopicThatIsCreatedMeanwhile() {
+        Cluster cluster;
+        protocol::DeleteTopicsRequest deletion;
+        deletion.topicNames.assign(600, "unknown");
+        deletion.topicNames.emplace_back("late");
+        std::optional<protocol::DeleteTopicsResponse> response;
+        cluster.controller().deleteTopics(deletion, [&](auto answer) { response = std::move(answer); });
+        QCOMPARE(int(cluster.create("late", 1, 1).errorCode), 0);
+        cluster.run(milliseconds(100));
+        QVERIFY(response);
+        QCOMPARE(int(response->responses.back().errorCode), codeOf(KafkaError::UnknownTopicOrPartition));
+        QVERIFY(cluster.image().topic("late") != nullptr);
+    }
+
     void partitionsAreAdded() {
         Cluster cluster;
         cluster.create("grows", 1, 2);

@@ -28,6 +28,7 @@ private slots:
             }
             versions.emplace_back(std::move(shared), std::move(plain));
         }
+        QVERIFY(versions[kVersions / 3].second.size() > 200 && versions.back().second.empty());
         for (const auto& [shared, plain] : versions) {
             using Entries = std::vector<std::pair<int, int>>;
             Entries entries;

@@ -13,6 +13,12 @@ samsa_test(dynamic_quorum_test LABEL cluster TIMEOUT 300
 target_compile_definitions(dynamic_quorum_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
 add_dependencies(dynamic_quorum_test samsa-broker)
 
+samsa_test(broker_many_topics_test LABEL cluster TIMEOUT 300
+  SOURCES many_topics_test.cpp ../../support/process_cluster.cpp ../../scenarios/runner/kafka_link.cpp
+  LIBS broker_protocol broker_security OpenSSL::SSL)
+target_compile_definitions(broker_many_topics_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
+add_dependencies(broker_many_topics_test samsa-broker)
+
 # Real processes, killed under load: kill_rounds --help. Minutes, so not part of ctest; tests/embedded-broker/node/README.md has the rounds to run.
 if(NOT TARGET PkgConfig::RDKAFKA)
   pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET GLOBAL rdkafka)
