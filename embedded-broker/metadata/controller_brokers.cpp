@@ -116,8 +116,8 @@ void QuorumController::Impl::acceptRegistration(const protocol::BrokerRegistrati
         });
         const bool unclean = diskGone || request.previousBrokerEpoch != existing->epoch;
         if (!unclean && existing->active()) {
-            // Nobody has missed it, as when the whole cluster restarts: it stays in sync and keeps what it led. In new
-            // leader epochs, because followers may have records that had not reached its disk.
+            // It was never fenced, as when the whole cluster restarts: it stays in sync and keeps its partitions. They
+            // get new leader epochs, because followers may have records that had not reached its disk.
             fenced = false;
             addLeaderEpochBumps(request.brokerId, records);
         } else if (!addPartitionChanges(request.brokerId, kNoNode, unclean, records)) {

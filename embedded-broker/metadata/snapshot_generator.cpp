@@ -8,7 +8,7 @@
 namespace broker::metadata {
 
 namespace {
-constexpr std::uint64_t kBytesWorthAStop = 256U << 10; ///< some thousand records
+constexpr std::uint64_t kBytesWorthAStop = 256U << 10; ///< a few thousand records
 } // namespace
 
 SnapshotGenerator::SnapshotGenerator(Options options, Scheduler& scheduler, Write write)

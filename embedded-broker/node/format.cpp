@@ -101,7 +101,10 @@ Result<void> formatIfNeeded(Disk& disk, Random& random, WallMs now, const Broker
         TRY(storage::formatDirectory(disk, dir, properties, extra));
         log::info("node", "formatted {} for the cluster {}", dir, clusterId);
         if (unformatted == Unformatted::Replaced && !(emptied && dir == config.metadataLogDir))
-            log::notice("node", "{} was replaced: the replicas it held will be restored from their leaders", dir);
+            log::notice(
+                "node",
+                "{} was replaced: its partitions will be restored from replicas on other brokers, where there are any",
+                dir);
     }
     if (emptied && !quorumDirectory)
         TRY(writeFileAtomically(disk, emptiedFile(config), ""));

@@ -65,7 +65,7 @@ public:
         });
         TRY(m_logs->lock());
         TRY(m_security.load(m_config, m_seams.disk, m_seams.makeTls));
-        // Already now: a controller takes a node that does not listen for dead, and moves all that it leads.
+        // Before the logs are opened: a controller would fence a node that is not listening, and move its leaders.
         m_socketServer = std::make_unique<SocketServer>(m_config, m_security, m_seams.network);
         TRY(m_socketServer->listen());
         TRY(m_logs->open());

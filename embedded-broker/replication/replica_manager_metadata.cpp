@@ -111,7 +111,7 @@ const ReplicaManager::TopicSettings& ReplicaManager::settingsOf(const std::strin
 }
 
 std::shared_ptr<Partition> ReplicaManager::find(const TopicPartition& tp) {
-    // Who asks for it does not see that the others are not done yet.
+    // A partition that is asked for does not wait for its turn.
     if (!m_staleTopics.empty())
         reconfigureIfStale(tp.topic);
     if (!m_due.empty())

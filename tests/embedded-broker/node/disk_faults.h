@@ -53,7 +53,7 @@ private:
     /// The victim ends while `spoil` is done to its files, cleanly or not; then it starts.
     template <class Spoil>
     std::string whileDown(int victim, bool cleanly, broker::Random& random, Spoil spoil);
-    /// Every third time all the others go with it: then it is still in sync, and a leader, when it comes back.
+    /// One time in three the others go down with it, so that it comes back in sync and as a leader.
     std::string takeDown(int victim, bool cleanly, broker::Random& random);
     std::string flip(const std::vector<std::string>& files, broker::Random& random);
     /// With the others, if they went with it.
