@@ -101,10 +101,9 @@ Result<void> formatIfNeeded(Disk& disk, Random& random, WallMs now, const Broker
         TRY(storage::formatDirectory(disk, dir, properties, extra));
         log::info("node", "formatted {} for the cluster {}", dir, clusterId);
         if (unformatted == Unformatted::Replaced && !(emptied && dir == config.metadataLogDir))
-            log::notice(
-                "node",
-                "{} was replaced: its partitions will be restored from replicas on other brokers, where there are any",
-                dir);
+            log::notice("node",
+                        "a log directory was replaced, and its partitions will be restored from any other replicas: {}",
+                        dir);
     }
     if (emptied && !quorumDirectory)
         TRY(writeFileAtomically(disk, emptiedFile(config), ""));
