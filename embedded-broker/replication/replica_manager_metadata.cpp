@@ -158,6 +158,9 @@ void ReplicaManager::applyOne(const PartitionChange& change) {
                        log.error().message);
             return; // offline: clients get NOT_LEADER_OR_FOLLOWER or KAFKA_STORAGE_ERROR
         }
+        if (const auto corrected = (*log)->correctLastEpoch(change.facts.leaderEpoch); !corrected)
+            log::error(kMetadataLog, "{}-{}: cannot correct the log's last epoch: {}", change.tp.topic,
+                       change.tp.partition, corrected.error().message);
         partition = std::make_shared<Partition>(
             Partition::Seams{.scheduler = m_seams.scheduler,
                              .self = m_seams.self,

@@ -3,8 +3,8 @@
 #include "embedded-broker/protocol/crc32c.h"
 #include "embedded-broker/storage/batch_header.h"
 #include "embedded-broker/storage/bytes.h"
+#include "embedded-broker/storage/flipped_bit.h"
 
-#include <array>
 #include <bit>
 #include <vector>
 
@@ -19,36 +19,6 @@ constexpr std::size_t kLengthAt = 8; ///< and the checksum covers all from here 
 constexpr std::size_t kKindAt = 12;
 constexpr std::byte kData{2};
 constexpr std::size_t kWholeBodyBytesMax = 32U << 20;
-
-/// What a byte does to the checksum of all that follows it. The checksum of a difference is the difference of the
-/// checksums.
-std::array<std::uint32_t, 256> makeTable() {
-    std::array<std::uint32_t, 256> table{};
-    const std::byte zero{};
-    for (std::size_t i = 0; i < table.size(); ++i) {
-        const auto byte = static_cast<std::byte>(i);
-        table[i] = protocol::crc32c({&byte, 1}) ^ protocol::crc32c({&zero, 1});
-    }
-    return table;
-}
-
-/// The bit of `covered` that makes its checksum differ by `difference`.
-bool flipBack(std::span<std::byte> covered, std::uint32_t difference) {
-    static const auto table = makeTable();
-    std::array<std::uint32_t, 8> effect{}; // of each bit of the byte at hand
-    for (std::size_t bit = 0; bit < 8; ++bit)
-        effect[bit] = table[std::size_t{1} << bit];
-    for (auto at = covered.size(); at-- > 0;) {
-        for (std::size_t bit = 0; bit < 8; ++bit) {
-            if (effect[bit] == difference) {
-                covered[at] ^= static_cast<std::byte>(1U << bit);
-                return true;
-            }
-            effect[bit] = table[effect[bit] & 0xFFU] ^ (effect[bit] >> 8U);
-        }
-    }
-    return false;
-}
 
 /// A torn entry may look like one with a flipped bit, once in thousands: its batches have checksums of their own.
 bool holds(Bytes entry) {
@@ -74,10 +44,16 @@ std::optional<Slice> repaired(Bytes bytes, std::uint32_t length) {
     const auto difference = computed ^ loadBig<std::uint32_t>(entry.data() + kCrcAt);
     const bool sameLength = length == loadBig<std::uint32_t>(bytes.data() + kLengthAt);
     const bool sameMagic = kEntryMagic == loadBig<std::uint32_t>(bytes.data());
-    if (std::has_single_bit(difference) && sameLength && sameMagic)
-        storeBig(entry.data() + kCrcAt, computed); // it was the checksum's own
-    else if (difference != 0 && !(sameLength && sameMagic && flipBack(covered, difference)))
+    if (difference != 0 && !(sameLength && sameMagic))
         return std::nullopt;
+    if (std::has_single_bit(difference)) {
+        storeBig(entry.data() + kCrcAt, computed); // it was the checksum's own
+    } else if (difference != 0) {
+        const auto bit = flippedBit(covered.size(), difference);
+        if (!bit)
+            return std::nullopt;
+        covered[*bit / 8] ^= static_cast<std::byte>(1U << (*bit % 8));
+    }
     return holds(entry) ? std::optional(Slice::take(std::move(entry))) : std::nullopt;
 }
 

@@ -182,6 +182,10 @@ public:
     [[nodiscard]] LeaderEpoch epochAt(Offset offset) const; ///< epoch of the record at `offset`; -1 unknown
     /// A new leader notes where its epoch starts, before its first append.
     void assignEpochStart(LeaderEpoch epoch, Offset start);
+    /// No checksum covers a batch's epoch, and nothing local can contradict the last one's. If that is above `current`,
+    /// the partition's epoch in up-to-date metadata, a bit of it has flipped, and the batch is written again without
+    /// it.
+    Result<void> correctLastEpoch(LeaderEpoch current);
 
     // --- cutting ---------------------------------------------------------------------------------------------------
     /// Removes [offset, end). Memory changes at once; appends after it become durable only when the cut is. Producer state is

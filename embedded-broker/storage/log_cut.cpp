@@ -1,6 +1,7 @@
 // Truncation and DeleteRecords.
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/storage/flipped_bit.h"
 #include "embedded-broker/storage/flusher.h"
 #include "embedded-broker/storage/log_core.h"
 
@@ -140,6 +141,30 @@ Result<void> Log::truncateTo(Offset offset) {
     log::info("storage", "{}: truncated to {}", core.directory, cut);
     core.announce();
     core.context.flusher.changed(core);
+    return {};
+}
+
+Result<void> Log::correctLastEpoch(LeaderEpoch current) {
+    auto& core = *m_core;
+    if (core.epochs.latest() <= current || core.epochs.entries().back().start >= core.logEnd)
+        return {};
+    const Offset start = core.epochs.entries().back().start;
+    const auto batch = TRY(readBytes(start, 1, core.logEnd));
+    const auto header = parseBatchHeader(batch.bytes());
+    if (!header || header->leaderEpoch <= current || header->nextOffset() != core.logEnd)
+        return {}; // no flipped bit explains that
+    const auto epoch = epochBeforeFlip(header->leaderEpoch, core.epochs.epochAt(start - 1), current);
+    if (!epoch)
+        return {};
+    log::notice("storage", "{}: corrected a flipped bit in the leader epoch of the record batch at offset {}",
+                core.directory, header->baseOffset);
+    std::vector<std::byte> corrected(batch.bytes().begin(), batch.bytes().end());
+    stampOffsetAndEpoch(corrected, header->baseOffset, *epoch);
+    const auto highWatermark = core.highWatermark;
+    TRY(truncateTo(start));
+    if (const auto appended = appendAsFollower(Slice::take(std::move(corrected))); !appended)
+        return fail(ErrorCode::IoError, appended.error().message);
+    setHighWatermark(highWatermark);
     return {};
 }
 

@@ -203,11 +203,7 @@ Result<LoadReport> readLog(LogCore& core, const LoadInput& input) {
             log::warning("storage", "{}: stopped cleanly, but {}", core.directory, end.error().message);
     }
     if (!whole) {
-        TRY(recoverSegments(core,
-                            trustsStop           ? core.active().base
-                            : core.metadataLog() ? 0
-                                                 : trusted,
-                            input.checkAll, report));
+        TRY(recoverSegments(core, trustsStop ? core.active().base : core.metadataLog() ? 0 : trusted, input, report));
         if (input.checkAll)
             report.seenEnd = std::max(report.seenEnd, input.recoveryPoint);
     }

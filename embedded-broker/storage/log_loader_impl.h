@@ -19,8 +19,9 @@ std::optional<Offset> offsetOf(std::string_view name, std::string_view suffix);
 Result<Offset> endOfWhole(LogCore& core, Segment& segment);
 /// Brings in compacted segments that were complete when the process died.
 Result<void> completeSwaps(LogCore& core);
-/// Checks what lies behind the recovery point, or `all`; cuts at the first byte that is not right.
-Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, bool all, LoadReport& report);
+/// Checks what lies behind the recovery point, or all of the log if `input` says so; cuts at the first byte that is not
+/// right.
+Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInput& input, LoadReport& report);
 /// The aborted transactions of the segments with an N.txnindex. One that does not fit the batches is made again from
 /// them. Not `complete`: one that is there may lack some, and one that is not there all. After the log's end is known.
 Result<void> readAborted(LogCore& core, const std::set<Offset>& indexes, bool complete);

@@ -63,6 +63,7 @@ Result<void> replay(LogCore& core, const JournaledPartition& journaled, Offset r
                 (header->leaderEpoch >= 0 && header->leaderEpoch < core.epochs.latest())) {
                 log::warning("storage", "{}: the journal's batch at {} does not follow {}: skipped", core.directory,
                              header->baseOffset, core.logEnd);
+                report.seenEnd = std::max(report.seenEnd, header->nextOffset());
                 return {};
             }
             if (core.mustRoll(header->size(), header->lastOffset(), header->maxTimestamp,

@@ -1,9 +1,12 @@
 // What lies behind a log's recovery point: whole batches count, and the rest is cut off.
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/storage/flipped_bit.h"
 #include "embedded-broker/storage/log_loader_impl.h"
 #include "embedded-broker/storage/segment_check.h"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <fmt/format.h>
 #include <limits>
 #include <utility>
@@ -13,14 +16,40 @@ namespace {
 
 constexpr std::uint64_t kBatchBytesMax = 1ULL << 31;
 
+/// The journal's batches of one log, asked for in order of offset. Its checksums cover offsets and epochs, too.
+class JournalCursor {
+public:
+    explicit JournalCursor(const JournaledPartition* journaled) {
+        if (journaled != nullptr)
+            m_entries = journaled->batches;
+    }
+
+    std::optional<BatchHeader> batchAt(Offset offset) {
+        while (!m_entries.empty()) {
+            const auto entry = m_entries.front().bytes();
+            const auto header = parseBatchHeader(entry.subspan(std::min<std::size_t>(m_at, entry.size())));
+            if (header && header->baseOffset >= offset)
+                return header->baseOffset == offset ? header : std::nullopt;
+            m_at = header ? m_at + header->size() : 0;
+            if (!header)
+                m_entries = m_entries.subspan(1);
+        }
+        return std::nullopt;
+    }
+
+private:
+    std::span<const Slice> m_entries;
+    std::uint64_t m_at = 0; ///< in the first of them
+};
+
 /// One segment is read from `from` on. Returns where the last whole, right batch ends.
 class SegmentCheck {
 public:
-    /// From `unbroken` on no offset is left out: only compaction does that, and never there.
-    SegmentCheck(LogCore& core, Segment& segment, Offset unbroken)
+    SegmentCheck(LogCore& core, Segment& segment, Offset recoveryPoint, JournalCursor& journal)
         : m_core(core)
         , m_segment(segment)
-        , m_unbroken(unbroken) {}
+        , m_recoveryPoint(recoveryPoint)
+        , m_journal(journal) {}
 
     /// `expected` = next offset (kNoOffset = any); on return the next one after the segment.
     Result<std::uint64_t> run(std::uint64_t from, Offset& expected, LeaderEpoch& epoch, LoadReport& report) {
@@ -29,15 +58,17 @@ public:
             auto whole = TRY(batchAt(position));
             if (whole.empty())
                 break;
-            const auto header = *parseBatchHeader(whole.bytes());
+            auto header = *parseBatchHeader(whole.bytes());
             // After a cut old bytes may stand behind new ones; they are whole, but their epoch is older or their offset
-            // does not follow. The checksum does not cover the offset either: a flipped bit shows by the hole before
-            // it.
-            if (header.baseOffset < expected || (header.baseOffset > expected && header.baseOffset > m_unbroken) ||
-                header.baseOffset < m_segment.base ||
+            // does not follow.
+            if (header.baseOffset < expected || header.baseOffset < m_segment.base ||
                 header.lastOffset() - m_segment.base > std::numeric_limits<std::int32_t>::max() ||
                 (header.leaderEpoch >= 0 && header.leaderEpoch < epoch))
                 break;
+            if (!TRY(believable(header, position, expected, epoch)))
+                break;
+            if (header.leaderEpoch != epoch)
+                TRY(correctEpoch(header, whole, position, epoch));
             epoch = std::max(epoch, header.leaderEpoch);
             if (header.leaderEpoch >= 0 && m_core.epochs.assign(header.leaderEpoch, header.baseOffset))
                 m_core.epochsDirty = true;
@@ -50,6 +81,53 @@ public:
     }
 
 private:
+    /// The checksum covers neither offset nor epoch. If one of them jumps, the journal or the next batch has to agree.
+    Result<bool> believable(const BatchHeader& header, std::uint64_t position, Offset expected, LeaderEpoch epoch) {
+        if (header.nextOffset() <= m_recoveryPoint)
+            return true;
+        if (const auto journaled = expected >= m_recoveryPoint ? m_journal.batchAt(expected) : std::nullopt)
+            return journaled->baseOffset == header.baseOffset && journaled->leaderEpoch == header.leaderEpoch;
+        const bool gap = header.baseOffset > std::max(expected, m_recoveryPoint);
+        // A follower copies the gaps of a compacted log, and one that Apache Kafka left in a crash may have them
+        // anywhere.
+        if (gap && !m_core.config.compact && !m_core.cleanOffset)
+            return false;
+        const bool oneBitOff = gap && std::has_single_bit(static_cast<std::uint64_t>(header.baseOffset ^ expected));
+        if (!oneBitOff && header.leaderEpoch <= epoch)
+            return true;
+        const auto following = TRY(batchAt(position + header.size()));
+        const auto next = parseBatchHeader(following.bytes());
+        if (oneBitOff) {
+            const auto later = m_core.segments.upper_bound(m_segment.base);
+            return next ? next->baseOffset >= header.nextOffset()
+                        : later != m_core.segments.end() && later->first >= header.nextOffset();
+        }
+        return !next || next->leaderEpoch >= header.leaderEpoch ||
+               !epochBeforeFlip(header.leaderEpoch, epoch, next->leaderEpoch) ||
+               m_journal.batchAt(header.nextOffset()).has_value(); // which knows better than either
+    }
+
+    /// Gives a batch its epoch back where that is certainly wrong: negative, or above that of the journal's next batch.
+    Result<void> correctEpoch(BatchHeader& header, const Slice& batch, std::uint64_t position, LeaderEpoch before) {
+        const auto next =
+            header.nextOffset() >= m_recoveryPoint ? m_journal.batchAt(header.nextOffset()) : std::nullopt;
+        const auto highest = next ? next->leaderEpoch : std::numeric_limits<LeaderEpoch>::max();
+        if (header.leaderEpoch >= kNoEpoch && header.leaderEpoch <= highest)
+            return {};
+        const auto epoch = epochBeforeFlip(header.leaderEpoch, before, highest);
+        if (!epoch)
+            return {};
+        log::notice("storage", "{}: corrected a flipped bit in the leader epoch of the record batch at offset {}",
+                    m_core.directory, header.baseOffset);
+        header.leaderEpoch = *epoch;
+        std::array<std::byte, kBatchHeaderBytes> bytes{};
+        std::copy_n(batch.data(), bytes.size(), bytes.begin());
+        stampOffsetAndEpoch(bytes, header.baseOffset, *epoch);
+        const auto file = TRY(m_segment.file->open());
+        TRY(file->writeAt(position, bytes));
+        return file->sync();
+    }
+
     /// Empty when there is no whole batch with a right checksum.
     Result<Slice> batchAt(std::uint64_t position) {
         const auto left = m_segment.size - position;
@@ -76,7 +154,8 @@ private:
 
     LogCore& m_core;
     Segment& m_segment;
-    const Offset m_unbroken;
+    const Offset m_recoveryPoint;
+    JournalCursor& m_journal;
     Slice m_chunk;
     std::uint64_t m_chunkAt = 0;
 };
@@ -115,16 +194,15 @@ std::uint64_t trustedPrefix(LogCore& core, Segment& segment, Offset recoveryPoin
 
 } // namespace
 
-Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, bool all, LoadReport& report) {
+Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInput& input, LoadReport& report) {
+    const bool all = input.checkAll;
     auto at = all ? core.segments.begin() : core.segments.upper_bound(recoveryPoint);
     if (at != core.segments.begin())
         --at;
     std::optional<TruncateOp> cut;
     LeaderEpoch epoch = kNoEpoch;
     Offset expected = at->first;
-    // A compacted log that Apache Kafka left behind in a crash may have holes anywhere.
-    const bool holes = core.config.compact || core.cleanOffset.has_value();
-    const Offset unbroken = holes ? std::numeric_limits<Offset>::max() : recoveryPoint;
+    JournalCursor journal(input.journaled);
     bool whole = true;
     for (; at != core.segments.end(); ++at) {
         auto& segment = *at->second;
@@ -149,7 +227,7 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, bool all, Load
         epoch = core.epochs.latest();
         segment.indexLoaded = true;
         segment.indexDirty = true;
-        const auto end = TRY(SegmentCheck(core, segment, unbroken).run(from, expected, epoch, report));
+        const auto end = TRY(SegmentCheck(core, segment, recoveryPoint, journal).run(from, expected, epoch, report));
         segment.found.noteRight(from, end, expected);
         if (end < segment.size) {
             log::warning("storage", "{}: {} bytes after byte {} are not complete batches: truncated",
@@ -158,6 +236,8 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, bool all, Load
             // Whole batches behind it were written after it: it was there. A torn end has none, or what the journal
             // has, too.
             report.seenEnd = std::max(report.seenEnd, endOfLaterBatches(segment.file, end, segment.size, expected));
+            if (report.seenEnd <= expected && hasFlippedBit(segment.file, end, segment.size, expected, epoch))
+                report.seenEnd = expected + 1;
             segment.size = end;
             segment.found.truncate(end);
             cut = TruncateOp{segment.file, end};

@@ -1,8 +1,13 @@
 #include "embedded-broker/storage/segment_check.h"
 
+#include "embedded-broker/protocol/crc32c.h"
+#include "embedded-broker/protocol/record_batch.h"
 #include "embedded-broker/storage/batch_header.h"
+#include "embedded-broker/storage/bytes.h"
+#include "embedded-broker/storage/flipped_bit.h"
 
 #include <algorithm>
+#include <bit>
 #include <fmt/format.h>
 
 namespace broker::storage {
@@ -109,6 +114,41 @@ Offset endOfLaterBatches(const std::shared_ptr<SegmentFile>& file, std::uint64_t
         }
     }
     return end;
+}
+
+bool hasFlippedBit(const std::shared_ptr<SegmentFile>& file, std::uint64_t from, std::uint64_t to, Offset expected,
+                   LeaderEpoch epoch) {
+    namespace layout = protocol::batch_layout;
+    SegmentRange stretch;
+    stretch.file = file;
+    stretch.to = to;
+    Reader reader(stretch);
+    const auto head = reader.at(from, kBatchHeaderBytes);
+    if (!head)
+        return false;
+    const auto offsetBits = std::popcount(loadBig<std::uint64_t>(head->data()) ^ static_cast<std::uint64_t>(expected));
+    const auto magicBits = std::popcount(loadBig<std::uint8_t>(head->data() + layout::kMagic) ^ 2U);
+    const auto length = loadBig<std::uint32_t>(head->data() + layout::kLength);
+    const auto crc = loadBig<std::uint32_t>(head->data() + layout::kCrc);
+    if (magicBits > 1 || loadBig<std::int32_t>(head->data() + layout::kPartitionLeaderEpoch) < epoch)
+        return false; // zeros, or what a cut should have removed
+    const auto differenceAt = [&](std::uint64_t assumedLength) -> std::optional<std::uint32_t> {
+        const auto size = assumedLength + kBatchOverheadBytes;
+        if (size < kBatchHeaderBytes || size > to - from)
+            return std::nullopt;
+        const auto batch = reader.at(from, size);
+        return batch ? std::optional(protocol::crc32c(batch->subspan(kCrcCoversFrom)) ^ crc) : std::nullopt;
+    };
+    const auto difference = differenceAt(length);
+    if (difference == 0U)
+        return offsetBits == 1 || magicBits == 1;
+    if (difference &&
+        (std::has_single_bit(*difference) || flippedBit(length + kBatchOverheadBytes - kCrcCoversFrom, *difference)))
+        return true;
+    for (std::uint32_t bit = 1; bit != 0; bit <<= 1U)
+        if (differenceAt(length ^ bit) == 0U)
+            return true;
+    return false;
 }
 
 } // namespace broker::storage

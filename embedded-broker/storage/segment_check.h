@@ -36,4 +36,9 @@ RangeReport checkSegmentRange(const SegmentRange& stretch);
 /// `above` or more; 0: there is none.
 Offset endOfLaterBatches(const std::shared_ptr<SegmentFile>& file, std::uint64_t from, std::uint64_t to, Offset above);
 
+/// Whether the bytes at `from`, which are not the batch with offset `expected` of epoch `epoch` or later, would be if
+/// one bit were different. Then that batch was written whole, and may have been acknowledged.
+bool hasFlippedBit(const std::shared_ptr<SegmentFile>& file, std::uint64_t from, std::uint64_t to, Offset expected,
+                   LeaderEpoch epoch);
+
 } // namespace broker::storage

@@ -90,6 +90,25 @@ struct Stopped {
     }
 };
 
+/// A follower that was killed after it had synced a batch, one behind a gap, and `last`, each in their segment.
+struct Crashed {
+    StorageRig rig;
+
+    explicit Crashed(const Slice& last) {
+        if (!rig.open())
+            qFatal("open");
+        rig.manager->rememberBrokerEpoch(7);
+        const auto log = rig.create();
+        for (const auto& batch :
+             {makeBatch({.records = 3, .epoch = 1}), makeBatch({.records = 3, .baseOffset = 10, .epoch = 1}), last}) {
+            if (!log->appendAsFollower(batch))
+                qFatal("append");
+            rig.settle();
+        }
+        rig.kill();
+    }
+};
+
 } // namespace
 
 class FlippedBitsTest : public QObject {
@@ -164,6 +183,40 @@ private slots:
         stopped.rig.settle();
         QCOMPARE(stopped.damages.size(), std::size_t{1});
         QCOMPARE(stopped.damages.front().second, Offset{6});
+    }
+
+    /// After a crash, in a log that may have gaps: the only witness of the last batch is the batch itself.
+    void everyFlippedBitOfTheLastBatchIsNoticed() {
+        constexpr Offset kLast = 13;
+        const auto last = makeBatch({.records = 3, .baseOffset = kLast, .epoch = 1});
+        for (std::size_t bit = 0; bit < last.size() * 8; ++bit) {
+            if (bit / 8 >= 12 && bit / 8 < 16)
+                continue; // the epoch takes a cluster: tests/simulation
+            Crashed crashed(last);
+            auto content = *crashed.rig.disk.content(std::string(kSegment));
+            auto& byte = content[content.size() - last.size() + bit / 8];
+            byte = static_cast<char>(byte ^ (1 << (bit % 8)));
+            crashed.rig.disk.setContent(std::string(kSegment), content);
+            QVERIFY(crashed.rig.open());
+            QVERIFY2(crashed.rig.log()->logEndOffset() == kLast, qPrintable(QString::number(bit)));
+            QVERIFY2(crashed.rig.manager->previousBrokerEpoch() == -1, qPrintable(QString::number(bit)));
+        }
+    }
+
+    /// Else every power cut would leave a partition without a replica that may lead.
+    void aTornLastBatchIsNotDamage() {
+        const auto last = makeBatch({.records = 3, .baseOffset = 13, .epoch = 1});
+        for (std::size_t missing = 8; missing <= last.size(); ++missing) {
+            for (const bool zeros : {false, true}) {
+                Crashed crashed(last);
+                auto content = *crashed.rig.disk.content(std::string(kSegment));
+                content.replace(content.size() - missing, missing, zeros ? missing : 0, '\0');
+                crashed.rig.disk.setContent(std::string(kSegment), content);
+                QVERIFY(crashed.rig.open());
+                QCOMPARE(crashed.rig.log()->logEndOffset(), Offset{13});
+                QCOMPARE(crashed.rig.manager->previousBrokerEpoch(), BrokerEpoch{7});
+            }
+        }
     }
 
     /// Every bit of both indexes in turn: whatever they say, readers find the right batch, or the index is made again.

@@ -204,12 +204,13 @@ void SimCluster::refresh() {
     });
 }
 
-void SimCluster::produce() {
+void SimCluster::produce(std::size_t valueBytesMin) {
     const int partition = static_cast<int>(m_world.random().below(static_cast<std::uint64_t>(m_options.partitions)));
     const auto leader = m_leaders.find(partition);
     if (leader == m_leaders.end())
         return refresh();
-    const std::string value = fmt::format("value-{}", ++m_nextValue);
+    std::string value = fmt::format("value-{}", ++m_nextValue);
+    value.resize(std::max(value.size(), valueBytesMin), ' ');
     protocol::RecordBatchBuilder builder;
     builder.append(m_clientScheduler->wallNow(), std::nullopt, asBytes(value));
     protocol::ProduceRequest request;
@@ -232,7 +233,8 @@ void SimCluster::produce() {
                 return;
             const auto [it, fresh] = m_acknowledged.try_emplace({partition, result.baseOffset}, value);
             if (!fresh)
-                broken(fmt::format("offset {} of partition {} was acknowledged for {} and for {}", result.baseOffset, partition, it->second, value));
+                broken(fmt::format("offset {} of partition {} was acknowledged for {:.20} and for {:.20}",
+                                   result.baseOffset, partition, it->second, value));
         });
 }
 
@@ -341,8 +343,8 @@ std::string SimCluster::verify(Duration limit) {
     for (const auto& [where, value] : m_acknowledged) {
         const auto it = m_read.find(where);
         if (it == m_read.end() || it->second != value)
-            return fmt::format("offset {} of partition {} was acknowledged as {} and is {}", where.second, where.first, value,
-                               it == m_read.end() ? "gone" : it->second);
+            return fmt::format("offset {} of partition {} was acknowledged as {:.20} and is {:.20}", where.second,
+                               where.first, value, it == m_read.end() ? "gone" : it->second);
     }
     for (const auto& [where, value] : m_consumed) {
         const auto it = m_read.find(where);

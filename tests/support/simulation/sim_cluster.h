@@ -50,7 +50,8 @@ public:
 
     // --- the client ---------------------------------------------------------------------------------------------------------
     bool createTopic(Duration limit);
-    void produce();              ///< one record to one of the partitions; its answer comes when it comes
+    /// One record to one of the partitions; its answer comes when it comes.
+    void produce(std::size_t valueBytesMin = 0);
     void consume();              ///< reads on in one of the partitions, and remembers: what was read once is there for ever
     void refresh();              ///< asks somebody who leads
     [[nodiscard]] std::size_t acknowledged() const { return m_acknowledged.size(); }
@@ -66,6 +67,7 @@ public:
     [[nodiscard]] int partitions() const { return m_options.partitions; }
     [[nodiscard]] int nodeCount() const { return m_options.nodes; }
     [[nodiscard]] const FakeDisk& disk(int node) const { return m_nodes.at(node).disk; }
+    [[nodiscard]] FakeDisk& disk(int node) { return m_nodes.at(node).disk; }
     [[nodiscard]] std::uint64_t frames() const { return m_net.frames; } ///< sent by anybody
 
 private:

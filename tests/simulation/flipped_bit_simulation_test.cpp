@@ -1,0 +1,174 @@
+// The whole cluster crashes, and one bit at the end of one replica's log flips while it is down. That replica is still
+// in sync when it comes back, and may be the leader: nothing acknowledged may be lost, and all replicas must end up
+// alike.
+//
+//   SAMSA_BIT_SEEDS, SAMSA_BIT_FIRST, SAMSA_BIT_SEED  as sim_seeds.h says; 150 seeds when not set
+
+#include "embedded-broker/protocol/record_batch.h"
+#include "tests/support/simulation/sim_seeds.h"
+#include "tests/support/simulation/sim_troubles.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+#include <array>
+#include <fmt/format.h>
+
+using namespace broker;
+using namespace tests::simulation;
+
+namespace {
+
+constexpr std::size_t kSyncedInItsSegment = 256U << 10; ///< smaller batches go through the journal
+constexpr Duration kUntilWrittenBack = seconds(11);
+
+struct BatchField {
+    const char* name;
+    std::size_t at;
+    std::size_t bytes;
+};
+constexpr BatchField kEpochField{"leader epoch", 12, 4};
+constexpr BatchField kUnusedEpochBytes{"leader epoch", 12,
+                                       3}; ///< a lower epoch would look like bytes from before a cut
+constexpr std::array kBatchFields{BatchField{"base offset", 0, 8},
+                                  BatchField{"end of the base offset", 7, 1},
+                                  BatchField{"length", 8, 4},
+                                  kEpochField,
+                                  BatchField{"end of the leader epoch", 15, 1},
+                                  BatchField{"magic", 16, 1},
+                                  BatchField{"checksum", 17, 4},
+                                  BatchField{"last offset delta", 23, 4},
+                                  BatchField{"record count", 57, 4},
+                                  BatchField{"records", 61, 8}};
+
+std::string segmentPath(const tests::FakeDisk& disk, bool metadata) {
+    for (const auto& path : disk.files())
+        if (path.ends_with(".log") && path.contains("__cluster_metadata") == metadata)
+            return path;
+    return {};
+}
+
+std::vector<std::size_t> batchStarts(const std::string& segment) {
+    std::vector<std::size_t> starts;
+    std::size_t end = 0;
+    protocol::BatchWalker walker(asBytes(segment));
+    while (const auto batch = walker.next())
+        starts.push_back(std::exchange(end, end + batch->bytes().size()));
+    return starts;
+}
+
+/// Without the epochs: one that has flipped to a value between those of its neighbours goes unnoticed, and does no
+/// harm.
+std::string recordsOf(const tests::FakeDisk& disk) {
+    auto content = disk.content(segmentPath(disk, false)).value_or("");
+    for (const auto start : batchStarts(content))
+        content.replace(start + kEpochField.at, kEpochField.bytes, kEpochField.bytes, '\0');
+    return content;
+}
+
+/// In one of the last `batches` of a segment. Returns which bit it was.
+std::string flipBit(tests::FakeDisk& disk, const std::string& path, const BatchField& field, std::size_t batches,
+                    Random& random) {
+    auto content = disk.content(path).value_or("");
+    const auto starts = batchStarts(content);
+    if (starts.empty())
+        return {};
+    const auto fromEnd = 1 + random.below(std::min(batches, starts.size()));
+    const auto byte = random.below(field.bytes);
+    const auto bit = random.below(8);
+    auto& flipped = content[starts[starts.size() - fromEnd] + field.at + byte];
+    flipped = static_cast<char>(flipped ^ (1 << bit));
+    disk.setContent(path, content);
+    return fmt::format("bit {} of byte {} of the {}, batch {} from the end of {}", bit, byte, field.name, fromEnd,
+                       path);
+}
+
+bool produceAcknowledged(SimCluster& cluster, std::size_t count, std::size_t valueBytes = 0) {
+    const auto wanted = cluster.acknowledged() + count;
+    for (int i = 0; i < 200 && cluster.acknowledged() < wanted; ++i) {
+        cluster.produce(valueBytes);
+        cluster.run(milliseconds(50));
+    }
+    return cluster.acknowledged() == wanted;
+}
+
+void crashAll(SimCluster& cluster, Random& random) {
+    const bool power = random.below(2) == 0;
+    for (int node = 1; node <= cluster.nodeCount(); ++node)
+        power ? cluster.powerCut(node) : cluster.kill(node);
+}
+
+std::string checkRecovery(SimCluster& cluster, Random& random) {
+    // The second crash shows whether the first start left something behind that a later one trips over.
+    for (const bool again : {false, true}) {
+        if (again)
+            crashAll(cluster, random);
+        if (!comeTogether(cluster))
+            return "the cluster does not come back: " + cluster.violation();
+        if (!produceAcknowledged(cluster, 2))
+            return "records are not acknowledged any more: " + cluster.violation();
+        if (auto lost = cluster.verify(seconds(30)); !lost.empty())
+            return lost;
+    }
+    cluster.run(kUntilWrittenBack);
+    for (int node = 2; node <= cluster.nodeCount(); ++node)
+        if (recordsOf(cluster.disk(node)) != recordsOf(cluster.disk(1)))
+            return fmt::format("the segments of nodes 1 and {} differ", node);
+    return {};
+}
+
+/// Empty = all is well. A single node has nobody to ask, but it has its records as long as only their epoch is too
+/// high.
+std::string simulateFlip(std::uint64_t seed, int nodes) {
+    const auto random = makeSeededRandom(seed * 7919 + 3);
+    ClusterOptions options;
+    options.nodes = nodes;
+    options.partitions = 1;
+    SimCluster cluster(seed, options);
+    if (auto problem = comeUp(cluster); !problem.empty())
+        return problem;
+    for (auto restarts = random->below(3); restarts > 0; --restarts) { // for epochs other than 0
+        if (!produceAcknowledged(cluster, random->below(2)))
+            return "nothing is acknowledged";
+        crashAll(cluster, *random);
+        comeTogether(cluster);
+    }
+    const bool large = random->below(2) == 0;
+    if (!produceAcknowledged(cluster, 2, large ? kSyncedInItsSegment : 0))
+        return "nothing is acknowledged";
+    cluster.run(kUntilWrittenBack);
+    if (!produceAcknowledged(cluster, random->below(3))) // these are in the journal only
+        return "nothing is acknowledged";
+    const int victim = random->below(3) > 0 ? cluster.leaderOf(0) : static_cast<int>(random->between(1, nodes));
+    for (int node = 1; node <= nodes; ++node)
+        cluster.kill(node);
+    auto& disk = cluster.disk(victim);
+    const bool alone = nodes == 1;
+    const auto flipped =
+        flipBit(disk, segmentPath(disk, !alone && random->below(5) == 0),
+                alone ? kUnusedEpochBytes : kBatchFields[random->below(kBatchFields.size())], alone ? 1 : 2, *random);
+    if (flipped.empty())
+        return "there is no batch to damage";
+    const auto problem = checkRecovery(cluster, *random);
+    return problem.empty() ? problem : fmt::format("{} ({} on node {})", problem, flipped, victim);
+}
+
+} // namespace
+
+class FlippedBitSimulationTest : public QObject {
+    Q_OBJECT
+private slots:
+    void threeReplicasLoseNothing() {
+        const auto seeds =
+            runSeeds(QStringLiteral("SAMSA_BIT"), 150, [](std::uint64_t seed) { return simulateFlip(seed, 3); });
+        QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
+    }
+
+    void aSingleReplicaLosesNothingToAWrongEpoch() {
+        const auto seeds =
+            runSeeds(QStringLiteral("SAMSA_BIT"), 60, [](std::uint64_t seed) { return simulateFlip(seed, 1); });
+        QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
+    }
+};
+
+SAMSA_TEST(FlippedBitSimulationTest)
+#include "flipped_bit_simulation_test.moc"
