@@ -137,6 +137,9 @@ Result<std::vector<metadata::Record>> firstRecords(const BrokerConfig& config, D
         return metadata::bootstrapRecords(config.givenValues());
     const auto content = TRY(readWholeFile(disk, file));
     auto records = metadata::parseBootstrap(content);
+    if (!records && records.error().code == ErrorCode::Corrupt)
+        return fail(ErrorCode::Corrupt,
+                    fmt::format("{} is damaged; without it, a new cluster starts with the default features.", file));
     if (records)
         for (const auto& record : *records)
             if (const auto* feature = record.get<protocol::FeatureLevelRecord>();

@@ -5,6 +5,7 @@
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/handlers/replica_selector.h"
 #include "embedded-broker/handlers/session.h"
+#include "embedded-broker/metadata/bootstrap.h"
 #include "embedded-broker/metadata/features.h"
 #include "embedded-broker/metadata/metadata_loader.h"
 #include "embedded-broker/metadata/quorum_controller.h"
@@ -17,6 +18,7 @@
 #include "embedded-broker/node/lost_replicas.h"
 #include "embedded-broker/node/metadata_follower.h"
 #include "embedded-broker/node/part_settings.h"
+#include "embedded-broker/node/quorum_repair.h"
 #include "embedded-broker/node/quorum_transport.h"
 #include "embedded-broker/node/quota_settings.h"
 #include "embedded-broker/node/replication_links.h"
@@ -130,13 +132,10 @@ private:
         m_wire.endpointOf = [this](NodeId node) { return m_raft->endpointOf(node); };
         raft::RaftOptions options = raftOptions(m_config);
         options.directoryId = directory.value_or(Uuid{});
-        const bool doubted = m_logs->metadataDamaged() && storedVoterCount() >= 3; // with fewer nobody else has it
-        if (doubted)
-            TRY(noteEmptied(m_config, m_seams.disk));
-        options.emptied = isEmptied(m_config, m_seams.disk);
         m_store = std::make_unique<raft::FileElectionStore>(m_seams.disk, m_seams.pool, metadataLog->directory(),
                                                             options.voters);
-        TRY(cutUnknownEpochs(*metadataLog, doubted));
+        TRY(repairQuorum(*metadataLog));
+        options.emptied = isEmptied(m_config, m_seams.disk);
         m_transport = std::make_unique<QuorumTransport>(quorumNetwork(), m_seams.scheduler, m_wire,
                                                         m_config.durationMs("controller.quorum.request.timeout.ms"), m_security.linkSecret());
         m_transport->onFact([this](NodeId node, PeerChannel::Fact fact) { peerFact(node, fact); });
@@ -245,22 +244,10 @@ private:
         return stored && !stored->empty() ? stored->size() : m_config.voters.size();
     }
 
-    /// No checksum covers a batch's epoch, and with a wrong one this node would win every election. Nothing of an epoch
-    /// that quorum-state does not know of was ever acknowledged to anybody. Of a damaged log the last epoch may be the
-    /// damage: whatever came behind it seemed to be older, and was cut.
-    Result<void> cutUnknownEpochs(storage::Log& log, bool doubted) {
-        const auto state = TRY(m_store->load());
-        if (!state)
+    Result<void> repairQuorum(storage::Log& log) {
+        if (!TRY(repairQuorumFiles(m_config,
+                                   {m_seams.disk, log, *m_store, m_logs->metadataDamaged(), storedVoterCount()})))
             return {};
-        const auto known = doubted ? std::min(log.latestEpoch() - 1, state->epoch) : state->epoch;
-        if (log.latestEpoch() <= known)
-            return {};
-        const auto end = std::max(log.endOffsetForEpoch(known).endOffset, log.logStartOffset());
-        log::warning("node",
-                     "the metadata log has records of epoch {} from offset {} on, which may be wrong (the quorum was "
-                     "in epoch {}): fetching them again",
-                     log.latestEpoch(), end, state->epoch);
-        TRY(log.truncateTo(end));
         // The log may end before its snapshot now. A damaged snapshot was passed over before, and still is.
         const auto loaded = m_raftLog->loadSnapshot();
         return loaded || loaded.error().code == ErrorCode::Corrupt ? Result<void>{} : loaded;
@@ -327,8 +314,14 @@ private:
 
     Result<void> buildController() {
         metadata::ControllerOptions options = controllerOptions(m_config, m_logs->clusterId());
-        auto records = TRY(firstRecords(m_config, m_seams.disk));
-        for (auto& record : records)
+        auto records = firstRecords(m_config, m_seams.disk);
+        if (!records && records.error().code == ErrorCode::Corrupt && m_raftLog->endOffset() > 0) {
+            log::warning("node", "{} The cluster has started before and does not need it.", records.error().message);
+            records = metadata::bootstrapRecords(m_config.givenValues());
+        }
+        if (!records)
+            return std::unexpected(records.error());
+        for (auto& record : *records)
             options.bootstrap.push_back(std::make_shared<const metadata::Record>(std::move(record)));
         m_controller = std::make_unique<metadata::QuorumController>(
             std::move(options),

@@ -87,6 +87,11 @@ Result<std::optional<ElectionState>> FileElectionStore::load() {
     return *state;
 }
 
+Result<void> FileElectionStore::remove() {
+    TRY(m_disk.remove(m_directory + std::string(kFileName)));
+    return m_disk.syncDirectory(m_directory);
+}
+
 void FileElectionStore::save(const ElectionState& state, std::function<void(Result<void>)> done) {
     auto result = std::make_shared<Result<void>>();
     m_pool.submit(

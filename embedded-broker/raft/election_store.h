@@ -43,6 +43,8 @@ public:
     /// `directory`: ".../__cluster_metadata-0"; made if missing. `voters` are written along, as Kafka does.
     FileElectionStore(Disk& disk, DiskPool& pool, std::string directory, std::vector<NodeId> voters);
     Result<std::optional<ElectionState>> load() override;
+    /// Blocking; for a file that cannot be read.
+    Result<void> remove();
     void save(const ElectionState& state, std::function<void(Result<void>)> done) override;
 
 private:

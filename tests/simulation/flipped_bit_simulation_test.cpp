@@ -1,8 +1,7 @@
-// The whole cluster crashes, and one bit at the end of one replica's log flips while it is down. That replica is still
-// in sync when it comes back, and may be the leader: nothing acknowledged may be lost, and all replicas must end up
-// alike.
+// The whole cluster crashes, and one bit on one node's disk flips while it is down. That node is still in sync when it
+// comes back, and may be the leader: nothing acknowledged may be lost, and all replicas must end up alike.
 //
-//   SAMSA_BIT_SEEDS, SAMSA_BIT_FIRST, SAMSA_BIT_SEED  as sim_seeds.h says; 150 seeds when not set
+//   SAMSA_BIT_SEEDS, SAMSA_BIT_FIRST, SAMSA_BIT_SEED  as sim_seeds.h says
 
 #include "embedded-broker/protocol/record_batch.h"
 #include "tests/support/simulation/sim_seeds.h"
@@ -20,6 +19,7 @@ namespace {
 
 constexpr std::size_t kSyncedInItsSegment = 256U << 10; ///< smaller batches go through the journal
 constexpr Duration kUntilWrittenBack = seconds(11);
+constexpr Duration kUntilCheckpoints = seconds(70);
 
 struct BatchField {
     const char* name;
@@ -42,7 +42,7 @@ constexpr std::array kBatchFields{BatchField{"base offset", 0, 8},
 
 std::string segmentPath(const tests::FakeDisk& disk, bool metadata) {
     for (const auto& path : disk.files())
-        if (path.ends_with(".log") && path.contains("__cluster_metadata") == metadata)
+        if (path.ends_with(".log") && !path.contains("-stray/") && path.contains("__cluster_metadata") == metadata)
             return path;
     return {};
 }
@@ -82,6 +82,22 @@ std::string flipBit(tests::FakeDisk& disk, const std::string& path, const BatchF
                        path);
 }
 
+/// Every file is as likely as any other, however small; zeros at its end do not count.
+std::string flipAnyBit(tests::FakeDisk& disk, Random& random) {
+    auto paths = disk.files();
+    const auto usedBytes = [&](const std::string& path) { return disk.content(path)->find_last_not_of('\0') + 1; };
+    // A node that cannot tell who it is refuses to start.
+    std::erase_if(paths, [&](const auto& path) { return usedBytes(path) == 0 || path.ends_with("meta.properties"); });
+    const auto& path = paths[random.below(paths.size())];
+    // quorum-state ends with its version, and a node refuses one that it does not know.
+    const auto byte = random.below(usedBytes(path) - (path.ends_with("quorum-state") ? 2 : 0));
+    const auto bit = random.below(8);
+    auto content = *disk.content(path);
+    content[byte] = static_cast<char>(content[byte] ^ (1 << bit));
+    disk.setContent(path, content);
+    return fmt::format("bit {} of byte {} of {}", bit, byte, path);
+}
+
 bool produceAcknowledged(SimCluster& cluster, std::size_t count, std::size_t valueBytes = 0) {
     const auto wanted = cluster.acknowledged() + count;
     for (int i = 0; i < 200 && cluster.acknowledged() < wanted; ++i) {
@@ -116,9 +132,20 @@ std::string checkRecovery(SimCluster& cluster, Random& random) {
     return {};
 }
 
-/// Empty = all is well. A single node has nobody to ask, but it has its records as long as only their epoch is too
-/// high.
-std::string simulateFlip(std::uint64_t seed, int nodes) {
+enum class Target : std::uint8_t { LastBatches, AnyFile, EpochOfOnlyReplica };
+
+std::string damage(tests::FakeDisk& disk, Target target, Random& random) {
+    if (target == Target::AnyFile)
+        return flipAnyBit(disk, random);
+    const auto path = segmentPath(disk, random.below(5) == 0);
+    if (target == Target::EpochOfOnlyReplica)
+        return flipBit(disk, path, kUnusedEpochBytes, 1, random);
+    return flipBit(disk, path, kBatchFields[random.below(kBatchFields.size())], 2, random);
+}
+
+/// Empty = all is well.
+std::string simulateFlip(std::uint64_t seed, Target target) {
+    const int nodes = target == Target::EpochOfOnlyReplica ? 1 : 3;
     const auto random = makeSeededRandom(seed * 7919 + 3);
     ClusterOptions options;
     options.nodes = nodes;
@@ -135,17 +162,13 @@ std::string simulateFlip(std::uint64_t seed, int nodes) {
     const bool large = random->below(2) == 0;
     if (!produceAcknowledged(cluster, 2, large ? kSyncedInItsSegment : 0))
         return "nothing is acknowledged";
-    cluster.run(kUntilWrittenBack);
+    cluster.run(random->below(target == Target::AnyFile ? 2 : 8) == 0 ? kUntilCheckpoints : kUntilWrittenBack);
     if (!produceAcknowledged(cluster, random->below(3))) // these are in the journal only
         return "nothing is acknowledged";
     const int victim = random->below(3) > 0 ? cluster.leaderOf(0) : static_cast<int>(random->between(1, nodes));
     for (int node = 1; node <= nodes; ++node)
         cluster.kill(node);
-    auto& disk = cluster.disk(victim);
-    const bool alone = nodes == 1;
-    const auto flipped =
-        flipBit(disk, segmentPath(disk, !alone && random->below(5) == 0),
-                alone ? kUnusedEpochBytes : kBatchFields[random->below(kBatchFields.size())], alone ? 1 : 2, *random);
+    const auto flipped = damage(cluster.disk(victim), target, *random);
     if (flipped.empty())
         return "there is no batch to damage";
     const auto problem = checkRecovery(cluster, *random);
@@ -158,14 +181,20 @@ class FlippedBitSimulationTest : public QObject {
     Q_OBJECT
 private slots:
     void threeReplicasLoseNothing() {
-        const auto seeds =
-            runSeeds(QStringLiteral("SAMSA_BIT"), 150, [](std::uint64_t seed) { return simulateFlip(seed, 3); });
+        const auto seeds = runSeeds(QStringLiteral("SAMSA_BIT"), 150,
+                                    [](std::uint64_t seed) { return simulateFlip(seed, Target::LastBatches); });
+        QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
+    }
+
+    void anyFileMayBeDamaged() {
+        const auto seeds = runSeeds(QStringLiteral("SAMSA_BIT"), 100,
+                                    [](std::uint64_t seed) { return simulateFlip(seed, Target::AnyFile); });
         QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
     }
 
     void aSingleReplicaLosesNothingToAWrongEpoch() {
-        const auto seeds =
-            runSeeds(QStringLiteral("SAMSA_BIT"), 60, [](std::uint64_t seed) { return simulateFlip(seed, 1); });
+        const auto seeds = runSeeds(QStringLiteral("SAMSA_BIT"), 60,
+                                    [](std::uint64_t seed) { return simulateFlip(seed, Target::EpochOfOnlyReplica); });
         QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
     }
 };
