@@ -141,8 +141,9 @@ struct BrokerContext {
     /// Of those whose producers' batches and offsets must not overtake each other.
     RequestOrder order{};
     QuotaManager quotas{*this};
-    /// Looks at the records of large batches. Null: the loop does.
+    /// Looks at the records of large batches, and encodes large responses. Null: the loop does.
     DiskPool* checkPool = nullptr;
+    int metadataAnswersInPool = 0;
     /// Who leads the quorum as this node knows it; kNoNode = nobody.
     std::function<NodeId()> activeController = nullptr;
 

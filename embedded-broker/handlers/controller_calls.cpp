@@ -34,6 +34,7 @@
 
 #include <map>
 #include <set>
+#include <unordered_map>
 
 namespace broker::handlers {
 
@@ -178,25 +179,26 @@ void handleHeartbeat(BrokerContext& broker, Request<protocol::BrokerHeartbeatReq
 void handleCreateTopics(BrokerContext& broker, Request<protocol::CreateTopicsRequest> request) {
     using Response = protocol::CreateTopicsResponse;
     const Access access(broker, request.origin());
-    std::map<std::string, int> named;
-    for (const auto& topic : request->topics)
-        ++named[topic.name];
     const bool all = access.cluster(Operation::Create);
-    std::vector<std::string> refused;
     std::set<std::string> silent; // made, but their settings are not shown
-    auto message = *request;
-    std::erase_if(message.topics, [&](const auto& topic) {
-        if (named[topic.name] > 1)
-            return false; // named twice is an error of its own
+    for (const auto& topic : request->topics)
         if (!access.topic(Operation::DescribeConfigs, topic.name))
             silent.insert(topic.name);
-        if (all || access.topic(Operation::Create, topic.name))
-            return false;
-        refused.push_back(topic.name);
-        return true;
-    });
+    std::vector<std::string> refused;
+    std::optional<protocol::CreateTopicsRequest> allowed;
+    if (!all) {
+        std::unordered_map<std::string_view, int> named;
+        for (const auto& topic : request->topics)
+            ++named[topic.name];
+        std::erase_if(allowed.emplace(*request).topics, [&](const auto& topic) {
+            if (named.at(topic.name) > 1 || access.topic(Operation::Create, topic.name))
+                return false; // named twice is an error of its own
+            refused.push_back(topic.name);
+            return true;
+        });
+    }
     call<protocol::CreateTopicsRequest, Response>(
-        broker, request, message, &QuorumController::createTopics,
+        broker, request, allowed ? *allowed : *request, &QuorumController::createTopics,
         [refused, silent](Response& response) {
             for (auto& result : response.topics)
                 if (result.errorCode == 0 && silent.contains(result.name)) {

@@ -113,15 +113,25 @@ public:
         response.encode(writer, version());
         finishAnswer(std::move(writer));
     }
-    /// The same for a response of megabytes: it is encoded, and freed, in the pool.
+    /// The same for a response of megabytes: it is completed, encoded and freed in the pool. `sent` runs on the loop.
     template <class Message>
-    void replyFromPool(DiskPool& pool, Message response) const {
+    void replyFromPool(DiskPool& pool, Message response,
+                       std::type_identity_t<std::move_only_function<void(Message&)>> complete = {},
+                       Task sent = {}) const {
         response.throttleTimeMs = throttleTimeMs();
         const auto writer = std::make_shared<protocol::Writer>(beginAnswer());
         pool.submit(
             origin().connection,
-            [writer, response = std::move(response), version = version()] { response.encode(*writer, version); },
-            [writer, self = *this] { self.finishAnswer(std::move(*writer)); });
+            [writer, response = std::move(response), complete = std::move(complete), version = version()]() mutable {
+                if (complete)
+                    complete(response);
+                response.encode(*writer, version);
+            },
+            [writer, self = *this, sent = std::move(sent)]() mutable {
+                self.finishAnswer(std::move(*writer));
+                if (sent)
+                    sent();
+            });
     }
     /// Response header and body as somebody else encoded them (an envelope's answer); must carry this request's correlation id.
     void replyRaw(Payload response) const;

@@ -7,6 +7,9 @@
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
 
+#include <algorithm>
+#include <map>
+
 namespace broker::handlers {
 
 namespace {
@@ -20,6 +23,12 @@ using Topic = MetadataResponse::MetadataResponseTopic;
 constexpr Duration kElectionWait = milliseconds(50);
 /// A topic being created is there within milliseconds: worth a wait, where the client would ask again only after its backoff.
 constexpr Duration kCreationWait = milliseconds(250);
+constexpr std::size_t kPartitionsOnTheLoopMax = 2000; ///< a millisecond or two
+constexpr int kAnswersInPoolMax = 4; ///< each takes megabytes; on the loop, a connection's own limits apply
+
+bool knownDead(const BrokerContext& broker, NodeId id) {
+    return id != broker.settings.nodeId && broker.peers != nullptr && broker.peers->knownDead(id);
+}
 
 Topic topicError(KafkaError error, std::optional<std::string> name, const Uuid& id = {}) {
     Topic topic;
@@ -30,39 +39,72 @@ Topic topicError(KafkaError error, std::optional<std::string> name, const Uuid& 
     return topic;
 }
 
-Topic describeTopic(const BrokerContext& broker, const Access& access, const metadata::TopicImage& image, const MetadataRequest& request,
-                    const std::string& listener) {
-    Topic topic;
-    topic.name = image.name;
-    topic.topicId = image.id;
-    topic.isInternal = isInternalTopic(image.name);
-    if (request.includeTopicAuthorizedOperations)
-        topic.topicAuthorizedOperations = access.operations(security::ResourceType::Topic, image.name);
-    topic.partitions.reserve(image.partitions.size());
-    for (std::size_t index = 0; index < image.partitions.size(); ++index) {
-        const auto& state = *image.partitions[index];
-        auto& partition = topic.partitions.emplace_back();
-        partition.partitionIndex = static_cast<std::int32_t>(index);
-        partition.leaderId = state.leader;
+/// The partitions of a response, from facts that no longer change: any thread may fill them in.
+class PartitionFiller {
+public:
+    PartitionFiller(const BrokerContext& broker, const std::string& listener)
+        : m_image(broker.image) {
+        for (const auto& [id, registered] : m_image->brokers()) {
+            const bool dead = knownDead(broker, id);
+            const bool listens = aliveEndpoint(*m_image, id, listener) != nullptr;
+            const auto asLeader = dead || registered->fenced ? KafkaError::LeaderNotAvailable
+                                  : listens                  ? KafkaError::None
+                                                             : KafkaError::ListenerNotFound;
+            m_brokers.emplace(id, BrokerState{listens, asLeader});
+        }
+    }
+
+    /// The response's topic at `index` is `topic`.
+    void add(std::size_t index, const metadata::TopicImage& topic) {
+        m_topics.emplace_back(index, &topic);
+        m_partitions += topic.partitions.size();
+    }
+    [[nodiscard]] std::size_t partitions() const { return m_partitions; }
+
+    void fill(MetadataResponse& response) const {
+        for (const auto& [index, topic] : m_topics) {
+            auto& partitions = response.topics[index].partitions;
+            partitions.resize(topic->partitions.size());
+            for (std::size_t i = 0; i < partitions.size(); ++i) {
+                partitions[i].partitionIndex = static_cast<std::int32_t>(i);
+                describe(*topic->partitions[i], partitions[i]);
+            }
+        }
+    }
+
+private:
+    struct BrokerState {
+        bool listens = false;
+        KafkaError asLeader = KafkaError::LeaderNotAvailable;
+    };
+
+    [[nodiscard]] BrokerState stateOf(NodeId id) const {
+        const auto found = m_brokers.find(id);
+        return found == m_brokers.end() ? BrokerState{} : found->second;
+    }
+
+    void describe(const metadata::PartitionState& state, Topic::MetadataResponsePartition& partition) const {
+        const auto error = stateOf(state.leader).asLeader;
+        partition.errorCode = protocol::code(error);
+        partition.leaderId = error == KafkaError::None ? state.leader : metadata::kNoLeader;
         partition.leaderEpoch = state.leaderEpoch;
         partition.replicaNodes = state.replicas;
         partition.isrNodes = state.isr;
-        partition.offlineReplicas = offlineReplicas(*broker.image, state, listener);
-        const bool dead = state.leader != broker.settings.nodeId && broker.peers != nullptr && broker.peers->knownDead(state.leader);
-        if (state.leader == metadata::kNoLeader || dead || aliveEndpoint(*broker.image, state.leader, listener) == nullptr) {
-            const auto* leader = broker.image->broker(state.leader);
-            const bool noListener = leader != nullptr && !leader->fenced && !dead;
-            partition.errorCode = protocol::code(noListener ? KafkaError::ListenerNotFound : KafkaError::LeaderNotAvailable);
-            partition.leaderId = metadata::kNoLeader;
-        }
+        for (const NodeId replica : state.replicas)
+            if (!stateOf(replica).listens)
+                partition.offlineReplicas.push_back(replica);
     }
-    return topic;
-}
+
+    metadata::ImagePtr m_image; ///< owns the topics
+    std::map<NodeId, BrokerState> m_brokers;
+    std::vector<std::pair<std::size_t, const metadata::TopicImage*>> m_topics;
+    std::size_t m_partitions = 0;
+};
 
 /// True when `image` names a leader whose process this broker knows to be dead.
 bool namesDeadLeader(const BrokerContext& broker, const metadata::TopicImage& topic) {
     for (const auto& partition : topic.partitions)
-        if (partition->leader != metadata::kNoLeader && partition->leader != broker.settings.nodeId && broker.peers->knownDead(partition->leader))
+        if (partition->leader != metadata::kNoLeader && knownDead(broker, partition->leader))
             return true;
     return false;
 }
@@ -91,7 +133,8 @@ public:
 
     /// Nothing asked for has a leader known to be dead.
     [[nodiscard]] bool leadersLive() const {
-        if (m_broker.peers == nullptr)
+        if (std::ranges::none_of(m_broker.image->brokers(),
+                                 [&](const auto& each) { return knownDead(m_broker, each.first); }))
             return true;
         if (m_all) {
             for (const auto& [name, topic] : m_broker.image->topics())
@@ -112,7 +155,7 @@ public:
         MetadataResponse response;
         for (const auto& [id, broker] : m_broker.image->brokers()) {
             const auto* endpoint = aliveEndpoint(*m_broker.image, id, listener);
-            if (endpoint == nullptr || (m_broker.peers != nullptr && id != m_broker.settings.nodeId && m_broker.peers->knownDead(id)))
+            if (endpoint == nullptr || knownDead(m_broker, id))
                 continue;
             auto& line = response.brokers.emplace_back();
             line.nodeId = id;
@@ -125,10 +168,11 @@ public:
         if (m_request->includeClusterAuthorizedOperations)
             response.clusterAuthorizedOperations =
                 m_access.cluster(Operation::Describe) ? m_access.operations(security::ResourceType::Cluster, security::kClusterName) : 0;
+        PartitionFiller filler(m_broker, listener);
         if (m_all) {
             for (const auto& [name, topic] : m_broker.image->topics())
                 if (m_access.topic(Operation::Describe, name))
-                    response.topics.push_back(describeTopic(m_broker, m_access, *topic, *m_request, listener));
+                    addTopic(*topic, response, filler);
         } else {
             for (const auto& asked : *m_request->topics) {
                 const auto* topic = find(asked);
@@ -137,7 +181,7 @@ public:
                 if ((topic != nullptr || !byId) && !m_access.topic(Operation::Describe, byId ? topic->name : asked.name.value_or("")))
                     response.topics.push_back(topicError(KafkaError::TopicAuthorizationFailed, byId ? std::nullopt : asked.name, asked.topicId));
                 else if (topic != nullptr)
-                    response.topics.push_back(describeTopic(m_broker, m_access, *topic, *m_request, listener));
+                    addTopic(*topic, response, filler);
                 else if (asked.topicId != Uuid{})
                     response.topics.push_back(topicError(KafkaError::UnknownTopicId, std::nullopt, asked.topicId));
                 else if (!isValidTopicName(asked.name.value_or("")))
@@ -152,13 +196,36 @@ public:
         if (m_request.version() < 12)
             for (auto& topic : response.topics)
                 topic.name = topic.name.value_or("");
-        m_request.reply(response);
+        send(std::move(response), std::move(filler));
     }
 
     [[nodiscard]] bool wanted() const { return m_request.wanted(); }
     void giveUp() const { m_request.nothing(); }
 
 private:
+    void addTopic(const metadata::TopicImage& image, MetadataResponse& response, PartitionFiller& filler) const {
+        filler.add(response.topics.size(), image);
+        auto& topic = response.topics.emplace_back();
+        topic.name = image.name;
+        topic.topicId = image.id;
+        topic.isInternal = isInternalTopic(image.name);
+        if (m_request->includeTopicAuthorizedOperations)
+            topic.topicAuthorizedOperations = m_access.operations(security::ResourceType::Topic, image.name);
+    }
+
+    void send(MetadataResponse response, PartitionFiller filler) const {
+        if (filler.partitions() <= kPartitionsOnTheLoopMax || m_broker.checkPool == nullptr ||
+            m_broker.metadataAnswersInPool >= kAnswersInPoolMax) {
+            filler.fill(response);
+            return m_request.reply(response);
+        }
+        ++m_broker.metadataAnswersInPool;
+        m_request.replyFromPool(
+            *m_broker.checkPool, std::move(response),
+            [filler = std::move(filler)](MetadataResponse& partial) { filler.fill(partial); },
+            [&broker = m_broker] { --broker.metadataAnswersInPool; });
+    }
+
     [[nodiscard]] const metadata::TopicImage* find(const MetadataRequest::MetadataRequestTopic& topic) const {
         if (topic.topicId != Uuid{})
             return m_broker.image->topic(topic.topicId);

@@ -12,6 +12,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <unordered_set>
 #include <vector>
 
 namespace broker::metadata {
@@ -108,7 +109,7 @@ public:
     void createTopics(const protocol::CreateTopicsRequest& request, Reply<protocol::CreateTopicsResponse> reply,
                       const MutationQuota& quota);
     /// Only those that `atArrival` has, too: the client's rights were not checked for a topic that was created since.
-    void deleteTopics(const protocol::DeleteTopicsRequest& request, const MetadataImage& atArrival,
+    void deleteTopics(const protocol::DeleteTopicsRequest& request, const std::unordered_set<Uuid>& atArrival,
                       Reply<protocol::DeleteTopicsResponse> reply, const MutationQuota& quota);
     void createPartitions(const protocol::CreatePartitionsRequest& request,
                           Reply<protocol::CreatePartitionsResponse> reply, const MutationQuota& quota);

@@ -185,7 +185,7 @@ std::optional<Record> QuorumController::Impl::partitionRecord(const Uuid& topicI
 void QuorumController::createTopics(const protocol::CreateTopicsRequest& request,
                                     Reply<protocol::CreateTopicsResponse> reply, const MutationQuota& quota) {
     std::int64_t partitions = 0;
-    std::set<std::string_view> names;
+    std::unordered_set<std::string_view> names(request.topics.size());
     for (const auto& topic : request.topics) {
         partitions += partitionsOf(topic, m_impl->m_options.defaultPartitions);
         names.insert(topic.name);
@@ -208,15 +208,16 @@ void QuorumController::deleteTopics(const protocol::DeleteTopicsRequest& request
     auto whole = request;
     for (auto& name : std::exchange(whole.topicNames, {})) // before v6
         whole.topics.emplace_back().name = std::move(name);
-    const ImagePtr atArrival = state();
-    const auto imageOf = [&](const auto& topic) {
-        return topic.name ? atArrival->topic(std::string_view(*topic.name)) : atArrival->topic(topic.topicId);
-    };
-    // A topic that is named twice is only noticed within one part.
-    std::unordered_set<const TopicImage*> named;
-    for (const auto& topic : whole.topics)
-        if (const TopicImage* image = imageOf(topic); image != nullptr && !named.insert(image).second)
-            return m_impl->deleteTopics(whole, *atArrival, std::move(reply), quota);
+    // Ids, and not the image: it would keep every deleted topic alive, and free them all in one turn.
+    const auto atArrival = std::make_shared<std::unordered_set<Uuid>>(whole.topics.size());
+    bool namedTwice = false; // which is only noticed within one part
+    for (const auto& topic : whole.topics) {
+        const auto* image = topic.name ? state()->topic(std::string_view(*topic.name)) : state()->topic(topic.topicId);
+        if (image != nullptr && !atArrival->insert(image->id).second)
+            namedTwice = true;
+    }
+    if (namedTwice)
+        return m_impl->deleteTopics(whole, *atArrival, std::move(reply), quota);
     using Deletion = InParts<protocol::DeleteTopicsRequest, protocol::DeleteTopicsResponse>;
     Deletion::Steps steps{.scheduler = m_impl->m_seams.scheduler,
                           .alive = m_impl->m_alive,
@@ -403,7 +404,8 @@ void QuorumController::Impl::createTopics(const protocol::CreateTopicsRequest& r
     });
 }
 
-void QuorumController::Impl::deleteTopics(const protocol::DeleteTopicsRequest& request, const MetadataImage& atArrival,
+void QuorumController::Impl::deleteTopics(const protocol::DeleteTopicsRequest& request,
+                                          const std::unordered_set<Uuid>& atArrival,
                                           Reply<protocol::DeleteTopicsResponse> reply, const MutationQuota& quota) {
     using Response = protocol::DeleteTopicsResponse;
     Response response;
@@ -427,8 +429,8 @@ void QuorumController::Impl::deleteTopics(const protocol::DeleteTopicsRequest& r
         return ApiError{};
     };
     const auto find = [&](const auto& nameOrId) {
-        const TopicImage* topic = atArrival.topic(nameOrId);
-        return topic != nullptr ? state().topic(topic->id) : nullptr;
+        const TopicImage* topic = state().topic(nameOrId);
+        return topic != nullptr && atArrival.contains(topic->id) ? topic : nullptr;
     };
     const bool disabled = settings::valueOf("delete.topic.enable", settingLayers()) == "false";
     for (const auto& topic : request.topics) {

@@ -61,6 +61,8 @@ std::vector<Slice> encodeRecords(const std::vector<Record>& records) {
     protocol::Writer writer;
     std::vector<std::size_t> ends;
     ends.reserve(records.size());
+    constexpr std::size_t kUsualBytes = 128; // a partition of three replicas fits
+    writer.reserve(records.size() * kUsualBytes);
     for (const auto& record : records) {
         encodeInto(writer, record);
         ends.push_back(writer.size());

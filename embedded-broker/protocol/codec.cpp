@@ -74,7 +74,10 @@ void Writer::bytes(const Slice& v, bool flexible) {
         unsignedVarint(static_cast<std::uint32_t>(v.size()) + 1);
     else
         int32(static_cast<std::int32_t>(v.size()));
-    raw(v.bytes());
+    if (constexpr std::size_t kCopiedBytesMax = 1U << 20; v.size() <= kCopiedBytesMax || !v.owner())
+        return raw(v.bytes());
+    flush();
+    m_payload.append(v);
 }
 
 void Writer::nullableBytes(const std::optional<Slice>& v, bool flexible) {

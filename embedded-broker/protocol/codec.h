@@ -79,6 +79,7 @@ public:
     /// `known` tagged fields in order of tag, then the unknown ones that were kept.
     void taggedFields(const std::vector<TaggedField>& known, const std::vector<TaggedField>& unknown);
 
+    void reserve(std::size_t bytes) { m_bytes.reserve(bytes); }
     [[nodiscard]] std::uint64_t size() const { return m_payload.size() + m_bytes.size(); }
     /// All that was written; the writer is empty afterwards.
     Payload finish();

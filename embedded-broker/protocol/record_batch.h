@@ -261,6 +261,8 @@ public:
 
     [[nodiscard]] std::int32_t recordCount() const { return m_count; }
     [[nodiscard]] bool empty() const { return m_count == 0; }
+    /// Room for this many bytes of records.
+    void reserve(std::size_t bytes) { m_records.reserve(bytes); }
     /// Size of the batch before compression.
     [[nodiscard]] std::size_t sizeInBytes() const { return batch_layout::kHeaderBytes + m_records.size(); }
     [[nodiscard]] Offset nextOffset() const { return m_options.baseOffset + m_lastOffsetDelta + 1; }

@@ -37,7 +37,12 @@ Slice buildLeaderChangeBatch(WallMs now, NodeId leader, const std::vector<NodeId
 }
 
 Slice buildRecordsBatch(WallMs now, const std::vector<Slice>& values) {
+    constexpr std::size_t kRecordOverhead = 16;
+    std::size_t bytes = 0;
+    for (const auto& value : values)
+        bytes += value.size() + kRecordOverhead;
     protocol::RecordBatchBuilder builder;
+    builder.reserve(bytes);
     for (const auto& value : values)
         builder.append(now, std::nullopt, value.bytes());
     return builder.build();

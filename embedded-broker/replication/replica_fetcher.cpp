@@ -14,7 +14,7 @@ using Code = protocol::KafkaError;
 
 namespace {
 constexpr std::string_view kFetcherLog = "fetcher";
-constexpr std::size_t kAdditionsARequest = 500;          ///< the leader may have to open a log for each
+constexpr std::size_t kAdditionsARequest = 200;          ///< the leader may have to open a log for each
 constexpr Duration kThrottleRecheck = milliseconds(250); ///< the throttle may be raised or lifted meanwhile
 
 /// First and last offset of the first batch; huge ones when there is no whole header in the first piece (append will

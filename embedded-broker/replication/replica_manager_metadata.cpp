@@ -11,7 +11,7 @@ namespace broker::replication {
 
 namespace {
 constexpr std::string_view kMetadataLog = "replication";
-constexpr std::size_t kChunkSize = 200;        ///< partitions that take a role in one turn: a few milliseconds
+constexpr std::size_t kChunkSize = 100;        ///< partitions that take a role in one turn: a few milliseconds
 constexpr std::size_t kRechecksPerTurn = 2000; ///< partitions that only look again, which costs far less
 } // namespace
 

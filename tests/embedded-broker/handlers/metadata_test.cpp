@@ -14,6 +14,7 @@
 #include "embedded-broker/protocol/messages/find_coordinator_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
+#include "tests/support/manual_pool.h"
 #include "tests/support/manual_scheduler.h"
 #include "tests/support/test_registry.h"
 
@@ -165,6 +166,34 @@ protocol::MetadataRequest naming(const std::vector<std::string>& names) {
 class MetadataTest : public QObject {
     Q_OBJECT
 private slots:
+    void aLargeResponseIsTheSameFromThePool() {
+        House house;
+        house.change([](metadata::MetadataDelta& delta) {
+            House::addTopic(delta, "large", topicId(3), std::vector<NodeId>(3000, 2));
+        });
+        protocol::MetadataRequest all;
+        all.topics.reset();
+        house.ask(all, 12);
+        const Slice fromTheLoop = std::exchange(house.caught->frames, {}).at(0);
+
+        tests::ManualPool pool(house.scheduler);
+        house.context->checkPool = &pool;
+        for (int round = 0; round < 2; ++round) {
+            for (int i = 0; i < 10; ++i)
+                house.ask(all, 12);
+            QCOMPARE(house.caught->frames.size(), std::size_t{6}); // a flood does not pile up in the pool
+            if (round == 1)
+                house.change([](metadata::MetadataDelta& delta) {
+                    protocol::RemoveTopicRecord removal;
+                    removal.topicId = topicId(3);
+                    delta.apply(removal);
+                });
+            while (pool.runOne())
+                house.scheduler.run();
+            QVERIFY(std::exchange(house.caught->frames, {}) == std::vector<Slice>(10, fromTheLoop));
+        }
+    }
+
     void tellsLeadersAndAddresses() {
         House house;
         house.ask(naming({"a"}), 12);

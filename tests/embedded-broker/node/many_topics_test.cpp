@@ -16,7 +16,7 @@ using tests::ProcessCluster;
 
 class ManyTopicsTest : public QObject {
     Q_OBJECT
-    static constexpr std::size_t kTopics = 520;
+    static constexpr std::size_t kTopics = 800; ///< the response about them is over a megabyte
 
     static CreateTopicsRequest creation(const std::string& prefix) {
         CreateTopicsRequest request;
@@ -56,7 +56,7 @@ private slots:
         const auto send = [&](const char* topic) {
             return ProcessCluster::run({"kcat", "-P", "-b", cluster.bootstrap(), "-t", topic}, std::string(2000, 'x'));
         };
-        const auto sampled = {"topic-0", "topic-260", "topic-519"};
+        const auto sampled = {"topic-0", "topic-400", "topic-799"};
         for (const char* topic : sampled)
             QCOMPARE(send(topic).exitCode, 0);
 
