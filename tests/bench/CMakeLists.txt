@@ -53,3 +53,6 @@ if(TARGET test_simulated_cluster)
   add_executable(message-work message_work.cpp)
   target_link_libraries(message-work PRIVATE project_options project_warnings test_simulated_cluster)
 endif()
+
+add_executable(bare-replicas bare_replicas.cpp)
+target_link_libraries(bare-replicas PRIVATE project_warnings broker_net fmt::fmt)
