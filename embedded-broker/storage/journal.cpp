@@ -202,13 +202,18 @@ void Journal::fillAhead() {
     const auto to = first ? wholeBlocks(m_fillTo) : std::min(wholeBlocks(m_fillTo), slot.filled + kFillPiece);
     slot.filling = true; // nobody else touches it until then
     lock.unlock();
-    bool fine = open(index).has_value();
+    auto fine = open(index);
     auto from = slot.filled;
     while (fine && from < to) {
         const auto piece = std::min<std::uint64_t>(kFillPiece, to - from);
-        fine = slot.file->writeAt(from, std::as_bytes(std::span(zeros)).first(piece)) && slot.file->sync();
+        fine = slot.file->writeAt(from, std::as_bytes(std::span(zeros)).first(piece));
+        if (fine)
+            fine = slot.file->sync();
         from += fine ? piece : 0;
     }
+    if (!fine && fine.error().code != ErrorCode::NoSpace) // whoever has records to write reports a full disk
+        log::warning("storage", "cannot prepare the next journal file; no records are affected: {}",
+                     fine.error().message);
     lock.lock();
     slot.filling = false;
     slot.filled = from;

@@ -242,6 +242,7 @@ std::string DiskFaults::syncError(int victim, Random& random) {
         if (auto trouble = whileDown(victim, false, random, [] { return std::string(); }); !trouble.empty())
             return trouble;
     }
+    const auto logged = fs::file_size(m_cluster.logOf(victim));
     disk.send(fmt::format("sync-fails {}", where));
     const int other = victim % m_cluster.nodes() + 1;
     if (where == kMetadata) { // the quorum writes down who goes and comes
@@ -251,8 +252,14 @@ std::string DiskFaults::syncError(int victim, Random& random) {
     m_detail = disk.await(3 * kWaitTimeout); // at the latest with the checkpoint after a minute
     if (m_detail.empty())
         return "no sync failed";
-    if (!awaitEnd(victim))
-        return fmt::format("node {} goes on after a sync that failed", victim);
+    if (!awaitEnd(victim)) {
+        if (!awaitLogged(victim, logged, {"cannot prepare the next journal file"}).empty())
+            return fmt::format("node {} goes on after a sync that failed", victim);
+        m_detail += ", which was one of zeros that nothing relies on";
+        const std::lock_guard lock(m_mutex);
+        m_mayEnd.erase(victim);
+        return {};
+    }
     if (auto trouble = startAgain(victim); !trouble.empty())
         return trouble;
     if (where == kMetadata && !m_cluster.waitReady(other, kWaitTimeout))
