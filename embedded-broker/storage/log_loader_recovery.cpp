@@ -81,7 +81,7 @@ public:
     }
 
 private:
-    /// The checksum covers neither offset nor epoch. If one of them jumps, the journal or the next batch has to agree.
+    /// The checksum covers neither offset nor epoch. If one of them jumps, the journal and the next batch get a say.
     Result<bool> believable(const BatchHeader& header, std::uint64_t position, Offset expected, LeaderEpoch epoch) {
         if (header.nextOffset() <= m_recoveryPoint)
             return true;
@@ -98,9 +98,10 @@ private:
         const auto following = TRY(batchAt(position + header.size()));
         const auto next = parseBatchHeader(following.bytes());
         if (oneBitOff) {
+            // With nothing behind it, it gets the benefit of the doubt: a compacted log may well end that way.
             const auto later = m_core.segments.upper_bound(m_segment.base);
             return next ? next->baseOffset >= header.nextOffset()
-                        : later != m_core.segments.end() && later->first >= header.nextOffset();
+                        : later == m_core.segments.end() || later->first >= header.nextOffset();
         }
         return !next || next->leaderEpoch >= header.leaderEpoch ||
                !epochBeforeFlip(header.leaderEpoch, epoch, next->leaderEpoch) ||

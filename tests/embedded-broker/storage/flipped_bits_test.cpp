@@ -90,22 +90,29 @@ struct Stopped {
     }
 };
 
-/// A follower that was killed after it had synced a batch, one behind a gap, and `last`, each in their segment.
+/// A follower that was killed after it had synced batches of three records at these offsets, each in its segment.
 struct Crashed {
     StorageRig rig;
 
-    explicit Crashed(const Slice& last) {
+    static Slice batchAt(Offset offset) { return makeBatch({.records = 3, .baseOffset = offset, .epoch = 1}); }
+
+    Crashed(std::initializer_list<Offset> offsets) {
         if (!rig.open())
             qFatal("open");
         rig.manager->rememberBrokerEpoch(7);
         const auto log = rig.create();
-        for (const auto& batch :
-             {makeBatch({.records = 3, .epoch = 1}), makeBatch({.records = 3, .baseOffset = 10, .epoch = 1}), last}) {
-            if (!log->appendAsFollower(batch))
+        for (const Offset offset : offsets) {
+            if (!log->appendAsFollower(batchAt(offset)))
                 qFatal("append");
             rig.settle();
         }
         rig.kill();
+    }
+    void flip(std::size_t batch, std::size_t bit) {
+        auto content = *rig.disk.content(std::string(kSegment));
+        auto& byte = content[batch * batchAt(0).size() + bit / 8];
+        byte = static_cast<char>(byte ^ (1 << (bit % 8)));
+        rig.disk.setContent(std::string(kSegment), content);
     }
 };
 
@@ -185,35 +192,45 @@ private slots:
         QCOMPARE(stopped.damages.front().second, Offset{6});
     }
 
-    /// After a crash, in a log that may have gaps: the only witness of the last batch is the batch itself.
     void everyFlippedBitOfTheLastBatchIsNoticed() {
-        constexpr Offset kLast = 13;
-        const auto last = makeBatch({.records = 3, .baseOffset = kLast, .epoch = 1});
-        for (std::size_t bit = 0; bit < last.size() * 8; ++bit) {
+        for (std::size_t bit = 0; bit < Crashed::batchAt(0).size() * 8; ++bit) {
             if (bit / 8 >= 12 && bit / 8 < 16)
                 continue; // the epoch takes a cluster: tests/simulation
-            Crashed crashed(last);
-            auto content = *crashed.rig.disk.content(std::string(kSegment));
-            auto& byte = content[content.size() - last.size() + bit / 8];
-            byte = static_cast<char>(byte ^ (1 << (bit % 8)));
-            crashed.rig.disk.setContent(std::string(kSegment), content);
+            Crashed crashed{0, 3, 6};
+            crashed.flip(2, bit);
             QVERIFY(crashed.rig.open());
-            QVERIFY2(crashed.rig.log()->logEndOffset() == kLast, qPrintable(QString::number(bit)));
+            QVERIFY2(crashed.rig.log()->logEndOffset() == 6, qPrintable(QString::number(bit)));
             QVERIFY2(crashed.rig.manager->previousBrokerEpoch() == -1, qPrintable(QString::number(bit)));
         }
     }
 
+    void aFlippedOffsetIsNotTakenForAGap() {
+        for (std::size_t bit = 0; bit < 64; ++bit) {
+            Crashed crashed{0, 10, 13, 16};
+            crashed.flip(2, bit);
+            QVERIFY(crashed.rig.open());
+            QVERIFY2(crashed.rig.log()->logEndOffset() == 13, qPrintable(QString::number(bit)));
+            QVERIFY2(crashed.rig.manager->previousBrokerEpoch() == -1, qPrintable(QString::number(bit)));
+        }
+    }
+
+    void aGapIsNotTakenForAFlippedOffset() {
+        Crashed crashed{0, 7, 11}; // each one bit away from where the batch before it ends
+        QVERIFY(crashed.rig.open());
+        QCOMPARE(crashed.rig.log()->logEndOffset(), Offset{14});
+        QCOMPARE(crashed.rig.manager->previousBrokerEpoch(), BrokerEpoch{7});
+    }
+
     /// Else every power cut would leave a partition without a replica that may lead.
     void aTornLastBatchIsNotDamage() {
-        const auto last = makeBatch({.records = 3, .baseOffset = 13, .epoch = 1});
-        for (std::size_t missing = 8; missing <= last.size(); ++missing) {
+        for (std::size_t missing = 8; missing <= Crashed::batchAt(0).size(); ++missing) {
             for (const bool zeros : {false, true}) {
-                Crashed crashed(last);
+                Crashed crashed{0, 3, 6};
                 auto content = *crashed.rig.disk.content(std::string(kSegment));
                 content.replace(content.size() - missing, missing, zeros ? missing : 0, '\0');
                 crashed.rig.disk.setContent(std::string(kSegment), content);
                 QVERIFY(crashed.rig.open());
-                QCOMPARE(crashed.rig.log()->logEndOffset(), Offset{13});
+                QCOMPARE(crashed.rig.log()->logEndOffset(), Offset{6});
                 QCOMPARE(crashed.rig.manager->previousBrokerEpoch(), BrokerEpoch{7});
             }
         }
