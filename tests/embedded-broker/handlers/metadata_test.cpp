@@ -358,7 +358,7 @@ private slots:
                     seen.push_back(*topic.name + std::to_string(partition.partitionIndex));
             if (!answer.nextCursor)
                 break;
-            request.cursor.emplace();
+            request.cursor = protocol::DescribeTopicPartitionsRequest::Cursor{};
             request.cursor->topicName = answer.nextCursor->topicName;
             request.cursor->partitionIndex = answer.nextCursor->partitionIndex;
         }
