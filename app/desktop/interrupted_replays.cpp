@@ -4,6 +4,7 @@
 #include "models/replay/edits.h"
 #include "models/replay/facts.h"
 #include "models/replay/replay_history.h"
+#include "models/replay/replay_messages.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/plan_dialog.h"
@@ -191,9 +192,9 @@ void InterruptedReplays::proceed(const Stored& replay, bool anew) {
     order.edits = replay.edits;
     order.chosen = true;
     auto desk = std::make_shared<replay::ReplayContext>(m_services.database);
-    service->plan(changes::ReplayMessages{order, desk}, this,
+    service->plan(models::replay::ReplayMessages{order, desk}, this,
                   [this, service = QPointer(service), desk,
-                   old = anew ? replay.id : QString()](const Result<changes::Plan>& plan) {
+                   old = anew ? replay.id : QString()](const Result<models::operations::Plan>& plan) {
                       if (!plan) {
                           m_main.notify({ui::shell::failureSentence(plan.error()), Tone::Bad});
                           return;
@@ -221,7 +222,7 @@ void InterruptedReplays::proceed(const Stored& replay, bool anew) {
                   });
 }
 
-void InterruptedReplays::begin(changes::ChangeService* service, const changes::Plan& plan,
+void InterruptedReplays::begin(changes::ChangeService* service, const models::operations::Plan& plan,
                                std::shared_ptr<replay::ReplayContext> desk) {
     m_running.append({plan.title, desk});
     m_main.notify({tr("Started: %1. See Running tasks for progress.").arg(plan.title), Tone::Info});

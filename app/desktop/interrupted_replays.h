@@ -23,7 +23,7 @@ private:
     void tell();
     [[nodiscard]] QList<ui::shell::Task> tasks() const;
     void proceed(const Stored& replay, bool anew);
-    void begin(models::changes::ChangeService* service, const models::changes::Plan& plan,
+    void begin(models::changes::ChangeService* service, const models::operations::Plan& plan,
                std::shared_ptr<models::replay::ReplayContext> desk);
     void forget(const QString& id);
     /// The only cluster that has one of these addresses; empty = there is none, or more than one.

@@ -12,6 +12,7 @@
 #include "models/localcluster/local_cluster_service.h"
 #include "models/registry/registry_config.h"
 #include "models/replay/edits.h"
+#include "models/replay/replay_messages.h"
 #include "models/serdes/decode.h"
 #include "models/store/state_paths.h"
 
@@ -163,7 +164,7 @@ QString progressLine(const models::replay::Progress& progress) {
     return line;
 }
 
-void printPlan(const changes::Plan& plan) {
+void printPlan(const models::operations::Plan& plan) {
     printToStderr(plan.title);
     for (const auto& line : plan.lines)
         printToStderr(line.before.isEmpty()  ? u"  %1: %2"_qs.arg(line.what, line.after)
@@ -176,7 +177,7 @@ void printPlan(const changes::Plan& plan) {
 }
 
 /// Asks on the terminal; true where nobody sits at one.
-bool agreed(const Request& request, const changes::Plan& plan) {
+bool agreed(const Request& request, const models::operations::Plan& plan) {
     if (request.yes || plan.warnings.isEmpty() || ::isatty(STDIN_FILENO) == 0)
         return true;
     std::fputs("samsa: continue? [y/N] ", stderr);
@@ -224,8 +225,8 @@ private:
         m_changes = std::make_unique<changes::ChangeService>(target, &m_audit);
         m_replayContext = std::make_shared<models::replay::ReplayContext>(m_database);
         startProgressLines();
-        m_changes->plan(changes::ReplayMessages{*order, m_replayContext}, this,
-                        [this, profile, unlocked](Result<changes::Plan> plan) {
+        m_changes->plan(models::replay::ReplayMessages{*order, m_replayContext}, this,
+                        [this, profile, unlocked](Result<models::operations::Plan> plan) {
                             if (!plan) {
                                 QCoreApplication::exit(failed(plan.error()));
                                 return;
@@ -269,7 +270,7 @@ private:
         timer->start(2000);
     }
 
-    void apply(const changes::Plan& plan) {
+    void apply(const models::operations::Plan& plan) {
         m_applying = true;
         m_changes->apply(plan, this, [this](Result<changes::Applied> applied) {
             if (!applied) {

@@ -4,6 +4,8 @@
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
 
+#include <QJsonValue>
+
 namespace models {
 
 enum class CellState { Normal, Quiet, Busy, Warning, Error };
@@ -13,6 +15,7 @@ struct PlainCell {
     std::optional<double> number = {}; ///< sorted by; negative = not known
     CellState state = CellState::Normal;
     std::optional<double> share = {}; ///< 0..1, shown as a bar
+    QJsonValue json = QJsonValue::Undefined; ///< What programs get, where that is neither the number nor the text.
     bool operator==(const PlainCell&) const = default;
 };
 inline PlainCell countCell(qint64 count) {

@@ -1,98 +1,60 @@
 #pragma once
-// The one way to change anything: read state -> plan -> approve -> apply, checking that what was expected still stands -> verify -> audit.
-// Read-only connections are refused here, whoever asks.
+// The pipeline for the window: the same steps, run on workers, with results delivered on the interface thread.
 //
-//     service->plan(DeleteTopic{u"orders"_qs}, this, [=](Result<Plan> plan) { show(*plan); });
+//     service->plan(topics::DeleteTopic{u"orders"_s}, this, [=](Result<Plan> plan) { show(*plan); });
 //     ... the user agrees ...
 //     service->apply(plan, this, [=](Result<Applied> outcome) { ... });
 
-#include "models/audit/audit_log.h"
-#include "models/changes/change.h"
-#include "models/changes/operations.h"
+#include "models/changes/pipeline.h"
 
 #include <QObject>
-#include <QPointer>
-#include <QThreadPool>
-#include <functional>
-#include <memory>
-#include <mutex>
-
-namespace models::session {
-class ClusterSession;
-}
 
 namespace models::changes {
 
-/// Where a change goes. `readOnly` is asked again at apply.
+/// Where changes go. The functions are called on the interface thread for each step, because connections are edited,
+/// locked and reconnected while a plan is open. models/workbench makes the target of a session.
 struct Target {
-    QString key;
-    QString name;
-    bool production = false;
-    QString bootstrapServers; ///< for the equivalent commands
-    std::function<bool()> readOnly;
-    std::function<std::shared_ptr<ClusterOperations>()> operations; ///< null inside when not connected
-    std::function<void()> applied; ///< refreshes what is shown
-    std::function<void(Target&)> follow; ///< takes over what was edited since; null: nothing can be
+    std::function<operations::ClusterInfo()> info;
+    std::function<std::optional<Error>()> locked;                    ///< Why it may not be changed now.
+    std::function<bool()> connected;                                 ///< Whether Kafka answers.
+    std::function<std::shared_ptr<operations::Backends>()> backends; ///< Never returns null.
+    std::function<void()> applied;                                   ///< Refreshes what is shown; may be null.
+    const operations::Registry* registry = nullptr;
 };
-/// Of a session; the session must outlive the service.
-Target targetOf(session::ClusterSession* session);
 
-/// One per cluster. Interface thread; requests run on its own small pool; answers are dropped when `context` is gone.
+/// One for each cluster. Use it on the interface thread. Results are dropped if `context` has been destroyed.
 class ChangeService : public QObject {
     Q_OBJECT
 public:
-    ChangeService(Target target, audit::AuditLog* audit, LocalBrokerControl* local = nullptr, QObject* parent = nullptr);
+    ChangeService(Target target, audit::AuditLog* audit, QObject* parent = nullptr);
     ~ChangeService() override;
 
-    [[nodiscard]] const QString& clusterName() const { return m_target.name; }
-    [[nodiscard]] const QString& clusterKey() const { return m_target.key; }
-    /// Empty = may be changed; otherwise the reason why not (read-only, not connected), for greyed actions.
-    [[nodiscard]] std::optional<Error> refusal() const;
-    /// The same for one kind of change: broker actions need no writable connection to Kafka, only a local cluster.
-    [[nodiscard]] std::optional<Error> refusal(const Change& change) const;
+    [[nodiscard]] QString clusterName() const { return m_target.info().name; }
+    [[nodiscard]] QString clusterKey() const { return m_target.info().key; }
+    [[nodiscard]] const Target& target() const { return m_target; }
+    /// For a query, which the caller runs on a worker.
+    [[nodiscard]] operations::Context queryContext() const { return {m_target.info(), m_target.backends()}; }
 
-    void plan(const Change& change, QObject* context, std::function<void(Result<Plan>)> deliver);
-    /// How a change of the audit log is taken back. ChangedMeanwhile when the present values are not those that it
-    /// left: the error says which.
-    void planUndo(const audit::AuditEntry& entry, QObject* context, std::function<void(Result<Plan>)> deliver);
-    /// ChangedMeanwhile when the state is no longer what the plan was made from: plan again and show the difference.
-    void apply(const Plan& plan, QObject* context, std::function<void(Result<Applied>)> deliver);
+    /// Why no plan can be made now, for disabled actions. A locked cluster is no reason: its plans can be previewed.
+    [[nodiscard]] std::optional<Error> refusal(operations::Needs needs = {.kafka = true}) const;
+    /// Why plans cannot be applied now.
+    [[nodiscard]] std::optional<Error> locked() const { return m_target.locked(); }
 
-    /// Who is told of the throttles that changes set from now on.
-    void setThrottleNote(ThrottleNote note) { m_throttleNote = std::move(note); }
+    using PlanReady = std::function<void(Result<operations::Plan>)>;
+    void plan(const operations::Change& change, QObject* context, PlanReady deliver);
+    /// Plans the change that an operation makes of these arguments.
+    void plan(const operations::Operation& operation, const operations::Arguments& arguments, QObject* context,
+              PlanReady deliver);
+    void planUndo(const audit::AuditEntry& entry, QObject* context, PlanReady deliver);
+    void apply(const operations::Plan& plan, QObject* context, std::function<void(Result<Applied>)> deliver);
+    /// Records in the audit log that the user unlocked the cluster, for example "for 15 minutes".
+    void recordUnlock(const QString& duration);
 
 signals:
-    void applied(const models::changes::Plan& plan, const models::changes::Applied& outcome);
+    void applied(const models::operations::Plan& plan, const models::changes::Applied& outcome);
 
 private:
-    /// All that a worker needs, so that it never reaches back into this object.
-    struct Work {
-        Plan plan;
-        std::shared_ptr<ClusterOperations> operations;
-        audit::AuditLog* audit; ///< outlives every service: app/ destroys it last
-        LocalBrokerControl* local;
-        QString key, name, bootstrapServers;
-        bool production;
-        ThrottleNote throttleNote;
-        std::shared_ptr<std::mutex> moving;
-    };
-    static Result<Applied> applyNow(const Work& work);
-    static Applied verify(const Plan& plan, const struct PlanContext& context);
-    static void noteLeftBehind(const Work& work, qint64 row);
-    void followTarget();
-    std::shared_ptr<ClusterOperations> use(std::shared_ptr<ClusterOperations> operations); ///< remembered, to be cancelled when this goes
-
     Target m_target;
-    QPointer<audit::AuditLog> m_audit;
-    LocalBrokerControl* m_local;
-    ThrottleNote m_throttleNote;
-    /// Held while a move is applied and while a throttle is planned or applied: a throttle is set before its move
-    /// starts, and must not be taken for a leftover in between.
-    std::shared_ptr<std::mutex> m_moving = std::make_shared<std::mutex>();
-    std::unique_ptr<QThreadPool> m_pool = std::make_unique<QThreadPool>();
-    QList<std::weak_ptr<ClusterOperations>> m_using;
-    std::unique_ptr<QThreadPool> m_replays = std::make_unique<QThreadPool>();
-    QList<std::weak_ptr<replay::ReplayContext>> m_replaying;
 };
 
 } // namespace models::changes

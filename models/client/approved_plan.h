@@ -6,7 +6,7 @@
 #include <memory>
 
 namespace models::changes {
-class ChangeService;
+class Pipeline;
 }
 
 namespace models::client {
@@ -18,7 +18,7 @@ public:
     [[nodiscard]] qint64 auditRow() const { return m_auditRow; }
 
 private:
-    friend class models::changes::ChangeService;
+    friend class models::changes::Pipeline;
     ApprovedPlan(QString clusterKey, qint64 auditRow) : m_clusterKey(std::move(clusterKey)), m_auditRow(auditRow) {}
     QString m_clusterKey;
     qint64 m_auditRow;

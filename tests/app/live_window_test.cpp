@@ -1,6 +1,9 @@
 // The whole window on a real local broker: selections, the audit page, disk notices and closing.
 #include "app/desktop/page_commands.h"
 #include "models/changes/change_service.h"
+#include "models/localcluster/broker_action.h"
+#include "models/replay/produce_message.h"
+#include "models/topics/create_topic.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/connections/desk.h"
@@ -28,14 +31,14 @@ class LiveWindowTest : public QObject {
     QStringList kcat(const QString& words) {
         return (u"-b %1 %2"_s.arg(cluster()->config().client.bootstrapServers, words)).split(u' ');
     }
-    Result<changes::Plan> plan(const changes::Change& change) {
-        std::optional<Result<changes::Plan>> planned;
+    Result<models::operations::Plan> plan(const models::operations::Change& change) {
+        std::optional<Result<models::operations::Plan>> planned;
         QObject receiver;
         m_desk->services->changes(m_key)->plan(change, &receiver, [&](const auto& result) { planned = result; });
         return QTest::qWaitFor([&] { return planned.has_value(); }, kWaitMs) ? *planned
                                                                              : fail(ErrorCode::TimedOut, {}, {});
     }
-    bool apply(const changes::Change& change) {
+    bool apply(const models::operations::Change& change) {
         const auto planned = plan(change);
         std::optional<bool> done;
         QObject receiver;
@@ -73,8 +76,8 @@ private slots:
         form->findChild<QSpinBox*>()->setValue(1);
         tests::Desk::button(form, u"Start cluster"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(cluster() && cluster()->state() == session::SessionState::Connected, kWaitMs);
-        QVERIFY(apply(changes::CreateTopic{{u"prices"_s, 1, 1, {{u"cleanup.policy"_s, u"compact"_s}}}}));
-        QVERIFY(apply(changes::ProduceMessage{u"prices"_s, 0, "tea", "3", {}}));
+        QVERIFY(apply(models::topics::CreateTopic{{u"prices"_s, 1, 1, {{u"cleanup.policy"_s, u"compact"_s}}}}));
+        QVERIFY(apply(models::replay::ProduceMessage{u"prices"_s, 0, "tea", "3", {}}));
     }
     void cleanupTestCase() {
         m_desk.reset();
@@ -82,7 +85,7 @@ private slots:
     }
 
     void aCompactedTopicNeedsAKey() {
-        const auto refused = plan(changes::ProduceMessage{u"prices"_s, 0, std::nullopt, "3", {}});
+        const auto refused = plan(models::replay::ProduceMessage{u"prices"_s, 0, std::nullopt, "3", {}});
         QVERIFY(!refused && refused.error().why.contains(u"needs a key"));
     }
 
@@ -144,7 +147,7 @@ private slots:
             reader.start(u"kcat"_s, kcat(u"-C -qe -X fetch.wait.max.ms=10 -t "_s + topic));
             return reader.waitForFinished(kWaitMs) ? reader.readAll().count('\n') : -1;
         };
-        QVERIFY(apply(changes::CreateTopic{{topic, 1, 1, {}}}));
+        QVERIFY(apply(models::topics::CreateTopic{{topic, 1, 1, {}}}));
         QFile file(m_home->path() + u"/lines.json"_s);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(QByteArray("{\"n\": 1}\n").repeated(kLines)) > 0 &&
                 file.flush());
@@ -201,11 +204,11 @@ private slots:
     }
 
     void damageOnDiskBecomesAnEvent() {
-        using Kind = changes::BrokerAction::Kind;
-        QVERIFY(apply(changes::BrokerAction{Kind::Kill, u"live"_s, 1}));
+        using Kind = models::localcluster::BrokerAction::Kind;
+        QVERIFY(apply(models::localcluster::BrokerAction{Kind::Kill, u"live"_s, 1}));
         QFile checkpoint(m_home->path() + u"/clusters/live/node-1/data/recovery-point-offset-checkpoint"_s);
         QVERIFY(checkpoint.open(QIODevice::WriteOnly) && checkpoint.write("damaged") > 0 && checkpoint.flush());
-        QVERIFY(apply(changes::BrokerAction{Kind::Start, u"live"_s, 1}));
+        QVERIFY(apply(models::localcluster::BrokerAction{Kind::Start, u"live"_s, 1}));
         QTRY_VERIFY_WITH_TIMEOUT(
             std::ranges::any_of(
                 cluster()->events()->events(),

@@ -4,6 +4,8 @@
 #include "models/client/config_scope.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
+#include "models/topics/alter_config.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
 
@@ -28,13 +30,13 @@ class SettingsTest : public QObject {
     std::unique_ptr<session::ClusterSession> m_session;
     std::unique_ptr<changes::ChangeService> m_changes;
 
-    Result<changes::Plan> planned(const changes::Change& change) {
-        std::optional<Result<changes::Plan>> made;
-        m_changes->plan(change, this, [&](const Result<changes::Plan>& plan) { made = plan; });
+    Result<models::operations::Plan> planned(const models::operations::Change& change) {
+        std::optional<Result<models::operations::Plan>> made;
+        m_changes->plan(change, this, [&](const Result<models::operations::Plan>& plan) { made = plan; });
         [&] { QTRY_VERIFY_WITH_TIMEOUT(made.has_value(), kWaitMs); }();
         return made ? *made : fail(ErrorCode::TimedOut, {}, QStringLiteral("no plan came"));
     }
-    Result<changes::Applied> applied(const changes::Plan& plan) {
+    Result<changes::Applied> applied(const models::operations::Plan& plan) {
         std::optional<Result<changes::Applied>> outcome;
         m_changes->apply(plan, this, [&](const Result<changes::Applied>& one) { outcome = one; });
         [&] { QTRY_VERIFY_WITH_TIMEOUT(outcome.has_value(), kWaitMs); }();
@@ -61,7 +63,7 @@ private slots:
         settings.key = settings.name = QStringLiteral("here");
         settings.client = {QString::fromStdString(m_cluster->bootstrap()), {}, {}};
         m_session = std::make_unique<session::ClusterSession>(settings);
-        m_changes = std::make_unique<changes::ChangeService>(changes::targetOf(m_session.get()), m_audit.get());
+        m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), m_audit.get());
         m_session->connectToCluster();
         QTRY_COMPARE_WITH_TIMEOUT(m_session->state(), session::SessionState::Connected, kWaitMs);
     }
@@ -77,10 +79,10 @@ private slots:
     void allBrokersAtOnceAndBack() {
         const auto before = ask(1);
         QVERIFY(!before.name.isEmpty() && !before.readOnly);
-        const auto plan = planned(changes::AlterConfig{allBrokers(), {{Op::Set, kName, QStringLiteral("4321")}}});
+        const auto plan = planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, kName, QStringLiteral("4321")}}});
         QVERIFY2(plan, plan ? "" : qPrintable(plan.error().toString()));
         QVERIFY2(plan->command.contains(QStringLiteral("--entity-type brokers --entity-default --add-config log.cleaner.backoff.ms=4321")), qPrintable(plan->command));
-        QVERIFY(plan->safety != changes::Safety::Safe);
+        QVERIFY(plan->safety != models::operations::Safety::Safe);
         QVERIFY(plan->undo != nullptr);
         const auto outcome = applied(*plan);
         QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().toString()));
@@ -91,7 +93,7 @@ private slots:
         }
         // One has its own, which goes before; what all have stands behind it.
         const ConfigResource second{ResourceKind::Broker, QStringLiteral("2")};
-        const auto own = planned(changes::AlterConfig{second, {{Op::Set, kName, QStringLiteral("999")}}});
+        const auto own = planned(models::topics::AlterConfig{second, {{Op::Set, kName, QStringLiteral("999")}}});
         QVERIFY2(own, own ? "" : qPrintable(own.error().toString()));
         QVERIFY2(applied(*own), "broker 2");
         QTRY_COMPARE_WITH_TIMEOUT(ask(2).value, std::optional(QStringLiteral("999")), kWaitMs);
@@ -114,13 +116,13 @@ private slots:
     }
 
     void whatCannotBeChangedIsRefusedBefore() {
-        const auto readOnly = planned(changes::AlterConfig{allBrokers(), {{Op::Set, QStringLiteral("process.roles"), QStringLiteral("broker")}}});
+        const auto readOnly = planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, QStringLiteral("process.roles"), QStringLiteral("broker")}}});
         QVERIFY(!readOnly);
         QVERIFY(readOnly.error().code == ErrorCode::Refused);
-        const auto unknown = planned(changes::AlterConfig{allBrokers(), {{Op::Set, QStringLiteral("no.such.setting"), QStringLiteral("1")}}});
+        const auto unknown = planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, QStringLiteral("no.such.setting"), QStringLiteral("1")}}});
         QVERIFY(!unknown);
         // The broker judges values: what it says is told, and nothing has changed.
-        const auto nonsense = planned(changes::AlterConfig{allBrokers(), {{Op::Set, kName, QStringLiteral("not a number")}}});
+        const auto nonsense = planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, kName, QStringLiteral("not a number")}}});
         QVERIFY(nonsense);
         const auto refused = applied(*nonsense);
         QVERIFY(!refused);

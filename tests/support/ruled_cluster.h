@@ -2,6 +2,7 @@
 // A cluster that is rules and users, for whatever changes them. Thread-safe.
 
 #include "models/changes/operations.h"
+#include "models/replay/produce_message.h"
 
 #include <mutex>
 

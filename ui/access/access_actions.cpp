@@ -1,4 +1,7 @@
 // What can be done on the page, and what it says where nothing can be shown.
+#include "models/access/alter_acls.h"
+#include "models/access/alter_scram_user.h"
+#include "models/changes/batch_change.h"
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
 #include "ui/access/access_page.h"
@@ -135,7 +138,7 @@ void AccessPage::makeUserActions() {
                                 .explanation = tr("Remove the selected user's SCRAM credentials"),
                                 .run =
                                     [this] {
-                                        QList<models::changes::Change> users;
+                                        QList<models::operations::Change> users;
                                         const auto selected = m_userTable->selectedKeys();
                                         for (const auto& key :
                                              selected.isEmpty() ? QStringList{m_userTable->currentKey()} : selected) {
@@ -145,10 +148,10 @@ void AccessPage::makeUserActions() {
                                             models::client::ScramUpsert all;
                                             all.user = m_users->rowAt(row).user.name;
                                             all.mechanism = models::client::ScramMechanism::Unknown;
-                                            users.append(models::changes::AlterScramUser{all});
+                                            users.append(models::access::AlterScramUser{all});
                                         }
                                         if (!users.isEmpty())
-                                            m_flow->start(models::changes::together(users));
+                                            m_flow->start(models::changes::makeBatch(users));
                                     }},
                                this);
 }
@@ -176,12 +179,12 @@ void AccessPage::editRule(bool fresh) {
     }
     auto* dialog = new RuleDialog(facts, fresh ? std::nullopt : std::optional<AclRule>(*chosen), start, this);
     connect(dialog, &RuleDialog::requested, this,
-            [this](const models::changes::AlterAcls& change) { m_flow->start(change); });
+            [this](const models::access::AlterAcls& change) { m_flow->start(change); });
     dialog->open();
 }
 
 void AccessPage::deleteRules() {
-    models::changes::AlterAcls change;
+    models::access::AlterAcls change;
     for (const auto& key : m_table->selectedKeys())
         if (const int row = m_rules->rowOfKey(key); row >= 0)
             change.remove.append(m_rules->rowAt(row).rule);
@@ -233,7 +236,7 @@ void AccessPage::editUser(bool fresh) {
     const auto& snapshot = m_access->snapshot();
     auto* dialog = new UserDialog(m_session->name(), fresh ? models::client::ScramUser{} : *user, snapshot ? snapshot->users : QList<models::client::ScramUser>(), this);
     connect(dialog, &UserDialog::requested, this, [this](const models::client::ScramUpsert& credential) {
-        m_flow->start(models::changes::AlterScramUser{credential}, true, [this] {
+        m_flow->start(models::access::AlterScramUser{credential}, true, [this] {
             setShow(Users);
             emit locationChanged();
         });

@@ -1,5 +1,6 @@
 #include "ui/access/rule_dialog.h"
 
+#include "models/access/alter_acls.h"
 #include "ui/access/pattern_field.h"
 #include "ui/access/prefix_field.h"
 #include "ui/widgets/fields.h"
@@ -44,7 +45,7 @@ RuleDialog::RuleDialog(const Facts& facts, const std::optional<AclRule>& edited,
         const auto rules = wanted();
         if (!problem(rules).isEmpty())
             return;
-        models::changes::AlterAcls change{rules, {}};
+        models::access::AlterAcls change{rules, {}};
         if (m_edited && !rules.contains(*m_edited))
             change.remove.append(*m_edited);
         emit requested(change);

@@ -1,8 +1,9 @@
 #pragma once
 // The form of rules: by hand, or what a producer, a consumer or an administrator needs. Says in words what it would add; asks for a plan, changes nothing.
 
+#include "models/access/alter_acls.h"
 #include "models/access/effects.h"
-#include "models/changes/change.h"
+#include "models/operations/change.h"
 #include "ui/widgets/dialog.h"
 
 class QCheckBox;
@@ -32,7 +33,7 @@ public:
     RuleDialog(const Facts& facts, const std::optional<models::client::AclRule>& edited, const models::client::AclRule& start, QWidget* near);
 
 signals:
-    void requested(const models::changes::AlterAcls& change);
+    void requested(const models::access::AlterAcls& change);
 
 private:
     void makeForm();

@@ -1,6 +1,14 @@
 #include "ui/changes/change_flow.h"
 
 #include "models/changes/change_service.h"
+#include "models/maintenance/cancel_moves.h"
+#include "models/maintenance/elect_leaders.h"
+#include "models/maintenance/move_partitions.h"
+#include "models/maintenance/move_to_directory.h"
+#include "models/maintenance/throttle_moves.h"
+#include "models/replay/produce_message.h"
+#include "models/topics/create_topic.h"
+#include "models/topics/delete_records.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/plan_dialog.h"
 
@@ -10,8 +18,8 @@
 namespace ui::changes {
 
 using models::changes::Applied;
-using models::changes::Plan;
-using models::changes::Safety;
+using models::operations::Plan;
+using models::operations::Safety;
 
 ChangeFlow::ChangeFlow(models::changes::ChangeService* service, shell::PageContext& context, QWidget* near)
     : QObject(near), m_service(service), m_context(context), m_near(near) {}
@@ -28,7 +36,7 @@ void ChangeFlow::undo(const models::audit::AuditEntry& entry) {
     });
 }
 
-void ChangeFlow::start(const models::changes::Change& change, bool askIfSafe, std::function<void()> done) {
+void ChangeFlow::start(const models::operations::Change& change, bool askIfSafe, std::function<void()> done) {
     if (const auto refusal = m_service->refusal(change)) {
         showFailure(*refusal);
         return;
@@ -45,7 +53,7 @@ void ChangeFlow::start(const models::changes::Change& change, bool askIfSafe, st
     });
 }
 
-void ChangeFlow::startFrom(widgets::Dialog* form, const models::changes::Change& change,
+void ChangeFlow::startFrom(widgets::Dialog* form, const models::operations::Change& change,
                            const std::function<void(const models::Error&)>& refused,
                            const std::function<void()>& done) {
     if (const auto refusal = m_service->refusal(change))
@@ -94,14 +102,14 @@ QString outcomeText(const Plan& plan, const QString& seen) {
     if (!plan.target.isEmpty() && seen.startsWith(plan.target + QLatin1Char(' ')))
         return seen;
     const QString named = plan.target + QStringLiteral(": ");
-    if (std::holds_alternative<models::changes::ProduceMessage>(plan.change))
+    if (std::holds_alternative<models::replay::ProduceMessage>(plan.change))
         return ChangeFlow::tr("Sent to %1: %2").arg(plan.target, seen);
-    if (std::holds_alternative<models::changes::CreateTopic>(plan.change))
+    if (std::holds_alternative<models::topics::CreateTopic>(plan.change))
         return ChangeFlow::tr("Created topic %1").arg(seen);
     return ChangeFlow::tr("%1: %2").arg(plan.title, !plan.target.isEmpty() && seen.startsWith(named) ? seen.mid(named.size()) : seen);
 }
 
-bool mayBePartlyDone(const models::changes::Change& change, models::ErrorCode code) {
+bool mayBePartlyDone(const models::operations::Change& change, models::ErrorCode code) {
     using namespace models::changes;
     using models::ErrorCode;
     if (code == ErrorCode::ChangedMeanwhile || code == ErrorCode::ReadOnly || code == ErrorCode::Storage)

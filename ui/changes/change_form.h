@@ -13,7 +13,7 @@ namespace ui::changes {
 class ChangeForm : public widgets::Dialog {
     Q_OBJECT
 public:
-    using Outcome = models::Result<models::changes::Change>;
+    using Outcome = models::Result<models::operations::Change>;
     ChangeForm(const QString& title, const QString& text, ChangeFlow* flow, QWidget* near);
 
     QLineEdit* addLine(const QString& label, const QString& placeholder, const QString& text = {});

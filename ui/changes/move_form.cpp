@@ -1,5 +1,6 @@
 #include "ui/changes/move_form.h"
 
+#include "models/maintenance/move_partitions.h"
 #include "models/maintenance/quotas.h"
 
 #include <QComboBox>
@@ -8,14 +9,14 @@
 
 namespace ui::changes {
 
-MoveForm::MoveForm(const models::changes::MovePartitions& wish, const QList<int>& brokers, ChangeFlow* flow,
+MoveForm::MoveForm(const models::maintenance::MovePartitions& wish, const QList<int>& brokers, ChangeFlow* flow,
                    QWidget* near, const std::function<void()>& done)
     : ChangeForm(tr("Move partitions"),
                  wish.topics.isEmpty()     ? tr("For all topics. To move only some, select them on the Topics page.")
                  : wish.topics.size() == 1 ? tr("For %1.").arg(wish.topics.first())
                                            : tr("For %Ln topic(s).", nullptr, static_cast<int>(wish.topics.size())),
                  flow, near) {
-    using Goal = models::changes::MovePartitions::Goal;
+    using Goal = models::maintenance::MovePartitions::Goal;
     const QList goals{Goal::OffBroker, Goal::OntoBroker, Goal::ReplicationFactor};
     auto* goal = addChoices(tr("Goal"), {tr("Move everything off a broker"), tr("Give a broker its share")});
     if (!wish.topics.isEmpty())

@@ -1,6 +1,7 @@
 #include "ui/changes/settings_editor.h"
 
 #include "models/changes/change_service.h"
+#include "models/topics/alter_config.h"
 #include "ui/changes/change_flow.h"
 #include "ui/changes/setting_dialog.h"
 #include "ui/shell/error_text.h"
@@ -89,8 +90,8 @@ SettingsEditor::SettingsEditor(shell::PageContext& context, models::changes::Cha
     row->addWidget(m_planCard, kPlanShare);
     setLayout(row);
 
-    connect(service, &models::changes::ChangeService::applied, this, [this](const models::changes::Plan& plan) {
-        if (std::holds_alternative<models::changes::AlterConfig>(plan.change))
+    connect(service, &models::changes::ChangeService::applied, this, [this](const models::operations::Plan& plan) {
+        if (std::holds_alternative<models::topics::AlterConfig>(plan.change))
             emit applied();
     });
     m_planTimer->setSingleShot(true);
@@ -189,7 +190,7 @@ void SettingsEditor::edit(const QString& name) {
 void SettingsEditor::apply() {
     const auto pendingEdits = m_model->pendingEdits();
     if (!pendingEdits.isEmpty())
-        m_flow->start(models::changes::AlterConfig{m_model->resource(), pendingEdits}, true,
+        m_flow->start(models::topics::AlterConfig{m_model->resource(), pendingEdits}, true,
                       [this, resource = m_model->resource()] { m_model->dropAllOf(resource); });
 }
 
@@ -198,8 +199,8 @@ void SettingsEditor::requestPlan() {
     if (pendingEdits.isEmpty())
         return;
     const quint64 number = ++m_planNumber;
-    m_service->plan(models::changes::AlterConfig{m_model->resource(), pendingEdits}, this,
-                    [this, number](const models::Result<models::changes::Plan>& plan) {
+    m_service->plan(models::topics::AlterConfig{m_model->resource(), pendingEdits}, this,
+                    [this, number](const models::Result<models::operations::Plan>& plan) {
                         if (number != m_planNumber)
                             return;
                         if (plan)

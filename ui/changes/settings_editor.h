@@ -2,7 +2,7 @@
 // Settings of one resource side by side with the plan of what is wished of them: several settings are given new values, what follows is seen at once, and nothing
 // changes before it is applied. Pages give it the entries and put its apply() and discard() into their header.
 
-#include "models/changes/change.h"
+#include "models/operations/change.h"
 #include "models/topics/setting_table_model.h"
 #include "ui/shell/page.h"
 
@@ -78,7 +78,7 @@ private:
     QString m_of;
     int m_fitted = 0; ///< the width of names that the columns were made for
     QStringList m_consequences;
-    std::optional<models::changes::Plan> m_plan;
+    std::optional<models::operations::Plan> m_plan;
     QString m_planProblem;
     quint64 m_planNumber = 0; ///< an older plan's answer is dropped
 };

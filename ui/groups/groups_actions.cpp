@@ -1,7 +1,10 @@
 // The commands of the groups page, and when each is possible.
 #include "models/base/format.h"
+#include "models/changes/batch_change.h"
 #include "models/changes/change_service.h"
+#include "models/groups/delete_group.h"
 #include "models/groups/group_table_model.h"
+#include "models/groups/remove_member.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
 #include "ui/groups/alert_dialog.h"
@@ -33,13 +36,13 @@ void GroupsPage::makeActions() {
                             .explanation = tr("Delete the group and its committed offsets"),
                             .run =
                                 [this] {
-                                    QList<models::changes::Change> all;
+                                    QList<models::operations::Change> all;
                                     for (const auto& group : targets())
-                                        all.append(models::changes::DeleteGroup{group});
+                                        all.append(models::groups::DeleteGroup{group});
                                     if (all.isEmpty())
                                         return;
                                     const bool open = !m_place.name.isEmpty();
-                                    m_flow->start(models::changes::together(all), true, [this, open] {
+                                    m_flow->start(models::changes::makeBatch(all), true, [this, open] {
                                         if (open)
                                             context().go({m_place.cluster, QStringLiteral("groups"), {}, {}});
                                     });
@@ -112,7 +115,7 @@ void GroupsPage::makeActions() {
 void GroupsPage::makeProtocolActions() {
     const auto removeMember = [this] {
         if (const int row = m_members->rowOfKey(widgets::chosenKey(m_memberTable)); row >= 0)
-            m_flow->start(models::changes::RemoveMember{m_place.name, m_members->rowAt(row)});
+            m_flow->start(models::groups::RemoveMember{m_place.name, m_members->rowAt(row)});
     };
     m_removeMember = context().actions().add(
         {.id = QStringLiteral("groups.removeMember"),

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/moment.h"
+#include "models/groups/reset_offsets.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
 #include "ui/widgets/fields.h"
@@ -18,7 +19,7 @@
 
 namespace ui::groups {
 
-using models::changes::ResetOffsets;
+using models::groups::ResetOffsets;
 using models::client::TopicPartition;
 using To = ResetOffsets::To;
 namespace format = models::format;

@@ -2,7 +2,8 @@
 // Where a group shall go on reading: which partitions, and to where. The plan comes next and says what it costs; while somebody reads in the group the form
 // says who, and waits.
 
-#include "models/changes/change.h"
+#include "models/groups/reset_offsets.h"
+#include "models/operations/change.h"
 #include "ui/widgets/dialog.h"
 
 class QComboBox;
@@ -31,7 +32,7 @@ private:
     void fillScopes(const models::session::Group* group);
     void check();
     [[nodiscard]] bool wantsNamed() const; ///< the topic whose name is typed
-    [[nodiscard]] models::Result<models::changes::ResetOffsets> wanted() const;
+    [[nodiscard]] models::Result<models::groups::ResetOffsets> wanted() const;
 
     models::session::ClusterSession* m_session;
     QString m_group;

@@ -1,5 +1,12 @@
 #include "ui/maintenance/brokers_page.h"
 
+#include "models/changes/batch_change.h"
+#include "models/maintenance/cancel_moves.h"
+#include "models/maintenance/elect_leaders.h"
+#include "models/maintenance/move_partitions.h"
+#include "models/maintenance/move_to_directory.h"
+#include "models/maintenance/throttle_moves.h"
+#include "models/maintenance/unregister_broker.h"
 #include "models/session/cluster_session.h"
 #include "models/wire/admin_client.h"
 #include "ui/changes/move_form.h"
@@ -19,7 +26,7 @@ namespace ui::maintenance {
 using namespace Qt::StringLiterals;
 
 using namespace models::maintenance;
-using models::changes::MovePartitions;
+using models::maintenance::MovePartitions;
 using widgets::PlainTableView;
 
 namespace {
@@ -237,7 +244,7 @@ void BrokersPage::movePartitions() {
 }
 
 void BrokersPage::cancelMoves(const QStringList& keys) {
-    models::changes::CancelMoves betweenBrokers;
+    models::maintenance::CancelMoves betweenBrokers;
     QMap<int, QMap<models::client::TopicPartition, QString>> betweenDirectories;
     for (const auto& key : keys) {
         const auto origin = m_content.progress.origins.value(key);
@@ -246,13 +253,13 @@ void BrokersPage::cancelMoves(const QStringList& keys) {
         else // Kafka cancels such a move when asked to move the replica to where it is
             betweenDirectories[origin.broker].insert(origin.partition, origin.directory);
     }
-    QList<models::changes::Change> all;
+    QList<models::operations::Change> all;
     if (!betweenBrokers.partitions.isEmpty())
         all.append(betweenBrokers);
     for (const int broker : betweenDirectories.keys())
-        all.append(models::changes::MoveToDirectory{broker, betweenDirectories[broker]});
+        all.append(models::maintenance::MoveToDirectory{broker, betweenDirectories[broker]});
     if (!all.isEmpty())
-        flow()->start(models::changes::together(all));
+        flow()->start(models::changes::makeBatch(all));
 }
 
 shell::PageHeader BrokersPage::header() const {

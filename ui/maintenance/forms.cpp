@@ -1,7 +1,10 @@
 #include "ui/maintenance/forms.h"
 
+#include "models/maintenance/alter_quota.h"
 #include "models/maintenance/broker_tables.h"
+#include "models/maintenance/move_to_directory.h"
 #include "models/maintenance/quotas.h"
+#include "models/maintenance/throttle_moves.h"
 #include "ui/changes/change_form.h"
 #include "ui/widgets/plain_table_view.h"
 
@@ -53,7 +56,7 @@ void askForThrottle(qint64 present, changes::ChangeFlow* flow, QWidget* near) {
     auto* rate =
         form->addLine(Text::tr("Throttle per broker"), u"50 MB/s"_s, present > 0 ? byteRateText(present) : QString());
     form->ask(
-        [rate]() -> ChangeForm::Outcome { return models::changes::ThrottleMoves{TRY(parseByteRate(rate->text()))}; });
+        [rate]() -> ChangeForm::Outcome { return models::maintenance::ThrottleMoves{TRY(parseByteRate(rate->text()))}; });
 }
 
 void askForDirectory(int broker, const QList<models::client::LogDirectory>& directories, const QString& from,
@@ -82,7 +85,7 @@ void askForDirectory(int broker, const QList<models::client::LogDirectory>& dire
             return ChangeForm::wrong(Text::tr("The broker's other log directories are offline."));
         const auto keys = replicas->selectedKeys();
         const QSet<QString> selected(keys.begin(), keys.end());
-        models::changes::MoveToDirectory change{broker, {}};
+        models::maintenance::MoveToDirectory change{broker, {}};
         for (const auto& partition : source.replicas.keys())
             if (selected.contains(partitionName(partition)))
                 change.targets.insert(partition, target->currentData().toString());
@@ -118,7 +121,7 @@ void askForQuota(const models::client::Quota& quota, changes::ChangeFlow* flow, 
         QObject::connect(scope, &QComboBox::currentIndexChanged, form, follow);
     follow();
     form->ask([=]() -> ChangeForm::Outcome {
-        models::changes::AlterQuota change{entity(), {}};
+        models::maintenance::AlterQuota change{entity(), {}};
         for (const auto& [kind, field] : limits) {
             const QString typed = field->text().trimmed();
             if (field->isHidden() || typed == shown(kind.key))

@@ -1,5 +1,7 @@
 #include "ui/maintenance/quotas_page.h"
 
+#include "models/changes/batch_change.h"
+#include "models/maintenance/alter_quota.h"
 #include "models/maintenance/quotas.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
@@ -102,15 +104,15 @@ QList<models::client::Quota> QuotasPage::selected() const {
 }
 
 void QuotasPage::removeSelected() {
-    QList<models::changes::Change> all;
+    QList<models::operations::Change> all;
     for (const auto& quota : selected()) {
-        models::changes::AlterQuota change{quota.entity, {}};
+        models::maintenance::AlterQuota change{quota.entity, {}};
         for (const auto& key : quota.limits.keys())
             change.limits.insert(key, std::nullopt);
         all.append(change);
     }
     if (!all.isEmpty())
-        flow()->start(models::changes::together(all));
+        flow()->start(models::changes::makeBatch(all));
 }
 
 void QuotasPage::updateActions() {

@@ -1,5 +1,7 @@
 #include "ui/maintenance/transactions_page.h"
 
+#include "models/maintenance/abort_hanging_transaction.h"
+#include "models/maintenance/abort_transaction.h"
 #include "models/session/cluster_session.h"
 #include "models/wire/admin_client.h"
 #include "ui/shell/error_text.h"
@@ -76,16 +78,16 @@ void TransactionsPage::setContent(const Content& content) {
     contentArrived();
 }
 
-std::optional<models::changes::Change> TransactionsPage::abortOfSelected() const {
+std::optional<models::operations::Change> TransactionsPage::abortOfSelected() const {
     const auto keys = m_transactions->selectedKeys();
     if (keys.size() != 1)
         return std::nullopt;
     for (const auto& each : m_content.report.strays)
         if (transactionKey(each.producer) == keys.first())
-            return models::changes::AbortHangingTransaction{each.producer};
+            return models::maintenance::AbortHangingTransaction{each.producer};
     for (const auto& each : m_content.report.transactions)
         if (each.isOpen() && transactionKey(each) == keys.first())
-            return models::changes::AbortTransaction{each};
+            return models::maintenance::AbortTransaction{each};
     return std::nullopt;
 }
 

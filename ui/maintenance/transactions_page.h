@@ -30,7 +30,7 @@ public:
 
 private:
     void updateActions() override;
-    [[nodiscard]] std::optional<models::changes::Change> abortOfSelected() const;
+    [[nodiscard]] std::optional<models::operations::Change> abortOfSelected() const;
 
     Content m_content{{}, 0};
     widgets::SearchField* m_search;

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/changes/change_service.h"
+#include "models/localcluster/broker_action.h"
 #include "models/localcluster/local_cluster_service.h"
 #include "models/metrics/metrics_store.h"
 #include "models/session/cluster_session.h"
@@ -24,7 +25,7 @@
 
 namespace ui::overview {
 
-using models::changes::BrokerAction;
+using models::localcluster::BrokerAction;
 using models::session::SessionState;
 using BrokerCommand = BrokerCard::BrokerCommand;
 

@@ -1,6 +1,7 @@
 #include "ui/replay/message_form.h"
 
 #include "models/base/moment.h"
+#include "models/replay/produce_message.h"
 #include "models/serdes/editable.h"
 #include "models/serdes/value_text.h"
 #include "ui/replay/bytes_field.h"
@@ -165,8 +166,8 @@ QString MessageForm::problem() const {
     return {};
 }
 
-models::changes::ProduceMessage MessageForm::message(const QString& topic) const {
-    models::changes::ProduceMessage message;
+models::replay::ProduceMessage MessageForm::message(const QString& topic) const {
+    models::replay::ProduceMessage message;
     message.topic = topic;
     message.partition = m_partition->currentIndex() - 1;
     message.key = m_key->bytes();

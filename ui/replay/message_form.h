@@ -1,7 +1,8 @@
 #pragma once
 // The form of one message: partition, timestamp, key, headers in their order, value.
 
-#include "models/changes/change.h"
+#include "models/operations/change.h"
+#include "models/replay/produce_message.h"
 
 #include <QWidget>
 
@@ -29,7 +30,7 @@ public:
     void addHeader(const models::client::Header& header = {});
     /// Empty = it can be sent.
     [[nodiscard]] QString problem() const;
-    [[nodiscard]] models::changes::ProduceMessage message(const QString& topic) const;
+    [[nodiscard]] models::replay::ProduceMessage message(const QString& topic) const;
     /// Nothing is written in it.
     [[nodiscard]] bool isEmpty() const;
 

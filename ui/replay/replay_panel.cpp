@@ -4,6 +4,7 @@
 #include "models/changes/change_service.h"
 #include "models/client/registry_settings.h"
 #include "models/replay/edits.h"
+#include "models/replay/replay_messages.h"
 #include "ui/replay/edits_panel.h"
 #include "ui/replay/file_preview.h"
 #include "ui/shell/error_text.h"
@@ -459,8 +460,8 @@ void ReplayPanel::requestPlan(bool withoutTransactions) {
     m_progress->setText(what() == File ? tr("Checking the file…") : tr("Checking both clusters…"));
     check();
     to->changes->plan(
-        models::changes::ReplayMessages{order, m_replayContext}, this,
-        [this, service = QPointer(to->changes)](models::Result<models::changes::Plan> plan) {
+        models::replay::ReplayMessages{order, m_replayContext}, this,
+        [this, service = QPointer(to->changes)](models::Result<models::operations::Plan> plan) {
             m_planning = false;
             m_progress->setText({});
             check();
@@ -503,7 +504,7 @@ void ReplayPanel::requestPlan(bool withoutTransactions) {
         });
 }
 
-void ReplayPanel::begin(models::changes::ChangeService* service, const models::changes::Plan& plan) {
+void ReplayPanel::begin(models::changes::ChangeService* service, const models::operations::Plan& plan) {
     m_running = true;
     m_pause->setChecked(false);
     m_bar->setValue(0);

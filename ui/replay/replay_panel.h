@@ -73,7 +73,7 @@ private:
     void requestPlan(bool withoutTransactions = false);
     void sendPlain();
     void offerPlain(bool offer);
-    void begin(models::changes::ChangeService* service, const models::changes::Plan& plan);
+    void begin(models::changes::ChangeService* service, const models::operations::Plan& plan);
     void showProgress();
     [[nodiscard]] std::optional<Endpoint> endpoint() const;
     [[nodiscard]] bool returnsToOrigin() const;              ///< each to the topic where it failed

@@ -3,7 +3,8 @@
 // its view may have `partition` and `offset`: that message is loaded into the form, of the topic `from` where it is a
 // dead letter that goes back; or `selection`: the name of messages that were chosen elsewhere.
 
-#include "models/changes/change.h"
+#include "models/operations/change.h"
+#include "models/replay/produce_message.h"
 #include "ui/replay/replay_panel.h"
 
 class QTimer;
@@ -77,7 +78,7 @@ private:
     shell::Action* m_again = nullptr;
     shell::Location m_place;
     quint64 m_request = 0; ///< a newer load drops an older answer
-    QHash<QString, models::changes::ProduceMessage>
+    QHash<QString, models::replay::ProduceMessage>
         m_drafts; ///< by topic: what was written for one is never armed for another
 };
 

@@ -1,5 +1,6 @@
 #include "ui/schemas/schema_dialog.h"
 
+#include "models/registry/add_schema.h"
 #include "models/registry/schema_diff.h"
 #include "models/registry/subject_catalog.h"
 #include "models/registry/subject_table_model.h"
@@ -18,7 +19,7 @@
 
 namespace ui::schemas {
 
-using models::changes::AddSchema;
+using models::registry::AddSchema;
 using models::registry::SchemaDraft;
 using namespace Qt::StringLiterals;
 

@@ -1,7 +1,8 @@
 #pragma once
 // The form for a new schema: the registry says what it thinks of it while it is typed.
 
-#include "models/changes/change.h"
+#include "models/operations/change.h"
+#include "models/registry/add_schema.h"
 #include "ui/widgets/dialog.h"
 
 class QComboBox;
@@ -23,10 +24,10 @@ public:
                  const models::registry::SchemaDraft& start, QWidget* near);
 
 signals:
-    void requested(const models::changes::AddSchema& change);
+    void requested(const models::registry::AddSchema& change);
 
 private:
-    [[nodiscard]] models::changes::AddSchema wanted() const;
+    [[nodiscard]] models::registry::AddSchema wanted() const;
     void edited();
     void ask();
     void openFile();

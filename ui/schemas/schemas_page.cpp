@@ -1,8 +1,12 @@
 #include "ui/schemas/schemas_page.h"
 
 #include "models/changes/change_service.h"
+#include "models/registry/add_schema.h"
+#include "models/registry/delete_schemas.h"
 #include "models/registry/registry.h"
+#include "models/registry/restore_schemas.h"
 #include "models/registry/schema_diff.h"
+#include "models/registry/set_compatibility.h"
 #include "models/registry/subject_table_model.h"
 #include "models/serdes/decode.h"
 #include "models/session/cluster_session.h"
@@ -119,7 +123,7 @@ SchemasPage::SchemasPage(shell::PageContext& context, ClusterSession* session, m
     connect(session, &ClusterSession::stateChanged, this, [this] { follow(); });
     connect(session, &ClusterSession::topicsChanged, this, [this] { takeSubjects(); });
     connect(session, &ClusterSession::readOnlyChanged, this, [this] { refresh(); });
-    connect(service, &models::changes::ChangeService::applied, this, [this](const models::changes::Plan& plan) {
+    connect(service, &models::changes::ChangeService::applied, this, [this](const models::operations::Plan& plan) {
         using namespace models::changes;
         if (std::holds_alternative<AddSchema>(plan.change) || std::holds_alternative<DeleteSchemas>(plan.change) ||
             std::holds_alternative<RestoreSchemas>(plan.change) ||
@@ -522,7 +526,7 @@ void SchemasPage::addSchema(bool newSubject) {
     const auto* version = name.isEmpty() ? nullptr : m_catalog->text(name, chosenVersion());
     auto* dialog = new SchemaDialog(m_catalog, name, version ? version->schema : models::registry::SchemaDraft(), this);
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater); // it belongs to the window
-    connect(dialog, &SchemaDialog::requested, this, [this](const models::changes::AddSchema& change) {
+    connect(dialog, &SchemaDialog::requested, this, [this](const models::registry::AddSchema& change) {
         m_flow->start(change, true, [this, name = change.subject] { m_table->selectKey(name); });
     });
     dialog->open();
@@ -553,7 +557,7 @@ void SchemasPage::setLevel(bool ofAll) {
     dialog->body()->addWidget(meaning);
     dialog->addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
     auto* go = dialog->addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this, dialog, box, name] {
-        const models::changes::SetCompatibility change{name, box->currentData().toString()};
+        const models::registry::SetCompatibility change{name, box->currentData().toString()};
         dialog->dismiss();
         m_flow->start(change);
     });
@@ -572,7 +576,7 @@ void SchemasPage::remove(bool permanent) {
     // With an earlier version chosen it is that one; with the newest all of the subject.
     const auto& detail = m_catalog->detail();
     const auto versions = permanent ? detail.versions : detail.alive();
-    models::changes::DeleteSchemas change{subject(), {}, permanent};
+    models::registry::DeleteSchemas change{subject(), {}, permanent};
     if (detail.name == subject() && versions.size() > 1 && chosenVersion() != versions.last() &&
         versions.contains(chosenVersion()))
         change.versions = {chosenVersion()};
@@ -582,7 +586,7 @@ void SchemasPage::remove(bool permanent) {
 void SchemasPage::restore() {
     const auto& detail = m_catalog->detail();
     const int chosen = chosenVersion();
-    m_flow->start(models::changes::RestoreSchemas{
+    m_flow->start(models::registry::RestoreSchemas{
         subject(),
         detail.deleted.contains(chosen) && !detail.alive().isEmpty() ? QList<int>{chosen} : detail.deleted,
         {}});

@@ -1,5 +1,6 @@
 #include "ui/topics/create_topic_dialog.h"
 
+#include "models/topics/add_partitions.h"
 #include "ui/changes/change_flow.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
@@ -110,7 +111,7 @@ void promptForPartitions(const QString& topic, int present, changes::ChangeFlow*
     dialog->body()->addLayout(form);
     dialog->addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
     dialog->addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [dialog, flow, count, topic] {
-        const models::changes::AddPartitions change{topic, count->value()};
+        const models::topics::AddPartitions change{topic, count->value()};
         dialog->dismiss();
         flow->start(change);
     });

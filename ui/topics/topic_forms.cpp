@@ -1,6 +1,10 @@
 #include "ui/topics/topic_forms.h"
 
 #include "models/base/moment.h"
+#include "models/changes/batch_change.h"
+#include "models/topics/alter_config.h"
+#include "models/topics/create_topic.h"
+#include "models/topics/delete_records.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/typed_number.h"
 #include "ui/changes/change_form.h"
@@ -54,7 +58,7 @@ void askForPurge(const QStringList& topics, int partitions, changes::ChangeFlow*
     QObject::connect(range, &QComboBox::currentIndexChanged, form, follow);
     follow();
     form->ask([=]() -> ChangeForm::Outcome {
-        using models::changes::DeleteRecords;
+        using models::topics::DeleteRecords;
         if (range->currentIndex() == BeforeOffset) {
             const auto typed = models::topics::typedNumber(offset->text().trimmed(), QLocale());
             const qint64 first = typed ? typed->times(1).value_or(-1) : -1;
@@ -65,10 +69,10 @@ void askForPurge(const QStringList& topics, int partitions, changes::ChangeFlow*
         std::optional<qint64> beforeMs;
         if (range->currentIndex() == BeforeTime)
             beforeMs = TRY(models::parseMoment(time->text()));
-        QList<models::changes::Change> all;
+        QList<models::operations::Change> all;
         for (const auto& topic : topics)
             all.append(DeleteRecords{topic, {}, beforeMs});
-        return models::changes::together(all);
+        return models::changes::makeBatch(all);
     });
     time->setFocus();
 }
@@ -101,10 +105,10 @@ void askForSetting(const QStringList& topics, changes::ChangeFlow* flow, QWidget
                 return ChangeForm::wrong(parsed.error());
             change = {ConfigChange::Op::Set, change.name, *parsed};
         }
-        QList<models::changes::Change> all;
+        QList<models::operations::Change> all;
         for (const auto& topic : topics)
-            all.append(models::changes::AlterConfig{{models::client::ResourceKind::Topic, topic}, {change}});
-        return models::changes::together(all);
+            all.append(models::topics::AlterConfig{{models::client::ResourceKind::Topic, topic}, {change}});
+        return models::changes::makeBatch(all);
     });
     value->setFocus();
 }
@@ -117,7 +121,7 @@ void askForClone(const QString& topic, changes::ChangeFlow* flow, QWidget* near)
         flow, near);
     auto* name = form->addLine(FormText::tr("Name"), {}, topic + u"-copy"_s);
     form->ask([=]() -> ChangeForm::Outcome {
-        return models::changes::CreateTopic{{name->text().trimmed(), -1, -1, {}}, topic};
+        return models::topics::CreateTopic{{name->text().trimmed(), -1, -1, {}}, topic};
     });
 }
 

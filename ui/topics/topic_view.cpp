@@ -1,10 +1,11 @@
 #include "ui/topics/topic_view.h"
 
 #include "models/base/format.h"
-#include "models/changes/change.h"
 #include "models/client/config_scope.h"
 #include "models/metrics/metrics_store.h"
+#include "models/operations/change.h"
 #include "models/session/cluster_session.h"
+#include "models/topics/alter_config.h"
 #include "models/topics/config_table_model.h"
 #include "models/topics/topic_status.h"
 #include "models/topics/topic_table_model.h"
@@ -260,7 +261,7 @@ void TopicView::editConfig(const QString& key) {
                                 entry.sensitive,
                                 entry.synonyms};
     changes::openSettingDialog(this, facts, [flow = m_flow, resource, name = entry.name](const std::optional<QString>& value) {
-        flow->start(models::changes::AlterConfig{resource, {value ? ConfigChange{ConfigChange::Op::Set, name, *value} : ConfigChange{ConfigChange::Op::Reset, name, {}}}});
+        flow->start(models::topics::AlterConfig{resource, {value ? ConfigChange{ConfigChange::Op::Set, name, *value} : ConfigChange{ConfigChange::Op::Reset, name, {}}}});
     });
 }
 

@@ -1,9 +1,14 @@
 #include "ui/topics/topics_page.h"
 
 #include "models/base/format.h"
+#include "models/changes/batch_change.h"
 #include "models/changes/change_service.h"
+#include "models/maintenance/move_partitions.h"
 #include "models/metrics/metrics_store.h"
 #include "models/session/cluster_session.h"
+#include "models/topics/create_topic.h"
+#include "models/topics/delete_records.h"
+#include "models/topics/delete_topic.h"
 #include "models/topics/topic_prefixes.h"
 #include "models/topics/topic_table_model.h"
 #include "ui/changes/change_flow.h"
@@ -236,13 +241,13 @@ void TopicsPage::makeActions() {
                             .explanation = tr("Its messages will be permanently deleted"),
                             .run =
                                 [this] {
-                                    QList<models::changes::Change> all;
+                                    QList<models::operations::Change> all;
                                     for (const auto& topic : targets())
-                                        all.append(models::changes::DeleteTopic{topic});
+                                        all.append(models::topics::DeleteTopic{topic});
                                     if (all.isEmpty())
                                         return;
                                     const bool shown = !m_place.name.isEmpty();
-                                    m_flow->start(models::changes::together(all), true, [this, shown] {
+                                    m_flow->start(models::changes::makeBatch(all), true, [this, shown] {
                                         if (shown)
                                             context().go({m_place.cluster, QStringLiteral("topics"), {}, {}});
                                     });
@@ -277,10 +282,10 @@ void TopicsPage::makeSelectionActions() {
     };
     m_purgeAll = add(u"purgeAll"_s, tr("Purge all messages"), tr("Empty the selected topics. Their settings are kept."),
                      Safety::Destructive, [this] {
-                         QList<models::changes::Change> all;
+                         QList<models::operations::Change> all;
                          for (const auto& topic : targets())
-                             all.append(models::changes::DeleteRecords{topic, {}});
-                         m_flow->start(models::changes::together(all));
+                             all.append(models::topics::DeleteRecords{topic, {}});
+                         m_flow->start(models::changes::makeBatch(all));
                      });
     m_purge =
         add(u"purge"_s, tr("Purge…"), tr("Delete the messages before a time or an offset, or all of them"),
@@ -326,7 +331,7 @@ void TopicsPage::movePartitions() {
     for (const auto& broker : m_session->brokers()->brokers)
         brokers.append(broker.id);
     new changes::MoveForm(
-        {models::changes::MovePartitions::Goal::ReplicationFactor, topic->replicationFactor, targets()}, brokers,
+        {models::maintenance::MovePartitions::Goal::ReplicationFactor, topic->replicationFactor, targets()}, brokers,
         m_flow, this, [this] { context().go(movesOf(m_place.cluster)); });
 }
 
@@ -339,7 +344,7 @@ void TopicsPage::addReplicationFactors(QMenu* menu) {
     const auto names = targets();
     for (int factor = 1; factor <= std::min(m_session->brokers()->brokers.size(), kOfferedMax); ++factor) {
         auto* item = factors->addAction(QString::number(factor), this, [this, names, factor] {
-            using models::changes::MovePartitions;
+            using models::maintenance::MovePartitions;
             m_flow->start(
                 MovePartitions{MovePartitions::Goal::ReplicationFactor, factor, names, changes::kUsualThrottle}, true,
                 [this] { context().go(movesOf(m_place.cluster)); });
@@ -591,7 +596,7 @@ void TopicsPage::createTopic() {
             facts.taken.insert(topic.name);
     auto* dialog = new CreateTopicDialog(facts, this);
     connect(dialog, &CreateTopicDialog::requested, this, [this](const models::client::NewTopic& topic) {
-        m_flow->start(models::changes::CreateTopic{topic}, false, [this, name = topic.name] { m_table->selectKey(name); });
+        m_flow->start(models::topics::CreateTopic{topic}, false, [this, name = topic.name] { m_table->selectKey(name); });
     });
     dialog->open();
 }

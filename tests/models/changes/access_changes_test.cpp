@@ -1,4 +1,6 @@
 // Rules and users through the one way to change anything: what the plan says, what is done, what is left in the audit trail, and how it is undone.
+#include "models/access/alter_acls.h"
+#include "models/access/alter_scram_user.h"
 #include "models/changes/change_service.h"
 #include "models/store/database.h"
 #include "tests/support/ruled_cluster.h"

@@ -1,7 +1,18 @@
 // The one way to change anything, on a cluster made of values.
+#include "models/access/alter_acls.h"
+#include "models/access/alter_scram_user.h"
 #include "models/changes/change_service.h"
 #include "models/changes/undo_record.h"
+#include "models/groups/delete_group.h"
+#include "models/groups/reset_offsets.h"
+#include "models/localcluster/broker_action.h"
+#include "models/replay/produce_message.h"
 #include "models/store/database.h"
+#include "models/topics/add_partitions.h"
+#include "models/topics/alter_config.h"
+#include "models/topics/create_topic.h"
+#include "models/topics/delete_records.h"
+#include "models/topics/delete_topic.h"
 #include "tests/support/test_registry.h"
 
 #include <QTemporaryDir>

@@ -2,6 +2,7 @@
 #include "models/changes/command_notes.h"
 #include "models/changes/planner.h"
 #include "models/changes/undo_record.h"
+#include "models/localcluster/broker_action.h"
 #include "tests/support/test_registry.h"
 
 #include <QFile>

@@ -2,8 +2,11 @@
 // SAMSA_TEST_PROPERTIES a file of settings for it (as kcat -F): Apache Kafka answers the same, and so does a cluster with TLS and logins.
 #include "models/changes/change_service.h"
 #include "models/client/properties_file.h"
+#include "models/groups/delete_group.h"
+#include "models/groups/reset_offsets.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
+#include "models/topics/create_topic.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
 

@@ -1,6 +1,10 @@
 // Where a group goes on reading: what each choice comes to, on a cluster made of values.
+#include "models/access/alter_acls.h"
+#include "models/access/alter_scram_user.h"
 #include "models/changes/command_text.h"
 #include "models/changes/planner.h"
+#include "models/groups/reset_offsets.h"
+#include "models/replay/produce_message.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>

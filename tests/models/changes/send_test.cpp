@@ -3,6 +3,8 @@
 #include "models/changes/change_service.h"
 #include "models/client/cluster_handle.h"
 #include "models/registry/subject_client.h"
+#include "models/replay/produce_message.h"
+#include "models/replay/replay_messages.h"
 #include "models/store/database.h"
 #include "models/wire/topic_scan.h"
 #include "tests/support/session_filler.h"

@@ -4,6 +4,7 @@
 #include "embedded-broker/protocol/messages/list_partition_reassignments_response.h"
 #include "models/changes/maintenance_plans.h"
 #include "models/client/cluster_handle.h"
+#include "models/maintenance/move_partitions.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/wire_broker.h"
 

@@ -1,7 +1,9 @@
 // The page on a real secure cluster: a rule by the form gives alice her right, deleting it takes the right away, undo gives it back; a user of SCRAM logs
 // in, and no longer after its deletion; who may not see the rules is told so.
 #include "models/audit/audit_log.h"
+#include "models/topics/create_topic.h"
 #include "models/wire/access_client.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
 #include "tests/support/test_registry.h"
@@ -47,7 +49,7 @@ struct Seat {
         wanted.client = config;
         wanted.cadence = session::Cadence::local();
         session = std::make_unique<session::ClusterSession>(wanted);
-        service = std::make_unique<changes::ChangeService>(changes::targetOf(session.get()), audit);
+        service = std::make_unique<changes::ChangeService>(models::workbench::targetOf(session.get()), audit);
         page = new ui::access::AccessPage(context, session.get(), service.get(), &window);
         page->open({u"secure"_s, u"access"_s, {}, {}});
         auto* layout = new QVBoxLayout(&window);
@@ -124,7 +126,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(admin.access()->rulesState() == models::access::PartState::Known, 30'000);
         QTRY_VERIFY_WITH_TIMEOUT(admin.access()->usersState() == models::access::PartState::Known, 30'000);
         std::optional<bool> made;
-        admin.service->plan(changes::CreateTopic{{u"orders"_s, 1, 3, {}}}, this, [&](Result<changes::Plan> plan) {
+        admin.service->plan(models::topics::CreateTopic{{u"orders"_s, 1, 3, {}}}, this, [&](Result<models::operations::Plan> plan) {
             QVERIFY(plan.has_value());
             admin.service->apply(*plan, this, [&](const Result<changes::Applied>& applied) { made = applied.has_value(); });
         });

@@ -1,6 +1,7 @@
 // The page on rules that are made up: questions and answers, forms and plans, and what it says where nothing can be shown.
 #include "models/access/effects.h"
 #include "models/audit/audit_log.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/ruled_cluster.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
@@ -58,7 +59,7 @@ struct Rig {
         config.name = u"payments"_s;
         config.client.bootstrapServers = u"127.0.0.1:1"_s;
         session = std::make_unique<session::ClusterSession>(config);
-        changes::Target target = changes::targetOf(session.get());
+        changes::Target target = models::workbench::targetOf(session.get());
         target.readOnly = [this] { return readOnly; };
         target.operations = [this] { return cluster; };
         service = std::make_unique<changes::ChangeService>(target, &audit);

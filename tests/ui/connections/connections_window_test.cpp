@@ -1,5 +1,6 @@
 // Connections as a user makes them: the dialog, the vault, production clusters locked and unlocked.
 #include "models/changes/change_service.h"
+#include "models/topics/delete_topic.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/wire_broker.h"
@@ -59,8 +60,8 @@ private slots:
 
         // The models refuse it, whatever a page does.
         auto* changes = desk.services->changes(key);
-        changes::Plan plan;
-        plan.change = changes::DeleteTopic{u"orders"_qs};
+        models::operations::Plan plan;
+        plan.change = models::topics::DeleteTopic{u"orders"_qs};
         plan.title = u"Delete topic orders"_qs;
         std::optional<Result<changes::Applied>> outcome;
         changes->apply(plan, this, [&](const Result<changes::Applied>& applied) { outcome = applied; });

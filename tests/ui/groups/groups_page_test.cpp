@@ -3,6 +3,7 @@
 #include "models/groups/alert_service.h"
 #include "models/groups/group_table_model.h"
 #include "models/session/cluster_session.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
@@ -28,7 +29,7 @@ private slots:
         config.key = config.name = u"here"_s;
         config.client.bootstrapServers = u"127.0.0.1:1"_s;
         session::ClusterSession session(config);
-        changes::ChangeService changes(changes::targetOf(&session), nullptr);
+        changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
         groups::AlertService alerts(&session, nullptr);
         ui::groups::GroupsPage page(context, &session, &changes, &alerts);
         const auto said = [&page] {

@@ -4,6 +4,7 @@
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/plan_dialog.h"
@@ -35,7 +36,7 @@ public:
         : database(models::store::Database::open(folder.filePath(QStringLiteral("samsa.db"))).value())
         , audit(database)
         , session(config)
-        , changes(models::changes::targetOf(&session), &audit) {
+        , changes(models::workbench::targetOf(&session), &audit) {
         session.connectToCluster();
         QObject::connect(&changes, &models::changes::ChangeService::applied, &session,
                          [this](const auto& plan, const auto&) { applied.append(plan); });
@@ -127,7 +128,7 @@ public:
         return eventually([&] { return applied.size() > before; });
     }
     /// Plans and applies it without a page. The reason for a failure goes to `notices`.
-    bool apply(const models::changes::Change& change) {
+    bool apply(const models::operations::Change& change) {
         QObject receiver;
         std::optional<bool> done;
         const auto finish = [&](const auto& result) {
@@ -135,7 +136,7 @@ public:
             if (!result)
                 notices.append(result.error().toString());
         };
-        changes.plan(change, &receiver, [&](const models::Result<models::changes::Plan>& plan) {
+        changes.plan(change, &receiver, [&](const models::Result<models::operations::Plan>& plan) {
             plan ? changes.apply(*plan, &receiver, finish) : finish(plan);
         });
         return eventually([&] { return done.has_value(); }) && *done;
@@ -146,7 +147,7 @@ public:
     models::audit::AuditLog audit;
     models::session::ClusterSession session;
     models::changes::ChangeService changes;
-    QList<models::changes::Plan> applied;
+    QList<models::operations::Plan> applied;
     std::unique_ptr<QWidget> window;
     ui::shell::Page* page = nullptr;
 };

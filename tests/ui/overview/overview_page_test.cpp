@@ -1,6 +1,7 @@
 // The page and its cards as widgets, without a cluster.
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
@@ -146,7 +147,7 @@ private slots:
         config.key = config.name = QStringLiteral("payments");
         config.client.bootstrapServers = QStringLiteral("127.0.0.1:1");
         models::session::ClusterSession session(config);
-        models::changes::ChangeService changes(models::changes::targetOf(&session), nullptr);
+        models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
         OverviewPage page(context, &session, &changes, nullptr, {});
         models::session::BrokersSnapshot brokers;
         models::session::Broker broker;
@@ -176,7 +177,7 @@ private slots:
         config.name = QStringLiteral("payments");
         config.client.bootstrapServers = QStringLiteral("kafka-1:9092,kafka-1:9093,kafka-2:9092");
         models::session::ClusterSession session(config);
-        models::changes::ChangeService changes(models::changes::targetOf(&session), nullptr);
+        models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
         OverviewPage page(context, &session, &changes, nullptr, {});
         page.resize(1140, 760);
         page.open({QStringLiteral("7"), QStringLiteral("overview"), {}, {{QStringLiteral("events"), QStringLiteral("quorum")}}});

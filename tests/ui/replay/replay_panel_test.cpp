@@ -7,6 +7,8 @@
 #include "models/replay/replay_history.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
+#include "models/topics/create_topic.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/failed_messages.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/process_cluster.h"
@@ -59,7 +61,7 @@ class ReplayPanelTest : public QObject {
 
     void createTopic(const QString& name, int partitions = 2) {
         std::optional<Result<changes::Applied>> outcome;
-        m_changes->plan(changes::CreateTopic{{name, partitions, 1, {}}}, this, [&](const Result<changes::Plan>& plan) {
+        m_changes->plan(models::topics::CreateTopic{{name, partitions, 1, {}}}, this, [&](const Result<models::operations::Plan>& plan) {
             if (!plan)
                 outcome = std::unexpected(plan.error());
             else
@@ -156,7 +158,7 @@ private slots:
         settings.key = settings.name = QStringLiteral("here");
         settings.client = config();
         m_session = std::make_unique<session::ClusterSession>(settings);
-        m_changes = std::make_unique<changes::ChangeService>(changes::targetOf(m_session.get()), m_audit.get());
+        m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), m_audit.get());
         m_session->connectToCluster();
         QTRY_COMPARE_WITH_TIMEOUT(m_session->state(), session::SessionState::Connected, kWaitMs);
     }
@@ -342,11 +344,11 @@ private slots:
         settings.key = settings.name = QStringLiteral("lonely");
         settings.client = {QString::fromStdString(lonely.bootstrap()), {}, {}};
         session::ClusterSession session(settings);
-        changes::ChangeService changes(changes::targetOf(&session), m_audit.get());
+        changes::ChangeService changes(models::workbench::targetOf(&session), m_audit.get());
         session.connectToCluster();
         QTRY_COMPARE_WITH_TIMEOUT(session.state(), session::SessionState::Connected, kWaitMs);
         std::optional<Result<changes::Applied>> made;
-        changes.plan(changes::CreateTopic{{QStringLiteral("copy"), 2, 1, {}}}, this, [&](const Result<changes::Plan>& plan) {
+        changes.plan(models::topics::CreateTopic{{QStringLiteral("copy"), 2, 1, {}}}, this, [&](const Result<models::operations::Plan>& plan) {
             QVERIFY(plan);
             changes.apply(*plan, this, [&](const Result<changes::Applied>& applied) { made = applied; });
         });

@@ -3,6 +3,7 @@
 #include "models/compaction/forecast_table_model.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/setting_table_model.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/heard.h"
 #include "tests/support/session_filler.h"
@@ -103,7 +104,7 @@ class CompactionPageTest : public QObject {
         topics.topics = {topic};
         topics.rowOfName = {{kTopic, 0}};
         SessionFiller::show(*m_session, {}, topics, {}, 1);
-        m_changes = std::make_unique<changes::ChangeService>(changes::targetOf(m_session.get()), nullptr);
+        m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), nullptr);
         m_page = std::make_unique<CompactionPage>(m_context, m_session.get(), m_changes.get(), ui::topics::CompactionTools{&m_jobs, {}});
         m_page->resize(1200, 800);
         m_page->open({QStringLiteral("here"), QStringLiteral("compaction"), kTopic, {}});

@@ -3,6 +3,7 @@
 #include "models/client/config_scope.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/topic_table_model.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
@@ -53,7 +54,7 @@ private slots:
         config.key = config.name = u"payments"_s;
         config.client.bootstrapServers = u"127.0.0.1:1"_s;
         m_session = std::make_unique<session::ClusterSession>(config);
-        m_changes = std::make_unique<changes::ChangeService>(changes::targetOf(m_session.get()), nullptr);
+        m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), nullptr);
         m_context = std::make_unique<tests::FakePageContext>();
         m_page = std::make_unique<TopicsPage>(*m_context, m_session.get(), m_changes.get());
         m_page->resize(1000, 600);

@@ -7,6 +7,7 @@
 #include "models/connections/connection_form.h"
 #include "models/metrics/metrics_store.h"
 #include "models/store/state_paths.h"
+#include "models/workbench/session_target.h"
 
 #include <QCoreApplication>
 #include <QFileSystemWatcher>
@@ -168,7 +169,7 @@ changes::ChangeService* Services::changes(const QString& key) {
     auto* of = session(key);
     if (!of)
         return nullptr;
-    auto* made = new changes::ChangeService(changes::targetOf(of), audit.get(), m_localBrokers.get(), this);
+    auto* made = new changes::ChangeService(models::workbench::targetOf(of), audit.get(), m_localBrokers.get(), this);
     m_changes.insert(key, made);
     if (database) {
         const auto* keeper = new changes::ThrottleKeeper(of, made, database);

@@ -1,0 +1,59 @@
+#include "models/base/task.h"
+
+#include <QFutureWatcher>
+#include <QPromise>
+#include <QThreadPool>
+#include <pthread.h>
+#include <string>
+#include <thread>
+
+namespace models::task {
+namespace {
+
+QThreadPool& orderedPool() {
+    static QThreadPool pool;
+    [[maybe_unused]] static const bool configured = [] {
+        pool.setMaxThreadCount(1);
+        pool.setObjectName(QStringLiteral("tables"));
+        return true;
+    }();
+    return pool;
+}
+
+} // namespace
+
+void start(std::function<void()> work, Lane lane) {
+    if (lane == Lane::Blocking)
+        startThread("task", std::move(work));
+    else
+        (lane == Lane::Ordered ? orderedPool() : *QThreadPool::globalInstance()).start(std::move(work));
+}
+
+void startThread(const char* name, std::function<void()> work) {
+    constexpr std::size_t nameBytesMax = 15; // Linux refuses longer names.
+    std::thread([name = std::string(name).substr(0, nameBytesMax), work = std::move(work)] {
+        ::pthread_setname_np(::pthread_self(), name.c_str());
+        work();
+    }).detach();
+}
+
+void runThen(QObject* context, std::function<void()> work, std::function<void()> done, Lane lane) {
+    // The watcher is a child of the context, so the worker never touches an object that may be gone.
+    auto* watcher = new QFutureWatcher<void>(context);
+    QObject::connect(watcher, &QFutureWatcherBase::finished, context, [watcher, done = std::move(done)] {
+        watcher->deleteLater();
+        if (!watcher->isCanceled())
+            done();
+    });
+    const auto promise = std::make_shared<QPromise<void>>();
+    watcher->setFuture(promise->future());
+    promise->start();
+    start(
+        [promise, work = std::move(work)] {
+            work();
+            promise->finish();
+        },
+        lane);
+}
+
+} // namespace models::task

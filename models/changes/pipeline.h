@@ -1,0 +1,53 @@
+#pragma once
+// The one way to change anything: plan, check the lock, check the plan's assumptions again, write the intent to the
+// audit log, apply, verify, and record the outcome. The pipeline knows no kind of change. Its calls block; the window
+// uses it through ChangeService.
+
+#include "models/audit/audit_log.h"
+#include "models/operations/operation.h"
+
+#include <mutex>
+
+namespace models::changes {
+
+struct Applied {
+    qint64 auditRow = 0;
+    QString verified;  ///< What was seen afterwards: "6 partitions, 3 replicas".
+    bool seen = false; ///< Whether the cluster shows the change yet.
+};
+
+class Pipeline {
+public:
+    struct Setup {
+        operations::ClusterInfo cluster;
+        std::shared_ptr<operations::Backends> backends;
+        const operations::Registry* registry = nullptr; ///< Reads undo records.
+        audit::AuditLog* audit = nullptr;               ///< Nothing is changed without it.
+        std::optional<Error> locked = {};               ///< Why the cluster may not be changed now.
+        QString via = {};                               ///< "window", "command line" or "MCP", for the audit log.
+        std::shared_ptr<std::mutex> exclusive = std::make_shared<std::mutex>(); ///< See ChangeType::exclusive.
+    };
+    explicit Pipeline(Setup setup)
+        : m_setup(std::move(setup)) {}
+
+    /// Works on a locked cluster, too.
+    [[nodiscard]] Result<operations::Plan> plan(const operations::Change& change) const;
+    /// ChangedMeanwhile if the cluster is no longer as the entry's change left it; the error says what differs.
+    [[nodiscard]] Result<operations::Plan> planUndo(const audit::AuditEntry& entry) const;
+    /// ReadOnly if the cluster is locked, and ChangedMeanwhile if an assumption no longer holds. The audit log records
+    /// both refusals. When the call returns, the audit entry is complete.
+    [[nodiscard]] Result<Applied> apply(const operations::Plan& plan) const;
+
+    /// Records that the user unlocked the cluster. `duration` is a phrase such as "for 15 minutes".
+    [[nodiscard]] Result<void> recordUnlock(const QString& duration) const;
+
+    [[nodiscard]] const Setup& setup() const { return m_setup; }
+
+private:
+    Setup m_setup;
+};
+
+/// Declares the batch, and the kinds of the audit entries that the pipeline writes for itself.
+void registerOperations(operations::Registry& registry);
+
+} // namespace models::changes

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "models/client/admin_types.h"
+#include "models/operations/change.h"
+
+namespace models::maintenance {
+
+struct UnregisterBroker {
+    int broker = -1;
+    SAMSA_CHANGE(UnregisterBroker);
+};
+
+} // namespace models::maintenance

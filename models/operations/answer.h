@@ -1,0 +1,46 @@
+#pragma once
+// What a query returns: tables whose section and column IDs are stable, because programs read them as JSON keys.
+
+#include "models/base/certainty.h"
+#include "models/base/plain_table.h"
+
+#include <any>
+
+namespace models::operations {
+
+struct Section {
+    QString id;    ///< "partitions"
+    QString title; ///< "Partitions", translated.
+    PlainTable table;
+    Certainty certainty = {}; ///< AtLeast if rows may be missing, for example because the login cannot see them.
+    bool isRecord = false;    ///< The table has one row, which is shown as names and values and is a JSON object.
+    QString emptyText = {};   ///< What people read instead of a table without rows: "No partition is moving."
+};
+
+struct Answer {
+    QList<Section> sections;
+    QStringList notes = {}; ///< Sentences that qualify the tables.
+    bool ok = true;         ///< False if a check has a negative result. The command then exits with 3.
+    std::any detail = {};   ///< The values behind the tables, for a page that needs more than their cells.
+};
+
+/// A cell's `json` if it has one; else its number, which is null when negative; else its text.
+QJsonValue toJson(const PlainCell& cell);
+/// {"SECTION": [{"COLUMN": …}], "certainty": {"SECTION": {"certainty": "exact"}}, "notes": […], "ok": true}
+QJsonObject toJson(const Answer& answer);
+/// For programs. Content from messages is included; the caller decides who may see it.
+QJsonObject toJson(const struct Plan& plan);
+
+/// Shows "yes" or "no", and is a JSON boolean.
+PlainCell flagCell(bool value);
+/// Shows "1, 2, 3", and is a JSON array.
+PlainCell listCell(const QList<int>& values);
+PlainCell listCell(const QStringList& values);
+/// Shows a local time, and is ISO 8601 in JSON. A time that is not positive is unknown.
+PlainCell timeCell(qint64 ms);
+/// Shows an en dash, and is null in JSON.
+PlainCell nullCell();
+/// Shows "≥ 866", and is {"value": 866, "certainty": "at-least", "reason": …} in JSON.
+PlainCell figureCell(const Figure& figure, QString (*format)(qint64) = format::count);
+
+} // namespace models::operations

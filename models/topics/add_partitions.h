@@ -1,0 +1,13 @@
+#pragma once
+
+#include "models/operations/change.h"
+
+namespace models::topics {
+
+struct AddPartitions {
+    QString topic;
+    int totalCount = 0; ///< partitions afterwards
+    SAMSA_CHANGE(AddPartitions);
+};
+
+} // namespace models::topics

@@ -1,0 +1,74 @@
+#pragma once
+// The one way to open a cluster: by the name of a saved connection or a local cluster, or by its address. The calls
+// block and need a QCoreApplication, but no running event loop. The window opens clusters through Services, which
+// resolves them by the same functions.
+
+#include "models/changes/pipeline.h"
+
+namespace models::workbench {
+
+/// How the user named a cluster.
+struct ClusterAddress {
+    QString name = {};         ///< -c: a saved connection (its name or ID) or a local cluster.
+    QString servers = {};      ///< -b
+    QString settingsFile = {}; ///< -F
+    QString registryUrl = {};  ///< --registry; it replaces the one in the settings.
+    [[nodiscard]] bool isEmpty() const { return name.isEmpty() && servers.isEmpty() && settingsFile.isEmpty(); }
+};
+
+/// The saved connection that protects a cluster, however the cluster was reached.
+struct Lock {
+    QString connection; ///< The name that --unlock needs.
+    bool production = false;
+};
+
+/// An open cluster with its secrets, route and back ends. Opening it does not connect. Thread-safe.
+class Cluster {
+public:
+    virtual ~Cluster() = default;
+
+    [[nodiscard]] virtual operations::ClusterInfo info() const = 0;
+    /// Sentences that the user must see, such as that the settings turn off certificate checks.
+    [[nodiscard]] virtual QStringList warnings() const = 0;
+    /// For one query, or for making one change from its arguments.
+    [[nodiscard]] virtual operations::Context context() = 0;
+    template <class T>
+    Result<T*> backend() {
+        return context().backend<T>();
+    }
+
+    /// Looks at the saved connections as they are now, and may ask the cluster for its ID. Empty if nothing protects it.
+    virtual Result<std::optional<Lock>> lock() = 0;
+    /// Allows changes through this object, and records that in the audit log. ReadOnly if the cluster is locked by a
+    /// connection with another name. It does nothing if the cluster is not locked.
+    virtual Result<void> unlock(const QString& connection) = 0;
+    /// Opens the audit log and checks the lock. Get a new pipeline for each plan and for each application.
+    virtual Result<changes::Pipeline> pipeline() = 0;
+
+    /// Ends what the back ends are waiting for. The cluster cannot be used afterwards.
+    virtual void cancel() = 0;
+};
+
+/// One for each process. It opens samsa.db only when something needs it, and must outlive its clusters. Thread-safe.
+class Workbench {
+public:
+    struct Options {
+        QString via; ///< "command line" or "MCP", for the audit log.
+        /// Called when secrets are in the vault. If it is null, such connections fail with Locked.
+        std::function<Result<QByteArray>()> vaultPassword = {};
+    };
+    explicit Workbench(Options options);
+    ~Workbench();
+
+    /// NotFound if no cluster has the name, Invalid if several have it, and Unreachable if a local cluster is stopped.
+    /// An empty address gives a Cluster that has only the profile's back ends, for operations that need no cluster.
+    Result<std::shared_ptr<Cluster>> open(const ClusterAddress& address);
+    /// The names that -c takes.
+    Result<QStringList> clusterNames();
+
+private:
+    struct Private;
+    std::unique_ptr<Private> m_private;
+};
+
+} // namespace models::workbench
