@@ -8,6 +8,8 @@
 
 namespace models::operations {
 
+struct Plan;
+
 struct Section {
     QString id;    ///< "partitions"
     QString title; ///< "Partitions", translated.
@@ -29,7 +31,7 @@ QJsonValue toJson(const PlainCell& cell);
 /// {"SECTION": [{"COLUMN": …}], "certainty": {"SECTION": {"certainty": "exact"}}, "notes": […], "ok": true}
 QJsonObject toJson(const Answer& answer);
 /// For programs. Content from messages is included; the caller decides who may see it.
-QJsonObject toJson(const struct Plan& plan);
+QJsonObject toJson(const Plan& plan);
 
 /// Shows "yes" or "no", and is a JSON boolean.
 PlainCell flagCell(bool value);
@@ -40,7 +42,8 @@ PlainCell listCell(const QStringList& values);
 PlainCell timeCell(qint64 ms);
 /// Shows an en dash, and is null in JSON.
 PlainCell nullCell();
+enum class Unit { Count, Bytes, Milliseconds };
 /// Shows "≥ 866", and is {"value": 866, "certainty": "at-least", "reason": …} in JSON.
-PlainCell figureCell(const Figure& figure, QString (*format)(qint64) = format::count);
+PlainCell figureCell(const Figure& figure, Unit unit = Unit::Count);
 
 } // namespace models::operations
