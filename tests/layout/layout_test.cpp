@@ -63,6 +63,28 @@ int brokerStep(const QString& name) {
     return -1;
 }
 
+/// The folders of models/ and app/, lowest first. Names that are joined by "|" do not include each other.
+const QMap<QString, QString> kFolderOrder{
+    {u"models"_s, u"base < network < http < tokens < client < operations < store < metrics < wire < session < serdes < "
+                  "audit < changes < registry < secrets < alerts < localcluster < topics < compaction < maintenance < "
+                  "access < groups < connections < messages < search < deadletters < replay < workbench"_s},
+    {u"app"_s, u"common < cli < demo|registry|search|replay|watch|mcp|install < commands < desktop"_s}};
+
+/// For two folders under the same top-level folder. Files directly in app/ are programs, and may include all of it.
+QString orderRefusal(const QString& from, const QString& to) {
+    if (!from.contains(u'/'))
+        return {};
+    const QString order = kFolderOrder.value(from.section(u'/', 0, 0));
+    const QStringList steps = order.split(u" < "_s);
+    const auto stepOf = [&steps](const QString& library) {
+        return std::ranges::find_if(
+            steps, [&library](const QString& step) { return step.split(u'|').contains(library.section(u'/', 1)); });
+    };
+    if (stepOf(from) == steps.end() || stepOf(to) == steps.end())
+        return u"a folder that the table does not know"_s;
+    return stepOf(to) < stepOf(from) ? QString() : u"only folders to the left: "_s + order;
+}
+
 /// Empty = allowed, else the rule that is broken.
 QString refusal(const QString& from, const QString& to) {
     if (from == to)
@@ -71,6 +93,8 @@ QString refusal(const QString& from, const QString& to) {
     const QString toTop = to.section(u'/', 0, 0);
     if (toTop == u"tests")
         return u"the program never includes its tests"_qs;
+    if (fromTop == toTop && kFolderOrder.contains(fromTop))
+        return orderRefusal(from, to);
     if (fromTop == u"embedded-broker") {
         if (toTop != u"embedded-broker")
             return u"the broker never sees models/, ui/ or app/"_qs;
@@ -95,7 +119,7 @@ QString refusal(const QString& from, const QString& to) {
                        ? QString()
                        : u"of the broker, models/ may use base; wire: protocol, security; serdes: protocol; topics: settings; localcluster: cluster"_qs;
         }
-        return toTop == u"models" ? QString() : u"models/ never includes ui/ or app/"_qs;
+        return u"models/ never includes ui/ or app/"_qs;
     }
     if (fromTop == u"ui") {
         if (toTop == u"embedded-broker" || toTop == u"app")
@@ -145,6 +169,11 @@ private slots:
         QVERIFY(!refusal(u"ui/topics"_qs, u"embedded-broker/base"_qs).isEmpty());
         QVERIFY(!refusal(u"models/topics"_qs, u"embedded-broker/protocol"_qs).isEmpty());
         QVERIFY(refusal(u"models/wire"_qs, u"embedded-broker/protocol"_qs).isEmpty());
+        QVERIFY(refusal(u"models/topics"_s, u"models/changes"_s).isEmpty());
+        QVERIFY(!refusal(u"models/changes"_s, u"models/topics"_s).isEmpty());
+        QVERIFY(!refusal(u"models/unlisted"_s, u"models/base"_s).isEmpty());
+        QVERIFY(!refusal(u"app/registry"_s, u"app/demo"_s).isEmpty());
+        QVERIFY(!refusal(u"app/watch"_s, u"app/desktop"_s).isEmpty());
         QVERIFY(refusal(u"models/topics"_qs, u"embedded-broker/settings"_qs).isEmpty());
     }
 
@@ -154,12 +183,17 @@ private slots:
         QTest::addColumn<QStringList>("allowed");
         QTest::newRow("Qt in the broker") << u"^\\s*#\\s*include\\s+<Q[A-Za-z]+"_qs << QStringList{u"models"_qs, u"ui"_qs, u"app"_qs};
         QTest::newRow("librdkafka") << u"<librdkafka/"_qs
-                                    << QStringList{u"models/client"_qs, u"app/demo"_qs, u"app/registry"_qs};
+                                    << QStringList{u"models/client"_qs, u"app/common"_s, u"app/demo"_qs, u"app/registry"_qs};
         QTest::newRow("SQLite") << u"<sqlite3\\.h>"_qs << QStringList{u"models/store"_qs};
         QTest::newRow("libprotobuf") << u"<google/protobuf/"_qs << QStringList{u"models/serdes"_qs};
         QTest::newRow("QtKeychain") << u"<qt6keychain/"_qs << QStringList{u"models/secrets"_qs};
         QTest::newRow("QCustomPlot") << u"qcustomplot\\.h"_qs << QStringList{u"ui/charts"_qs};
         QTest::newRow("approved plans are made by changes alone") << u"ApprovedPlan\\s*(\\w+\\s*)?[({]\\s*[A-Za-z]"_qs << QStringList{u"models/changes"_qs, u"models/client"_qs};
+        QTest::newRow("one HTTP client") << u"<curl/"_s << QStringList{u"models/http"_s};
+        QTest::newRow("one way to run background work")
+            << uR"(\)\.detach\(|globalInstance\(\)->start|QtConcurrent::run)"_s << QStringList{u"models/base"_s, u"embedded-broker"_s};
+        QTest::newRow("one place checks the lock")
+            << uR"(\block(On|ById)\()"_s << QStringList{u"models/connections"_s, u"models/workbench"_s};
         QTest::newRow("style sheets") << u"setStyleSheet\\s*\\("_qs << QStringList{};
     }
 

@@ -1,0 +1,2 @@
+samsa_qt_library(app_mcp SOURCES bounded_answer.cpp server.cpp tool_schema.cpp toolbox.cpp LINKS models_workbench)
+samsa_cold(app_mcp)

@@ -1,0 +1,235 @@
+// `topic search`: a search with a bounded answer. `samsa search` streams all matches instead.
+#include "models/base/moment.h"
+#include "models/operations/operation.h"
+#include "models/registry/registry.h"
+#include "models/search/search_run.h"
+#include "models/serdes/decode.h"
+#include "models/serdes/text_encoding.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+#include <condition_variable>
+#include <thread>
+
+namespace models::search {
+namespace {
+
+using namespace Qt::StringLiterals;
+using operations::Arguments;
+
+struct SampleText {
+    Q_DECLARE_TR_FUNCTIONS(SearchMessages)
+};
+
+constexpr int kSampleRowsMax = 1000;
+constexpr int kSampleSecondsMax = 600;
+constexpr qsizetype kSampleCharactersMax = 8000; ///< Of one key, value or header.
+
+/// Turns each match into a row.
+class SampleSink : public MatchSink {
+public:
+    explicit SampleSink(Decoders decoders)
+        : m_decoders(std::move(decoders)) {}
+
+    void match(int /*worker*/, const wire::ScanBatch& batch, const wire::RawRecord& record) override {
+        QStringList problems;
+        std::vector<serdes::HeaderView> headers;
+        QStringList headerTexts;
+        QJsonArray headerJson;
+        wire::HeaderCursor cursor(record);
+        for (serdes::HeaderView header; cursor.next(header.name, header.value);) {
+            headers.push_back(header);
+            const QString name = textOf(header.name, problems);
+            const QString value = textOf(header.value, problems);
+            headerTexts.append(name + u'=' + value);
+            headerJson.append(QJsonObject{{u"key"_s, name},
+                                          {u"value"_s, header.value.data() == nullptr ? QJsonValue() : value}});
+        }
+        const PlainCell key = cellOf({record.key, true, headers}, *m_decoders.key, problems);
+        const PlainCell value = cellOf({record.value, false, headers, record.key}, *m_decoders.value, problems);
+        problems.removeDuplicates();
+        PlainRow row{u"%1-%2"_s.arg(batch.partition).arg(record.offset),
+                     {idCell(batch.partition), idCell(record.offset), operations::timeCell(record.timestampMs), key,
+                      value, PlainCell{.text = headerTexts.join(u", "), .json = headerJson},
+                      problems.isEmpty() ? operations::nullCell() : PlainCell{problems.join(u' ')}}};
+        const std::lock_guard lock(m_mutex);
+        m_rows.insert({batch.partition, record.offset}, row);
+    }
+    void flush(int /*worker*/) override {}
+    void problem(const wire::ScanProblem& problem) override {
+        const std::lock_guard lock(m_mutex);
+        if (m_firstProblem.isEmpty())
+            m_firstProblem = SampleText::tr("partition %1 could not be read completely (%2)")
+                                 .arg(problem.partition)
+                                 .arg(problem.error.why);
+    }
+
+    // Call these after the search has ended.
+    [[nodiscard]] QList<PlainRow> rows() const { return m_rows.values(); }
+    [[nodiscard]] const QString& firstProblem() const { return m_firstProblem; }
+
+private:
+    static QString textOf(std::string_view bytes, QStringList& problems) {
+        const auto raw = QByteArray::fromRawData(bytes.data(), static_cast<qsizetype>(bytes.size()));
+        const bool isText = serdes::isUtf8(bytes);
+        if (!isText)
+            problems.append(SampleText::tr("Bytes that could not be decoded are shown as base64."));
+        QString text = QString::fromUtf8(isText ? raw : raw.toBase64());
+        if (text.size() > kSampleCharactersMax) {
+            problems.append(SampleText::tr("A long text is cut; `samsa search` prints all of it."));
+            text.truncate(kSampleCharactersMax - (text[kSampleCharactersMax].isLowSurrogate() ? 1 : 0));
+        }
+        return text;
+    }
+    static PlainCell cellOf(const serdes::Part& part, const serdes::Decoder& decoder, QStringList& problems) {
+        if (part.bytes.data() == nullptr)
+            return operations::nullCell();
+        std::string json;
+        const auto reading = decoder.write(part, json, false, serdes::SchemaSource::Wait::Yes);
+        if (reading.hasTree)
+            return {textOf(json, problems)};
+        if (!reading.problem.isEmpty())
+            problems.append(reading.problem);
+        const bool framedJson = reading.format == serdes::Format::Json;
+        return {textOf(part.bytes.substr(framedJson ? static_cast<std::size_t>(reading.begin) : 0), problems)};
+    }
+
+    const Decoders m_decoders;
+    std::mutex m_mutex; ///< Guards the members below.
+    QMap<std::pair<int, qint64>, PlainRow> m_rows;
+    QString m_firstProblem;
+};
+
+Result<Pattern> samplePattern(const Arguments& arguments) {
+    if (arguments.has(u"text"_s) && arguments.has(u"where"_s))
+        return fail(ErrorCode::Invalid, {}, SampleText::tr("give either a text or a condition, not both"));
+    const bool isCondition = arguments.has(u"where"_s);
+    auto pattern = Pattern::make(isCondition ? PatternKind::Condition : PatternKind::Text,
+                                 arguments.text(isCondition ? u"where"_s : u"text"_s));
+    if (!pattern)
+        return fail(ErrorCode::Invalid, u"where"_s, toText(pattern.error()));
+    return *pattern;
+}
+
+Result<int> sampleNumber(const Arguments& arguments, const QString& name, int most) {
+    const int value = arguments.integer(name);
+    if (value < 1 || value > most)
+        return fail(ErrorCode::Invalid, name, SampleText::tr("it must be between 1 and %1").arg(most));
+    return value;
+}
+
+Result<SearchOptions> sampleOptions(const Arguments& arguments, wire::TopicScan& scan) {
+    SearchOptions options;
+    options.matchesMax = TRY(sampleNumber(arguments, u"limit"_s, kSampleRowsMax));
+    options.scan.readCommitted = arguments.flag(u"committed"_s);
+    if (arguments.has(u"from"_s))
+        options.times.fromMs = TRY(parseMoment(arguments.text(u"from"_s)));
+    if (arguments.has(u"until"_s))
+        options.times.untilMs = TRY(parseMoment(arguments.text(u"until"_s)));
+    for (const int partition : arguments.integers(u"partition"_s))
+        options.partitions.insert(partition);
+    if (arguments.has(u"tail"_s)) {
+        const int tail = TRY(sampleNumber(arguments, u"tail"_s, std::numeric_limits<int>::max()));
+        const auto spans = TRY(scan.spans(arguments.text(u"topic"_s), {{}, options.partitions, false}));
+        for (auto span = spans.cbegin(); span != spans.cend(); ++span)
+            if (!span->error)
+                options.from.insert(span.key(), std::max(span->begin, span->end - tail));
+    }
+    return options;
+}
+
+Result<SearchEnd> runForAtMost(SearchRun& search, const QString& topic, const SearchOptions& options, int seconds) {
+    const std::jthread timer([&search, seconds](const std::stop_token& finished) {
+        std::mutex mutex;
+        std::unique_lock lock(mutex);
+        std::condition_variable_any().wait_for(lock, finished, std::chrono::seconds(seconds), [] { return false; });
+        if (!finished.stop_requested())
+            search.stop();
+    });
+    return search.run(topic, options);
+}
+
+Result<operations::Answer> sampleMessages(const Arguments& arguments, operations::Context& context) {
+    const QString topic = arguments.text(u"topic"_s);
+    const int seconds = TRY(sampleNumber(arguments, u"seconds"_s, kSampleSecondsMax));
+    auto pattern = TRY(samplePattern(arguments));
+    const auto schemas = registry::Registry::of(context.cluster().config);
+    const Decoders decoders{std::make_shared<serdes::Decoder>(serdes::Choice(), schemas, topic),
+                            std::make_shared<serdes::Decoder>(serdes::Choice(), schemas, topic),
+                            std::make_shared<serdes::Unread>()};
+    pattern.setDecoders(decoders);
+    auto scan = TRY(wire::TopicScan::open(context.cluster().config));
+    const auto options = TRY(sampleOptions(arguments, *scan));
+    SampleSink sink(decoders);
+    SearchRun search(std::move(scan), std::move(pattern), sink);
+    const auto end = TRY(runForAtMost(search, topic, options, seconds));
+
+    QStringList gaps;
+    if (end == SearchEnd::Enough)
+        gaps.append(SampleText::tr("the search stopped at its limit of %1").arg(options.matchesMax));
+    else if (end != SearchEnd::Finished)
+        gaps.append(SampleText::tr("the search stopped after %1 s").arg(seconds));
+    if (!sink.firstProblem().isEmpty())
+        gaps.append(sink.firstProblem());
+    if (decoders.unread->count() > 0)
+        gaps.append(SampleText::tr("%n message(s) could not be decoded", nullptr,
+                                   static_cast<int>(decoders.unread->count())));
+
+    operations::Section section{u"messages"_s, SampleText::tr("Messages"),
+                                PlainTable{{{u"partition"_s, SampleText::tr("Partition"), true},
+                                            {u"offset"_s, SampleText::tr("Offset"), true},
+                                            {u"timestamp"_s, SampleText::tr("Timestamp")},
+                                            {u"key"_s, SampleText::tr("Key")},
+                                            {u"value"_s, SampleText::tr("Value")},
+                                            {u"headers"_s, SampleText::tr("Headers")},
+                                            {u"problem"_s, SampleText::tr("Problem")}},
+                                           sink.rows()}};
+    section.emptyText = SampleText::tr("No message that was searched matches.");
+    if (!gaps.isEmpty())
+        section.certainty = Certainty::atLeast(gaps.join(u", and "));
+    const auto progress = search.progress();
+    operations::Answer answer{{section}, {SampleText::tr("Messages searched: %1.").arg(format::count(progress.scanned))}};
+    if (const QString skipped = toText(search.aside(), progress.matched); !skipped.isEmpty())
+        answer.notes.append(skipped);
+    return answer;
+}
+
+} // namespace
+
+void declareSearchMessages(operations::Registry& registry) {
+    using Type = operations::Parameter::Type;
+    registry.add({
+        .id = u"topic search"_s,
+        .title = SampleText::tr("Show a few matching messages, decoded"),
+        .description = SampleText::tr("It joins no consumer group, and stops at a number of matches or seconds. "
+                                      "`samsa search` prints all matches."),
+        .parameters = {{.name = u"topic"_s,
+                        .help = SampleText::tr("The topic to read."),
+                        .positional = true,
+                        .required = true,
+                        .completion = operations::Parameter::Names::Topics},
+                       {u"text"_s, Type::Text, SampleText::tr("A text in the key, the value or a header.")},
+                       {u"where"_s, Type::Text,
+                        SampleText::tr("A condition, such as: value.total > 100 and key == \"o-17\".")},
+                       {u"from"_s, Type::Text, SampleText::tr("The earliest timestamp, such as \"2 h ago\".")},
+                       {u"until"_s, Type::Text, SampleText::tr("Only timestamps before this one match.")},
+                       {.name = u"partition"_s,
+                        .type = Type::Integer,
+                        .help = SampleText::tr("Read only this partition."),
+                        .repeated = true},
+                       {u"tail"_s, Type::Integer, SampleText::tr("Read only the last so many offsets of each partition.")},
+                       {u"committed"_s, Type::Flag, SampleText::tr("Leave out aborted and open transactions.")},
+                       {.name = u"limit"_s,
+                        .type = Type::Integer,
+                        .help = SampleText::tr("Stop after so many matches."),
+                        .defaultValue = u"10"_s},
+                       {.name = u"seconds"_s,
+                        .type = Type::Integer,
+                        .help = SampleText::tr("Stop after so many seconds."),
+                        .defaultValue = u"20"_s}},
+        .examples = {{u"orders"_s, u"--tail"_s, u"3"_s}, {u"orders"_s, u"--where"_s, u"value.total > 100"_s}},
+        .query = sampleMessages,
+    });
+}
+
+} // namespace models::search
