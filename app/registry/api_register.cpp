@@ -73,7 +73,7 @@ SchemaPointer Api::parsed(const std::string& subject, const Version& version) co
     SchemaPointer made;
     try {
         made = parseSchema(version.type, version.schema, referencesOf(subject, version.references)).value_or(nullptr);
-    } catch (const Failure&) { // a reference was deleted for good
+    } catch (const Failure&) { // A schema that it refers to was deleted permanently.
         made = nullptr;
     }
     const std::lock_guard cache(m_cache);

@@ -282,6 +282,9 @@ private:
         const ArrayShape now(r), before(w);
         for (std::size_t i = 0; i < std::max(now.prefix.size(), before.prefix.size()); ++i)
             all = allows(now.at(i), before.at(i), report.at(fmt::format("[{}]", i))) && all;
+        // Confluent's registry compares additionalItems even where it has no effect.
+        if (!r["additionalItems"].is_null() && !r["items"].is_array() && !w["items"].is_array())
+            all = allows(r.child(r["additionalItems"]), w.child(w["additionalItems"]), report.at("[]")) && all;
         return allows(now.rest, before.rest, report.at("[]")) && all;
     }
 

@@ -231,7 +231,8 @@ ArrayShape::ArrayShape(const SchemaPart& schema)
     if (const auto& listed = schema[schema["items"].is_array() ? "items" : "prefixItems"]; listed.is_array())
         for (const auto& each : listed)
             prefix.push_back(schema.child(each));
-    for (const char* name : {"items", "additionalItems", "unevaluatedItems"})
+    // additionalItems has no effect unless items is a list.
+    for (const char* name : {schema["items"].is_array() ? "additionalItems" : "items", "unevaluatedItems"})
         if (rest.json->is_null() && !schema[name].is_array())
             rest = schema.child(schema[name]);
 }

@@ -83,9 +83,10 @@ JsonLineCount countJsonLines(const SampleLines& lines) {
     return count;
 }
 
-/// Whether the text begins like a log, "[INFO] started", rather than like a JSON list.
-bool beginsWithLogLabel(std::string_view text) {
-    static const QRegularExpression label(QStringLiteral(R"(^(?:\[[^\[\]{}"\n]*\][ :-]*)+\w)"));
+/// Whether the text begins like a log, "[INFO] started", or a header, "[id],[name]", rather than like a JSON list.
+bool beginsWithLabel(std::string_view text) {
+    static const QRegularExpression label(
+        QStringLiteral(R"(^(?:\[[^\[\]{}"\n]*\][ :-]*)+\w|^\[(?!true|false|null)[A-Za-z_][^\[\]{}"\n]*\][,;\t|])"));
     const auto begin = text.substr(0, 500);
     return label.match(QString::fromLatin1(begin.data(), static_cast<qsizetype>(begin.size()))).hasMatch();
 }
@@ -156,7 +157,7 @@ Detection detect(const QString& path, std::string_view seen, const ImportOptions
     if (auto console = detectConsoleConsumer(lines))
         return options.valuesOnly ? plainLines() : std::move(*console);
     const auto count = countJsonLines(lines);
-    const bool json = text.starts_with('{') || (text.starts_with('[') && !beginsWithLogLabel(text));
+    const bool json = text.starts_with('{') || (text.starts_with('[') && !beginsWithLabel(text));
     if (const QString why = whyKeyedJson(lines); !why.isEmpty())
         return orLines(std::unexpected(why));
     static const QRegularExpression tableName(QStringLiteral(R"(\.[ct]sv(\.gz|\.zst)?$)"),
@@ -247,10 +248,14 @@ MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, const 
         if (!caveats.contains(onlyValue))
             caveats.append(onlyValue);
     }
+    if (message && *message && !options.keyField.isEmpty() && !(*message)->key && (*message)->value) {
+        (*message)->key = fieldOfJson(viewOfBytes(*(*message)->value), options.keyField);
+        if (!(*message)->key)
+            caveats.append(Text::tr("Messages without the field “%1” are sent without a key. Check its spelling.")
+                               .arg(options.keyField));
+    }
     if (caveats.size() > 1)
         caveats.removeDuplicates();
-    if (message && *message && !options.keyField.isEmpty() && !(*message)->key && (*message)->value)
-        (*message)->key = fieldOfJson(viewOfBytes(*(*message)->value), options.keyField);
     return message;
 }
 

@@ -42,6 +42,7 @@ QString cellText(std::string_view bytes) {
 
 struct TableRow {
     QStringList cells;
+    QSet<qsizetype> indented; ///< The cells that have spaces before their opening quote.
     bool badQuotes = false; ///< a quoted cell is not closed, or text follows its closing quote
     bool filler = false;    ///< it is blank, or a rule or a fence of Markdown
     [[nodiscard]] qsizetype filled() const {
@@ -49,13 +50,15 @@ struct TableRow {
     }
     /// Whether a space follows each separator, as in prose.
     [[nodiscard]] bool spaced() const {
-        return cells.size() > 1 && cells[1].startsWith(u' ') &&
-               std::all_of(cells.begin() + 1, cells.end(),
-                           [](const QString& cell) { return cell.isEmpty() || cell.startsWith(u' '); });
+        for (qsizetype i = 1; i < cells.size(); ++i)
+            if (!cells[i].startsWith(u' ') && !indented.contains(i) && (i == 1 || !cells[i].isEmpty()))
+                return false;
+        return cells.size() > 1;
     }
 };
 
-/// Removes the first row from `text`. A quote is special only at the start of a cell, as in ImportUnits.
+/// Removes the first row from `text`. A quote is special only if nothing but spaces precede it in its cell, as in
+/// ImportUnits.
 TableRow takeRow(std::string_view& text, char separator) {
     TableRow row;
     std::string cell;
@@ -75,10 +78,12 @@ TableRow takeRow(std::string_view& text, char separator) {
         } else if (state == Closed) {
             row.badQuotes = row.badQuotes || (c != ' ' && c != '\r');
         } else if (state == Start && c == '"') {
+            if (!std::exchange(cell, {}).empty())
+                row.indented.insert(row.cells.size());
             state = Quoted;
         } else if (c != '\r' || next != '\n') {
             cell += c;
-            state = Plain;
+            state = state == Start && c == ' ' ? Start : Plain;
         }
     }
     row.cells.append(cellText(cell));
@@ -149,9 +154,26 @@ bool hasPlainNames(const QStringList& cells) {
     return std::ranges::all_of(cells, [](const QString& cell) { return plain.match(cell).hasMatch(); });
 }
 
+/// "name,1,2,3": a label, and then columns that are counted.
+bool countsColumns(const QStringList& cells) {
+    for (qsizetype i = 1; i < cells.size(); ++i)
+        if (cells[i].trimmed() != QString::number(i))
+            return false;
+    return cells.size() > 3 && !cells.first().isEmpty() && cells.first().front().isLetter();
+}
+
+/// "s,kg,°C" or "[s],[kg]", as instruments write below the names.
+bool namesUnits(const TableRow& row) {
+    static const QRegularExpression unit(
+        QStringLiteral(R"(^\s*(?:[(\[][^\d\s][^,]{0,11}[)\]]|[-%]|°[CF]|[kmcµ]?[gmsAVW]|min|[kMG]?(?:Hz|Pa|B)|k?m/[sh]|k?Wh|EUR|USD)?\s*$)"));
+    return row.filled() > 1 &&
+           std::ranges::all_of(row.cells, [](const QString& cell) { return unit.match(cell).hasMatch(); }) &&
+           std::ranges::any_of(row.cells, [](const QString& cell) { return cell.trimmed().size() > 1; });
+}
+
 /// Whether the cells name columns rather than hold data. `next` is the row below, if there is one.
 bool isHeader(const QStringList& cells, const TableRow* next) {
-    static const QRegularExpression name(QStringLiteral(R"(^(?![{\[])(?=.*\p{L}|[_$@#%]).{1,100}$)"),
+    static const QRegularExpression name(QStringLiteral(R"(^(?![{\[](?![\p{L}_][\p{L}\d_ ]*\]$))(?=.*\p{L}|[_$@#%]).{1,100}$)"),
                                          QRegularExpression::DotMatchesEverythingOption);
     static const QRegularExpression period(QStringLiteral(R"(^(?:19|20)\d\d(?:[-/]\d\d){0,2}$)")),
         digits(QStringLiteral(R"(\d+)"));
@@ -163,7 +185,7 @@ bool isHeader(const QStringList& cells, const TableRow* next) {
         numbered = numbered && cell == QString::number(i - index);
         names = names && (cell.isEmpty() || name.match(cell).hasMatch() || period.match(cell).hasMatch());
     }
-    if (numbered && index == 1)
+    if ((numbered && index == 1) || (countsColumns(cells) && (next == nullptr || !countsColumns(next->cells))))
         return true;
     // "k1,v1" above "k2,v2" is data.
     const auto pattern = [](const QStringList& row) { return row.join(u'\n').replace(digits, QStringLiteral("0")); };
@@ -186,6 +208,7 @@ struct TableCandidate {
     qsizetype split = 0;   ///< those with several cells
     bool header = false;
     bool messages = false;
+    bool hasOtherTimes = false; ///< Its column of times holds something that is no timestamp, such as 14:00:05.
     [[nodiscard]] bool consistent() const { return fitting * 10 >= below * 9; }
     [[nodiscard]] auto rank() const {
         return std::tuple(messages, header && consistent(), header, consistent(), -static_cast<int>(index),
@@ -226,7 +249,12 @@ std::optional<TableCandidate> tableCandidate(std::string_view seen, char separat
         const bool setOff = next && *next > i + 1 && rows[i + 1].filled() == 0 && *next + 1 < rows.size() &&
                             !rows[*next + 1].filler && !hasPlainNames(row.cells) &&
                             isHeader(rows[*next].cells, &rows[*next + 1]);
-        found.messages = !padded && holdsMessages(columnsOf(row.cells));
+        const auto columns = columnsOf(row.cells);
+        found.messages = !padded && holdsMessages(columns);
+        // A log with the columns "time" and "message" is no export. With a key, a bad timestamp is an error.
+        const auto timeColumn = std::ranges::find(columns, ColumnRole::Time, &ImportColumn::role) - columns.begin();
+        const QString time = next ? rows[*next].cells.value(timeColumn).trimmed() : QString();
+        found.hasOtherTimes = columns.size() == 2 && !time.isEmpty() && !timestampOf(time);
         if (found.messages || !(padded || sentence || setOff))
             return found;
     }
@@ -388,7 +416,7 @@ std::optional<Detection> detectTable(std::string_view seen, bool named, bool val
             best = std::move(found);
     if (!best)
         return named ? std::optional(singleColumn(seen, valuesOnly)) : std::nullopt;
-    auto format = tableFormat(best->first, best->index, best->separator, valuesOnly);
+    auto format = tableFormat(best->first, best->index, best->separator, valuesOnly || best->hasOtherTimes);
     if (const QString why = valuesOnly ? QString() : whyUnreadableExport(format.columns); !why.isEmpty())
         return Detection(std::unexpect, why);
     if (!named && !best->messages) {
@@ -413,6 +441,8 @@ std::optional<Detection> detectTable(std::string_view seen, bool named, bool val
 MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats) {
     auto text = unit.text;
     auto row = takeRow(text, format.separator);
+    if (unit.number == format.headerRow && countsColumns(row.cells))
+        caveats.append(Text::tr("Row %1 is taken as the header, although it has numbers.").arg(format.headerRow));
     if (unit.number == format.headerRow || row.filler ||
         (unit.number < format.headerRow && unit.text.starts_with("sep=")))
         return std::nullopt;
@@ -444,6 +474,8 @@ MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QSt
             "The table has other columns besides those of a message, so each whole row is sent as a JSON object."));
     if (row.cells.first().trimmed().compare(QLatin1String("total"), Qt::CaseInsensitive) == 0)
         caveats.append(Text::tr("A row begins with “Total”. It is sent like the others."));
+    if (unit.number == format.headerRow + 1 && namesUnits(row))
+        caveats.append(Text::tr("The row below the header looks like units. It is sent like the others."));
     client::Record record;
     record.partition = -1;
     record.value = rowAsJson(row.cells, format.columns);

@@ -53,7 +53,7 @@ bool ImportUnits::isOverRow(char c) {
     if (c == '"' && (m_cellBegins || m_escaped))
         m_inText = true;
     m_escaped = false;
-    m_cellBegins = c == m_separator;
+    m_cellBegins = c == m_separator || (m_cellBegins && c == ' ');
     return c == '\n';
 }
 

@@ -52,7 +52,7 @@ bool hasTooDeepOption(const pb::Message& message) {
     });
 }
 
-/// Ends soon after the first error. The parser would go on, and it recurses without a limit while it skips a bad block.
+/// This stream ends soon after the first error, because libprotobuf recurses without a limit when it skips a bad block.
 class TextUntilError : public pb::io::CopyingInputStream {
 public:
     TextUntilError(std::string_view text, const FirstErrorCollector& errors)
