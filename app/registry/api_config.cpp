@@ -32,7 +32,7 @@ std::string Api::levelOf(const std::string& subject) const {
 
 std::string Api::modeOf(const std::string& subject) const {
     // That of all wins over a subject's where it says so.
-    const std::string all = m_subjects.mode("");
+    std::string all = m_subjects.mode("");
     if (all == "READONLY_OVERRIDE")
         return all;
     const std::string context = contextOf(subject);

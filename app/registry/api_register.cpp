@@ -41,6 +41,7 @@ std::vector<Reference> sortedReferences(std::vector<Reference> references) {
 std::vector<NamedText> Api::referencesOf(const std::string& subject, const std::vector<Reference>& references) const {
     std::vector<NamedText> texts;
     std::vector<std::pair<std::string, Reference>> todo; ///< with the subject that refers
+    todo.reserve(references.size());
     for (const auto& reference : references)
         todo.emplace_back(subject, reference);
     for (std::size_t i = 0; i < todo.size() && texts.size() < kReferencesMax; ++i) {

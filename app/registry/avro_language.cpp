@@ -223,7 +223,7 @@ private:
                 if (alias.is_string()) {
                     const std::string other = alias.get<std::string>();
                     made.aliases.push_back(
-                        other.find('.') != std::string::npos || inside.empty() ? other : inside + '.' + other);
+                        other.find('.') != std::string::npos || inside.empty() ? other : std::string(inside).append(".").append(other));
                 }
         }
         const std::string full = made.fullName();
@@ -534,6 +534,7 @@ broker::Result<SchemaPointer> parseAvro(const std::string& text, const std::vect
     // One may need another that stands after it: what cannot be read is tried again once the others are known.
     std::vector<std::string> resolved;
     std::vector<const NamedText*> waiting;
+    waiting.reserve(references.size());
     for (const auto& reference : references)
         waiting.push_back(&reference);
     for (std::size_t before = waiting.size() + 1; !waiting.empty() && waiting.size() != before;) {

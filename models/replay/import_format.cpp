@@ -106,7 +106,7 @@ Detection detectJson(const QString& path, Framing framing, const ImportOptions& 
     ImportUnits units(path, framing);
     ImportUnit unit;
     const bool readable = !options.valuesOnly && units.open();
-    while (readable && shapes.size() < kUnitsSeen && units.text().bytesRead() <= static_cast<qint64>(4 * kSeenMax) &&
+    while (readable && shapes.size() < kUnitsSeen && units.text().bytesRead() <= 4 * static_cast<qint64>(kSeenMax) &&
            units.next(unit)) {
         if (unit.tooLong || !isJson(unit.text))
             continue;

@@ -1,7 +1,6 @@
 #include "models/replay/import_units.h"
 
 #include <algorithm>
-#include <cstring>
 
 namespace models::replay {
 
@@ -87,9 +86,7 @@ bool ImportUnits::next(ImportUnit& unit) {
     for (;;) {
         std::size_t end = std::string::npos;
         if (m_framing == Framing::Lines) {
-            const char* begin = m_buffer.data() + scanned;
-            const auto* found = static_cast<const char*>(std::memchr(begin, '\n', m_buffer.size() - scanned));
-            end = found == nullptr ? std::string::npos : static_cast<std::size_t>(found - m_buffer.data());
+            end = m_buffer.find('\n', scanned);
             scanned = m_buffer.size();
         } else {
             while (scanned < m_buffer.size() && end == std::string::npos)

@@ -57,6 +57,7 @@ std::optional<std::int64_t> binaryNumber(std::string_view bytes) {
         return std::nullopt;
     if (std::all_of(bytes.begin(), bytes.end(), [](char c) { return c >= 0x20 && c < 0x7F; }))
         return std::nullopt; // a word
+    // NOLINTNEXTLINE(bugprone-signed-char-misuse): the first byte carries the sign.
     auto number = static_cast<std::int64_t>(static_cast<signed char>(bytes[0]));
     for (const char byte : bytes.substr(1))
         number = static_cast<std::int64_t>(static_cast<std::uint64_t>(number) << 8 | static_cast<unsigned char>(byte));

@@ -31,7 +31,7 @@ inline Scalar asNumber(const Scalar& from) {
         return integerScalar(*whole);
     Scalar scalar;
     const char* end = from.text.data() + from.text.size();
-    if (const auto [at, error] = std::from_chars(from.text.data(), end, scalar.number);
+    if (const auto [at, error] = std::from_chars(from.text.data(), from.text.data() + from.text.size(), scalar.number);
         error == std::errc() && at == end && !from.text.empty()) {
         scalar.kind = Scalar::Kind::Number;
         return scalar;

@@ -54,7 +54,7 @@ public:
     std::string_view take(std::uint64_t count) {
         if (count > left()) {
             fail(Fault::Kind::Cut);
-            return {m_end, 0};
+            return {m_end, m_end};
         }
         const std::string_view bytes(m_at, static_cast<std::size_t>(count));
         m_at += count;
@@ -64,7 +64,7 @@ public:
     T little() {
         T value{};
         if (const auto bytes = take(sizeof(T)); bytes.size() == sizeof(T))
-            std::memcpy(&value, bytes.data(), sizeof(T)); // all machines that Samsa runs on are little-endian
+            std::memcpy(&value, bytes.data(), bytes.size()); // all machines that Samsa runs on are little-endian
         return value;
     }
     template <class T>

@@ -57,7 +57,7 @@ bool emitConnectType(const JsonValue& value, const JsonValue& schema, const Valu
 
 JsonValue parsedJson(std::string_view json) {
     JsonValue value;
-    readJson(QByteArray::fromRawData(json.data(), std::ssize(json)), &value);
+    readJson(QByteArray::fromRawData(json.data(), static_cast<qsizetype>(json.size())), &value);
     return value;
 }
 
@@ -175,7 +175,7 @@ private:
 } // namespace
 
 bool walkJson(std::string_view json, Sink& sink) {
-    if (!checkJson(QByteArray::fromRawData(json.data(), std::ssize(json))))
+    if (!checkJson(QByteArray::fromRawData(json.data(), static_cast<qsizetype>(json.size()))))
         return false;
     ConnectWalker(json, sink).value({}, true);
     return true;

@@ -82,7 +82,7 @@ void emitNumber(std::string_view bytes, Sink& sink) {
         leaf.integer = in.big<std::int16_t>();
         type = "short";
     } else {
-        leaf.integer = in.big<std::int8_t>();
+        leaf.integer = in.big<std::int8_t>(); // NOLINT(bugprone-signed-char-misuse): the byte is a signed number.
         type = "byte";
     }
     sink.leaf(leaf, {0, size, type});

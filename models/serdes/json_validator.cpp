@@ -106,6 +106,7 @@ private:
 /// This is behind const, enum and uniqueItems. The library's own takes exponential time for nested values, and ends the
 /// process when it meets a huge integer and a string.
 template <>
+// NOLINTNEXTLINE(bugprone-exception-escape): as<T>() is called only after the type was checked.
 int jsoncons::json::compare(const json& other) const noexcept {
     const auto order = [](const auto& a, const auto& b) { return a < b ? -1 : b < a ? 1 : 0; };
     const auto rank = [](const json& value) {
@@ -261,6 +262,7 @@ namespace samsa = ::models::serdes::validation;
 
 /// The compiler calls this for every subschema, which makes it the place to stop an endless compilation.
 template <>
+// NOLINTNEXTLINE(readability-identifier-naming): the name is the library's.
 uri compilation_context<json>::get_base_uri() const {
     samsa::Run::current().spend(uris_.size() * (1 + base_uri_.uri().string().size() / 64));
     return base_uri_.uri();
@@ -327,6 +329,7 @@ walk_result multiple_of_validator<json>::do_validate(const eval_context<json>& c
 
 /// The library registers these subschemas under their parent's address, where "$ref" then finds them instead of it.
 template <>
+// NOLINTNEXTLINE(readability-identifier-naming): the name is the library's.
 std::unique_ptr<pattern_properties_validator<json>> keyword_validator_factory<json>::make_pattern_properties_validator(
     const compilation_context<json>& context, const json& patterns, const json& parent, anchor_uri_map_type& anchors) {
     std::vector<std::pair<samsa::Pattern, schema_validator_ptr_type>> subschemas;

@@ -236,7 +236,9 @@ private:
                      .arg(reader.number())
                      .arg(typeOf(writer), typeOf(reader)));
         };
-        if (mine != theirs) {
+        // Repeated numbers are packed, so a single number cannot become a list.
+        const bool isNumber = mine != Written::Map && mine != Written::Message && mine != Written::Bytes;
+        if (mine != theirs || (isNumber && reader.is_repeated() != writer.is_repeated())) {
             changed();
         } else if (mine == Written::Map) {
             for (const int part : {1, 2})
@@ -247,8 +249,6 @@ private:
                 changed();
             else
                 messages(*reader.message_type(), *writer.message_type());
-        } else if (mine != Written::Bytes && reader.is_repeated() != writer.is_repeated()) {
-            changed(); // numbers are packed where they are repeated
         } else if (mine != Written::Bytes && reader.is_required() != writer.is_required()) {
             tell(Text::tr("the field %1 of %2 changed between optional and required")
                      .arg(words(reader.name()), message));

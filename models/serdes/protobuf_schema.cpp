@@ -27,6 +27,7 @@ std::vector<FramingCandidate> indexedTypes(const ProtobufTypes& types, std::stri
         if (in.failed() || count < 0 || count > 100)
             continue;
         std::vector<int> path;
+        path.reserve(static_cast<std::size_t>(count));
         for (std::int64_t i = 0; i < count; ++i)
             path.push_back(static_cast<int>(std::clamp<std::int64_t>(next(), -1, INT32_MAX)));
         if (in.failed())

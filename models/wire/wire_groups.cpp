@@ -137,7 +137,7 @@ private:
 
     /// `take` hears the response, `otherwise` an error; both with this object alive.
     template <class Response, class Request, class ResponseHandler, class Otherwise>
-    void ask(Request request, const QString& what, Versions allowed, ResponseHandler take, Otherwise otherwise) {
+    void ask(Request request, const QString& what, Versions allowed, const ResponseHandler& take, const Otherwise& otherwise) {
         const auto runtime = m_runtime.lock();
         if (!runtime) {
             m_error = Error{ErrorCode::Cancelled, what, QStringLiteral("cancelled"), 0};
@@ -152,7 +152,7 @@ private:
                                });
     }
     template <class Response, class Request, class ResponseHandler>
-    void ask(Request request, const QString& what, Versions allowed, ResponseHandler take) {
+    void ask(Request request, const QString& what, Versions allowed, const ResponseHandler& take) {
         ask<Response>(std::move(request), what, allowed, take, [this](const Error& error) { m_error = error; });
     }
 

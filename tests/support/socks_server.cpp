@@ -64,8 +64,8 @@ SocksServer::SocksServer(const std::string& path) {
         sockaddr_un address{};
         address.sun_family = AF_UNIX;
         std::copy_n(path.data(), std::min(path.size(), sizeof address.sun_path - 1), address.sun_path);
-        ::bind(m_listen, reinterpret_cast<sockaddr*>(&address), sizeof address);
-        ::listen(m_listen, 16);
+        if (::bind(m_listen, reinterpret_cast<sockaddr*>(&address), sizeof address) == 0)
+            ::listen(m_listen, 16);
     }
     m_accepting = std::thread([this] { accept(); });
 }

@@ -152,7 +152,8 @@ class Run:
             self.world.populate()
             self.watch = Watch(self.command)
             self.step(0, "start", lambda: None, self.look_at_watch)
-            for number, (text, action) in zip(range(1, count + 1), steps(self.world, random.Random(self.seed))):
+            for number, (text, action) in zip(range(1, count + 1), steps(self.world, random.Random(self.seed)),
+                                              strict=False):
                 once = [self.look_once] if number % ONCE_EVERY_STEPS == 0 else []
                 self.step(number, text + ", then --once" * len(once), action, self.look_at_watch, *once)
             self.step("last", "repair everything", self.repair_all, self.look_once, self.look_at_verdicts)

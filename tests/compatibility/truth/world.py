@@ -51,7 +51,7 @@ class World:
         self.withdrawn = set()
         self.consumers = {}  # group -> its process, and the flag that stalls it
         self.cluster = json.loads(self.command("up", name, "--secure", "--json", "--show-passwords", *options))
-        self.addresses = dict(zip(BROKERS, self.cluster["bootstrapServers"].split(",")))
+        self.addresses = dict(zip(BROKERS, self.cluster["bootstrapServers"].split(","), strict=True))
 
     def command(self, *arguments):
         done = subprocess.run([self.samsa, "cluster", *map(str, arguments)], capture_output=True, text=True,

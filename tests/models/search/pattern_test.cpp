@@ -100,6 +100,7 @@ private slots:
             "{\"m\":\"a\\u003cb \\u0026 c\"}",
             "a<b & c"};
         std::vector<tests::Message> all;
+        all.reserve(std::size(values));
         for (const auto& value : values)
             all.push_back({.offset = static_cast<qint64>(all.size()), .value = value});
         const tests::EncodedMessages messages(all, 0);

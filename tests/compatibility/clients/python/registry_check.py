@@ -1,6 +1,7 @@
 """confluent-kafka-python with a schema registry: its serializers for Avro, Protobuf and JSON Schema write messages and read them back; a schema that
 cannot read what is there is refused; levels, lookups, references and deletion answer as Confluent's registry does. Needs BOOTSTRAP_SERVERS and
 SCHEMA_REGISTRY_URL; prints one line a fact."""
+import decimal
 import json
 import os
 import sys
@@ -59,7 +60,6 @@ schema_json = json.dumps({"$schema": "http://json-schema.org/draft-07/schema#", 
                           "properties": {"id": {"type": "integer"}, "city": {"type": "string"}}, "required": ["id"], "additionalProperties": False})
 Order, Customer = order_messages()
 ours = Order(id=2 ** 53 + 1, customer=Customer(name="Anna"))
-import decimal
 formats = {
     "avro": (AvroSerializer(registry, avro), AvroDeserializer(SchemaRegistryClient(settings)), {"id": 2 ** 53 + 1, "total": decimal.Decimal("12.50")}),
     "json": (JSONSerializer(schema_json, registry), JSONDeserializer(None, schema_registry_client=SchemaRegistryClient(settings)), {"id": 2 ** 53 + 1, "city": "Zürich"}),

@@ -102,7 +102,7 @@ everything = {
         {"name": "either", "type": ["null", "Colour", {"type": "record", "name": "Inner", "fields": [{"name": "colour", "type": "Colour"}]}]},
         {"name": "raw", "type": "bytes"},
     ]}
-utc = datetime.timezone.utc
+utc = datetime.UTC
 moment = datetime.datetime(2026, 11, 26, 14, 5, 0, 123000, utc)
 value = {
     "amount": D("-123456789012345678.90"), "rate": D("1.2500"), "long": 9007199254740993, "least": -9223372036854775808,
