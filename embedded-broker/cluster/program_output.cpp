@@ -46,6 +46,7 @@ Result<ProgramOutput> outputOf(const std::vector<std::string>& command, const st
     const UniqueFd ours(pipe[0]);
     UniqueFd theirs(pipe[1]);
     std::vector<char*> argv;
+    argv.reserve(command.size() + 1);
     for (const auto& argument : command)
         argv.push_back(const_cast<char*>(argument.c_str()));
     argv.push_back(nullptr);

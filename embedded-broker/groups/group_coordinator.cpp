@@ -204,6 +204,7 @@ void GroupCoordinator::whenCommitted(const std::string& groupId, WriteDone done)
 void GroupCoordinator::commit(CommitRequest request, CommitReply reply) {
     if (std::ranges::none_of(request.items, [](const auto& item) { return item.error == GroupError::None; })) {
         std::vector<GroupError> errors; // a group that commits nothing need not be there, nor come to be
+        errors.reserve(request.items.size());
         for (const auto& item : request.items)
             errors.push_back(item.error);
         return reply(std::move(errors));

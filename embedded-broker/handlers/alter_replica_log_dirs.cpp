@@ -25,7 +25,7 @@ KafkaError moveReplica(const BrokerContext& broker, const TopicPartition& tp, co
     return exists ? KafkaError::ReplicaNotAvailable : KafkaError::UnknownTopicOrPartition;
 }
 
-void handle(BrokerContext& broker, Request<protocol::AlterReplicaLogDirsRequest> request) {
+void handle(BrokerContext& broker, const Request<protocol::AlterReplicaLogDirsRequest>& request) {
     std::uint64_t copied = 0;
     for (const auto& directory : request->dirs)
         copied += copiedNameBytes(directory.topics, directory.path.size());

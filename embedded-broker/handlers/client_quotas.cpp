@@ -40,7 +40,7 @@ void refuse(const Request<protocol::DescribeClientQuotasRequest>& request, Kafka
     request.reply(response);
 }
 
-void handleDescribeQuotas(BrokerContext& broker, Request<protocol::DescribeClientQuotasRequest> request) {
+void handleDescribeQuotas(BrokerContext& broker, const Request<protocol::DescribeClientQuotasRequest>& request) {
     if (!Access(broker, request.origin()).cluster(Operation::DescribeConfigs))
         return refuse(request, KafkaError::ClusterAuthorizationFailed, "Cluster authorization failed.");
     std::set<std::string> types;
@@ -76,7 +76,7 @@ void handleDescribeQuotas(BrokerContext& broker, Request<protocol::DescribeClien
     request.reply(response);
 }
 
-void handleAlterQuotas(BrokerContext& broker, Request<protocol::AlterClientQuotasRequest> request) {
+void handleAlterQuotas(BrokerContext& broker, const Request<protocol::AlterClientQuotasRequest>& request) {
     if (!Access(broker, request.origin()).cluster(Operation::AlterConfigs)) {
         protocol::AlterClientQuotasResponse response;
         for (const auto& entry : request->entries) {

@@ -73,7 +73,7 @@ ConsumerDescription::DescribedGroup describeConsumerGroup(const BrokerContext& b
     return result;
 }
 
-void handle(BrokerContext& broker, Request<protocol::ConsumerGroupDescribeRequest> request) {
+void handle(BrokerContext& broker, const Request<protocol::ConsumerGroupDescribeRequest>& request) {
     const Access access(broker, request.origin());
     ConsumerDescription response;
     RepeatLimit<std::string_view> repeats;

@@ -34,7 +34,7 @@ groups::ConsumerHeartbeat heartbeatOf(const Request<protocol::ConsumerGroupHeart
     return heartbeat;
 }
 
-void handle(BrokerContext& broker, Request<protocol::ConsumerGroupHeartbeatRequest> request) {
+void handle(BrokerContext& broker, const Request<protocol::ConsumerGroupHeartbeatRequest>& request) {
     const auto refuse = [request](protocol::KafkaError error, std::optional<std::string> message = {}) {
         protocol::ConsumerGroupHeartbeatResponse response;
         response.errorCode = protocol::code(error);

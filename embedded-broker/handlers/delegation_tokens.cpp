@@ -60,7 +60,7 @@ KafkaError tokenCreationError(const BrokerContext& broker, const Origin& origin,
                                                                               : KafkaError::InvalidPrincipalType;
 }
 
-void handleCreateToken(BrokerContext& broker, Request<protocol::CreateDelegationTokenRequest> request) {
+void handleCreateToken(BrokerContext& broker, const Request<protocol::CreateDelegationTokenRequest>& request) {
     security::DelegationToken token;
     token.owner = token.requester = request.origin().principal;
     if (const std::string name = request->ownerPrincipalName.value_or(""); !name.empty())
@@ -107,19 +107,19 @@ void changeExpiry(BrokerContext& broker, const RequestContext& request, const To
     broker.controller->changeTokenExpiry(change, respond);
 }
 
-void handleRenewToken(BrokerContext& broker, Request<protocol::RenewDelegationTokenRequest> request) {
+void handleRenewToken(BrokerContext& broker, const Request<protocol::RenewDelegationTokenRequest>& request) {
     changeExpiry<protocol::RenewDelegationTokenResponse>(
         broker, request,
         {TokenExpiryChange::Kind::Renew, request.origin().principal, request->hmac, request->renewPeriodMs});
 }
 
-void handleExpireToken(BrokerContext& broker, Request<protocol::ExpireDelegationTokenRequest> request) {
+void handleExpireToken(BrokerContext& broker, const Request<protocol::ExpireDelegationTokenRequest>& request) {
     changeExpiry<protocol::ExpireDelegationTokenResponse>(
         broker, request,
         {TokenExpiryChange::Kind::Expire, request.origin().principal, request->hmac, request->expiryTimePeriodMs});
 }
 
-void handleDescribeTokens(BrokerContext& broker, Request<protocol::DescribeDelegationTokenRequest> request) {
+void handleDescribeTokens(BrokerContext& broker, const Request<protocol::DescribeDelegationTokenRequest>& request) {
     protocol::DescribeDelegationTokenResponse response;
     response.errorCode = protocol::code(tokenRequestError(broker, request.origin()));
     if (response.errorCode != 0)

@@ -210,9 +210,9 @@ void admit(const BrokerContext& broker, const Access& access, SessionPartition& 
     const auto* topic = ids ? broker.image->topic(key.topicId) : broker.image->topic(key.topic);
     const bool follower = replica >= 0;
     KafkaError refused = KafkaError::None;
-    if (follower && !mayReadAsReplica(broker, access))
-        refused = KafkaError::TopicAuthorizationFailed;
-    else if (!follower && (topic || !ids) && !access.topic(Operation::Read, topic ? topic->name : key.topic))
+    const bool denied = follower ? !mayReadAsReplica(broker, access)
+                                 : (topic || !ids) && !access.topic(Operation::Read, topic ? topic->name : key.topic);
+    if (denied)
         refused = KafkaError::TopicAuthorizationFailed;
     else if (!topic)
         refused = ids ? KafkaError::UnknownTopicId : KafkaError::UnknownTopicOrPartition;

@@ -177,31 +177,33 @@ public:
     };
 
     /// Versions default to what the message declares (4.4.0's); narrow them where a version is not served.
+    /// A handler takes its request by value if it moves it, and by const reference otherwise.
     template <class Message>
     void add(void (*handler)(BrokerContext&, Request<Message>), Role role = Role::Broker,
              std::int16_t minVersion = Message::kMinVersion, std::int16_t maxVersion = Message::kMaxVersion) {
-        Entry entry;
-        entry.minVersion = minVersion;
-        entry.maxVersion = maxVersion;
-        entry.handle = handlerOf(handler);
-        set(role, Message::kApiKey, std::move(entry));
+        serve(role, Message::kApiKey, handlerOf<Message>(handler), minVersion, maxVersion);
+    }
+    template <class Message>
+    void add(void (*handler)(BrokerContext&, const Request<Message>&), Role role = Role::Broker,
+             std::int16_t minVersion = Message::kMinVersion, std::int16_t maxVersion = Message::kMaxVersion) {
+        serve(role, Message::kApiKey, handlerOf<Message>(handler), minVersion, maxVersion);
     }
     /// Answered by the active controller: the handler serves the controller listener, broker listeners forward to it.
     template <class Message>
     void addForwarded(void (*handler)(BrokerContext&, Request<Message>), std::int16_t minVersion = Message::kMinVersion,
                       std::int16_t maxVersion = Message::kMaxVersion) {
-        add<Message>(handler, Role::Controller, minVersion, maxVersion);
-        Entry entry;
-        entry.minVersion = minVersion;
-        entry.maxVersion = maxVersion;
-        entry.forwarded = true;
-        set(Role::Broker, Message::kApiKey, std::move(entry));
+        serveOnController(Message::kApiKey, handlerOf<Message>(handler), minVersion, maxVersion);
+    }
+    template <class Message>
+    void addForwarded(void (*handler)(BrokerContext&, const Request<Message>&),
+                      std::int16_t minVersion = Message::kMinVersion, std::int16_t maxVersion = Message::kMaxVersion) {
+        serveOnController(Message::kApiKey, handlerOf<Message>(handler), minVersion, maxVersion);
     }
     /// Of a forwarded key: on a broker listener `handler` comes first, and hands to BrokerContext::controllerGate what is left to do.
     template <class Message>
     void addBeforeForwarding(void (*handler)(BrokerContext&, Request<Message>)) {
         Entry entry = *find(Role::Broker, Message::kApiKey);
-        entry.handle = handlerOf(handler);
+        entry.handle = handlerOf<Message>(handler);
         set(Role::Broker, Message::kApiKey, std::move(entry));
     }
     /// Null when nobody answers this key on such a listener.
@@ -209,14 +211,29 @@ public:
 
 private:
     static constexpr std::size_t kKeys = 128;
-    template <class Message>
-    static HandlerFn handlerOf(void (*handler)(BrokerContext&, Request<Message>)) {
+    template <class Message, class Handler>
+    static HandlerFn handlerOf(Handler handler) {
         return [handler](BrokerContext& broker, RequestContext context) {
             auto message = context.decode<Message>();
             if (!message)
                 return context.refuse(message.error().message);
             handler(broker, Request<Message>(std::move(context), std::move(*message)));
         };
+    }
+    void serve(Role role, std::int16_t apiKey, HandlerFn handle, std::int16_t minVersion, std::int16_t maxVersion) {
+        Entry entry;
+        entry.minVersion = minVersion;
+        entry.maxVersion = maxVersion;
+        entry.handle = std::move(handle);
+        set(role, apiKey, std::move(entry));
+    }
+    void serveOnController(std::int16_t apiKey, HandlerFn handle, std::int16_t minVersion, std::int16_t maxVersion) {
+        serve(Role::Controller, apiKey, std::move(handle), minVersion, maxVersion);
+        Entry entry;
+        entry.minVersion = minVersion;
+        entry.maxVersion = maxVersion;
+        entry.forwarded = true;
+        set(Role::Broker, apiKey, std::move(entry));
     }
     void set(Role role, std::int16_t apiKey, Entry entry);
     std::array<std::array<std::optional<Entry>, kKeys>, 2> m_entries;

@@ -59,13 +59,15 @@ void askAboutReassignments(BrokerContext& broker, const Request<Message>& reques
     });
 }
 
-void handleAlterReassignments(BrokerContext& broker, Request<protocol::AlterPartitionReassignmentsRequest> request) {
+void handleAlterReassignments(BrokerContext& broker,
+                              const Request<protocol::AlterPartitionReassignmentsRequest>& request) {
     if (refusedAsTooLarge(request, copiedNameBytes(request->topics)))
         return;
     askAboutReassignments(broker, request, Operation::Alter, &metadata::QuorumController::alterPartitionReassignments);
 }
 
-void handleListReassignments(BrokerContext& broker, Request<protocol::ListPartitionReassignmentsRequest> request) {
+void handleListReassignments(BrokerContext& broker,
+                             const Request<protocol::ListPartitionReassignmentsRequest>& request) {
     askAboutReassignments(broker, request, Operation::Describe,
                           &metadata::QuorumController::listPartitionReassignments);
 }

@@ -43,7 +43,7 @@ bool admitVoterChange(BrokerContext& broker, const Request<Message>& request,
     return false;
 }
 
-void handleAddRaftVoter(BrokerContext& broker, Request<protocol::AddRaftVoterRequest> request) {
+void handleAddRaftVoter(BrokerContext& broker, const Request<protocol::AddRaftVoterRequest>& request) {
     auto reply = voterChangeReply<protocol::AddRaftVoterResponse>(request);
     if (!admitVoterChange(broker, request, reply))
         return;
@@ -56,7 +56,7 @@ void handleAddRaftVoter(BrokerContext& broker, Request<protocol::AddRaftVoterReq
     broker.raft->addVoter(std::move(voter), request->ackWhenCommitted, std::move(reply));
 }
 
-void handleRemoveRaftVoter(BrokerContext& broker, Request<protocol::RemoveRaftVoterRequest> request) {
+void handleRemoveRaftVoter(BrokerContext& broker, const Request<protocol::RemoveRaftVoterRequest>& request) {
     auto reply = voterChangeReply<protocol::RemoveRaftVoterResponse>(request);
     if (admitVoterChange(broker, request, reply))
         broker.raft->removeVoter({request->voterId, request->voterDirectoryId}, std::move(reply));

@@ -20,7 +20,7 @@ namespace {
 using protocol::KafkaError;
 using UserResult = protocol::DescribeUserScramCredentialsResponse::DescribeUserScramCredentialsResult;
 
-void handleDescribeUsers(BrokerContext& broker, Request<protocol::DescribeUserScramCredentialsRequest> request) {
+void handleDescribeUsers(BrokerContext& broker, const Request<protocol::DescribeUserScramCredentialsRequest>& request) {
     protocol::DescribeUserScramCredentialsResponse response;
     response.errorMessage.reset();
     if (!Access(broker, request.origin()).cluster(Operation::Describe)) {
@@ -69,7 +69,7 @@ void handleDescribeUsers(BrokerContext& broker, Request<protocol::DescribeUserSc
     request.reply(response);
 }
 
-void handleAlterUsers(BrokerContext& broker, Request<protocol::AlterUserScramCredentialsRequest> request) {
+void handleAlterUsers(BrokerContext& broker, const Request<protocol::AlterUserScramCredentialsRequest>& request) {
     if (!Access(broker, request.origin()).cluster(Operation::Alter)) {
         protocol::AlterUserScramCredentialsResponse response;
         std::set<std::string> names;

@@ -99,6 +99,7 @@ void commitVerified(BrokerContext& broker, const Request<TxnOffsetCommitRequest>
             const auto refused = verdicts.front().error;
             if (refused != KafkaError::None) {
                 std::vector<KafkaError> errors;
+                errors.reserve(commit.commit.items.size());
                 for (const auto& item : commit.commit.items)
                     errors.push_back(item.error != groups::GroupError::None ? kafkaError(item.error)
                                      : refused == KafkaError::NotEnoughReplicas
@@ -110,6 +111,7 @@ void commitVerified(BrokerContext& broker, const Request<TxnOffsetCommitRequest>
             broker.groups->commitInTransaction(std::move(commit),
                                                [request](const std::vector<groups::GroupError>& errors) {
                                                    std::vector<KafkaError> codes;
+                                                   codes.reserve(errors.size());
                                                    for (const auto error : errors)
                                                        codes.push_back(kafkaError(error));
                                                    answer(request, codes);

@@ -52,10 +52,9 @@ std::vector<Record> difference(const ConfigResource& resource, const ConfigMap& 
 }
 
 /// A replica is eligible to lead because nothing is committed while too few are in sync. A new min.insync.replicas
-/// may end that, so the partitions it applies to forget their eligible replicas. Those without a leader keep them:
-/// they commit nothing, and need them for their next election.
-void forgetEligibleReplicas(const MetadataImage& image, const ConfigResource& resource, const ConfigMap& before,
-                            const ConfigMap& after, std::vector<Record>& out) {
+/// may end that, so the partitions it applies to forget their eligible replicas.
+void addMinIsrEffects(const MetadataImage& image, const ConfigResource& resource, const ConfigMap& before,
+                      const ConfigMap& after, std::vector<Record>& out) {
     const std::string setting = "min.insync.replicas";
     const auto valueIn = [&](const ConfigMap& map) { return map.contains(setting) ? map.at(setting) : std::string(); };
     if (valueIn(before) == valueIn(after))
@@ -63,15 +62,8 @@ void forgetEligibleReplicas(const MetadataImage& image, const ConfigResource& re
     for (const auto& [name, topic] : image.topics()) {
         const bool applies = resource.type == ResourceType::Topic ? topic->name == resource.name
                                                                   : !image.topicConfig(topic->name, setting);
-        for (std::size_t i = 0; applies && i < topic->partitions.size(); ++i) {
-            if (topic->partitions[i]->isr.empty() || topic->partitions[i]->elr.empty())
-                continue;
-            protocol::PartitionChangeRecord record;
-            record.topicId = topic->id;
-            record.partitionId = static_cast<PartitionIndex>(i);
-            record.eligibleLeaderReplicas = std::vector<NodeId>{};
-            out.emplace_back(std::move(record));
-        }
+        if (applies)
+            forgetEligibleReplicas(*topic, out);
     }
 }
 
@@ -223,7 +215,7 @@ void QuorumController::Impl::incrementalAlterConfigs(const protocol::Incremental
                 return error;
             if (ApiError error = ofTopic ? checkResource(resource) : ApiError{})
                 return error;
-            forgetEligibleReplicas(state(), resource, before, next, records);
+            addMinIsrEffects(state(), resource, before, next, records);
             auto mine = difference(resource, before, next);
             records.insert(records.end(), std::make_move_iterator(mine.begin()), std::make_move_iterator(mine.end()));
             return {};
@@ -276,7 +268,7 @@ void QuorumController::Impl::alterConfigs(const protocol::AlterConfigsRequest& r
                 return error;
             if (ApiError error = ofTopic ? checkResource(resource) : ApiError{})
                 return error;
-            forgetEligibleReplicas(state(), resource, before, next, records);
+            addMinIsrEffects(state(), resource, before, next, records);
             auto mine = difference(resource, before, next);
             records.insert(records.end(), std::make_move_iterator(mine.begin()), std::make_move_iterator(mine.end()));
             return {};

@@ -65,15 +65,7 @@ void QuorumController::Impl::addElrSettings(Records& out) const {
     // While the feature was off, records may have been committed without the replicas that were eligible before.
     if (state().feature(kElrVersionFeature) == 0)
         for (const auto& [name, topic] : state().topics())
-            for (std::size_t i = 0; i < topic->partitions.size(); ++i) {
-                if (topic->partitions[i]->isr.empty() || topic->partitions[i]->elr.empty())
-                    continue;
-                protocol::PartitionChangeRecord record;
-                record.topicId = topic->id;
-                record.partitionId = static_cast<PartitionIndex>(i);
-                record.eligibleLeaderReplicas = std::vector<NodeId>{};
-                out.emplace_back(std::move(record));
-            }
+            forgetEligibleReplicas(*topic, out);
     if (!state().config(ResourceType::Broker, "").contains(std::string(kMinIsr))) {
         const auto given = m_options.staticConfig.find(std::string(kMinIsr));
         out.push_back(minIsrRecord("", given == m_options.staticConfig.end() ? "1" : given->second));

@@ -30,13 +30,21 @@ ApiError prepareCancellation(const PartitionState& partition, PartitionChangeOpt
     if (!partition.reassigning())
         return apiError(KafkaError::NoReassignmentInProgress, "The partition is not being reassigned.");
     const Assignment& original = options.assignment.emplace(cancelReassignment(Assignment::of(partition)));
-    if (!original.retain(partition.isr).empty())
+    if (!original.retain(partition.isr).empty()) {
+        // New replicas that have caught up stay until the log of the only original one is confirmed.
+        if (original.replicas.size() == 1)
+            options.assignment = startReassignment(partition, original.replicas);
         return {};
+    }
     if (options.election != Election::Unclean || original.replicas.empty())
         return apiError(KafkaError::InvalidReplicaAssignment,
                         "None of the original replicas is in sync, so cancelling needs an unclean leader election.");
     const auto eligible = original.retain(partition.elr);
     options.targetIsr = {eligible.empty() ? original.replicas.front() : eligible.front()};
+    if (eligible.empty()) {
+        options.acceptsLoss = true;
+        options.recoveryState = kRecovering; // also if no replica can lead yet
+    }
     return {};
 }
 

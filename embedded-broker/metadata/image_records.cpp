@@ -10,6 +10,8 @@ namespace broker::metadata {
 
 namespace {
 
+constexpr std::uint32_t kUncleanEpochTag = 10'000; ///< far above the tags that Kafka assigns
+
 template <class Record>
 void putEndpoints(Record& record, const std::vector<BrokerEndpoint>& endpoints, const std::map<std::string, FeatureRange>& features) {
     for (const auto& from : endpoints) {
@@ -57,6 +59,11 @@ protocol::PartitionRecord partitionRecord(const Uuid& topic, PartitionIndex inde
         record.eligibleLeaderReplicas = state.elr;
     if (!state.lastKnownElr.empty())
         record.lastKnownElr = state.lastKnownElr;
+    if (state.uncleanEpoch != state.leaderEpoch) {
+        protocol::Writer writer;
+        writer.unsignedVarint(static_cast<std::uint32_t>(state.uncleanEpoch));
+        record.unknownTaggedFields.push_back({kUncleanEpochTag, writer.finishAsSlice()});
+    }
     return record;
 }
 
@@ -157,6 +164,17 @@ std::vector<Record> imageRecords(const MetadataImage& image) {
     for (const auto& [id, token] : image.delegationTokens())
         out.push_back(tokenRecord(id, token));
     return out;
+}
+
+LeaderEpoch uncleanEpochOf(const protocol::PartitionRecord& record) {
+    for (const auto& field : record.unknownTaggedFields) {
+        if (field.tag != kUncleanEpochTag)
+            continue;
+        protocol::Reader reader(field.bytes);
+        if (const auto epoch = static_cast<LeaderEpoch>(reader.unsignedVarint()); reader.ok())
+            return epoch;
+    }
+    return record.leaderEpoch;
 }
 
 } // namespace broker::metadata

@@ -14,4 +14,8 @@ std::vector<Record> imageRecords(const MetadataImage& image);
 [[nodiscard]] Record quotaRecord(const QuotaEntity& entity, const std::string& key, std::optional<double> value);
 [[nodiscard]] Record tokenRecord(const std::string& tokenId, const security::DelegationToken& token);
 
+/// PartitionState::uncleanEpoch, which snapshots keep in a tagged field that other readers ignore. Without that field,
+/// as in a snapshot by Apache Kafka, any election so far may have been unclean.
+[[nodiscard]] LeaderEpoch uncleanEpochOf(const protocol::PartitionRecord& record);
+
 } // namespace broker::metadata

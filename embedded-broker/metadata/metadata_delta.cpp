@@ -1,6 +1,7 @@
 #include "embedded-broker/metadata/metadata_delta.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/metadata/image_records.h"
 #include "embedded-broker/metadata/record.h"
 
 #include <algorithm>
@@ -285,6 +286,7 @@ void MetadataDelta::applyPartition(const protocol::PartitionRecord& r) {
     state->leaderRecoveryState = r.leaderRecoveryState;
     state->leaderEpoch = r.leaderEpoch;
     state->partitionEpoch = r.partitionEpoch;
+    state->uncleanEpoch = uncleanEpochOf(r);
     const auto index = static_cast<std::size_t>(r.partitionId);
     if (index == topic->partitions.size()) {
         topic->partitions.push_back(std::move(state));
@@ -330,6 +332,8 @@ void MetadataDelta::applyPartitionChange(const protocol::PartitionChangeRecord& 
         state->leader = r.leader;
         ++state->leaderEpoch;
     }
+    if (state->leaderRecoveryState == kRecovering && !state->recoversFromAllReplicas())
+        state->uncleanEpoch = state->leaderEpoch;
     ++state->partitionEpoch;
     slot = std::move(state);
     m_changedPartitions[r.topicId].push_back(r.partitionId);

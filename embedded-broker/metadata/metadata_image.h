@@ -45,7 +45,15 @@ struct PartitionState {
     std::int8_t leaderRecoveryState = kRecovered;
     LeaderEpoch leaderEpoch = 0;
     std::int32_t partitionEpoch = 0;
+    /// No election after this leader epoch accepted a loss of committed records. It is derived from the changes, and
+    /// is too high rather than too low where they are not known (image_records.h).
+    LeaderEpoch uncleanEpoch = 0;
 
+    /// The last known leader was elected and nobody has accepted a loss, so the logs of all replicas count.
+    /// `lastKnownElr` stays set until that recovery ends; an unclean election clears it.
+    [[nodiscard]] bool recoversFromAllReplicas() const {
+        return leaderRecoveryState == kRecovering && !lastKnownElr.empty();
+    }
     [[nodiscard]] bool hasReplica(NodeId node) const;
     [[nodiscard]] bool inIsr(NodeId node) const;
     [[nodiscard]] bool reassigning() const { return !addingReplicas.empty() || !removingReplicas.empty(); }

@@ -12,6 +12,7 @@ struct Chosen {
     NodeId leader = kNoLeader;
     bool fromElr = false;
     bool unclean = false;
+    bool lastKnown = false;
 };
 
 Chosen chooseLeader(const PartitionState& partition, const std::vector<NodeId>& isr, const PartitionChangeOptions& options) {
@@ -34,7 +35,7 @@ Chosen chooseLeader(const PartitionState& partition, const std::vector<NodeId>& 
         if (isr.empty() && partition.elr.empty() && partition.lastKnownElr.size() == 1 &&
             options.mayLead(partition.lastKnownElr.front()) &&
             (options.election == Election::Unclean || std::ranges::none_of(partition.replicas, down)))
-            return {partition.lastKnownElr.front(), false, true};
+            return {partition.lastKnownElr.front(), false, true, true};
     }
     if (options.election == Election::Unclean)
         for (const NodeId node : partition.replicas)
@@ -65,7 +66,11 @@ std::optional<protocol::PartitionChangeRecord> changeLeaderAndIsr(const Uuid& to
     if (isr.empty() && !options.elrEnabled)
         isr = partition.isr; // the last in-sync replica is never forgotten
 
-    if (chosen.leader != partition.leader) {
+    const bool lossAccepted =
+        options.acceptsLoss || (chosen.unclean && (!chosen.lastKnown || options.election == Election::Unclean));
+
+    // An unclean election starts an epoch even if the leader stays, because followers know it by that epoch.
+    if (chosen.leader != partition.leader || chosen.unclean) {
         record.leader = chosen.leader;
         changed = true;
     }
@@ -104,6 +109,9 @@ std::optional<protocol::PartitionChangeRecord> changeLeaderAndIsr(const Uuid& to
             if (isr.empty() && lastKnown.empty() && elr.empty() && !partition.isr.empty())
                 lastKnown = {partition.isr.front()};
         }
+        const bool recoveryGoesOn = partition.recoversFromAllReplicas() && options.recoveryState != kRecovered;
+        if ((chosen.lastKnown || recoveryGoesOn) && !lossAccepted && lastKnown.empty() && partition.replicas.size() > 1)
+            lastKnown = chosen.leader == kNoLeader ? partition.lastKnownElr : std::vector{chosen.leader};
         if (elr != partition.elr) {
             record.eligibleLeaderReplicas = elr;
             changed = true;
@@ -112,6 +120,8 @@ std::optional<protocol::PartitionChangeRecord> changeLeaderAndIsr(const Uuid& to
             record.lastKnownElr = lastKnown;
             changed = true;
         }
+    } else if (chosen.unclean && !partition.lastKnownElr.empty()) {
+        record.lastKnownElr.emplace(); // left from a time with the feature
     }
     if (!changed)
         return std::nullopt;
@@ -165,10 +175,25 @@ std::optional<protocol::PartitionChangeRecord> changePartition(const Uuid& topic
         const Assignment wanted = options.assignment.value_or(current);
         auto isr = options.targetIsr;
         std::erase_if(isr, [&](NodeId node) { return options.uncleanReplicas.contains(node); });
-        if (const Assignment next = completeReassignment(wanted, isr).value_or(wanted); next != current)
+        const NodeId survivor = soleSurvivor(wanted, isr);
+        const bool mayComplete = survivor == kNoNode || options.confirmedReplicas.contains(survivor);
+        if (const Assignment next = mayComplete ? completeReassignment(wanted, isr).value_or(wanted) : wanted;
+            next != current)
             return changeReplicas(topicId, index, partition, next, options);
     }
     return changeLeaderAndIsr(topicId, index, partition, options);
+}
+
+void forgetEligibleReplicas(const TopicImage& topic, std::vector<Record>& out) {
+    for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
+        if (topic.partitions[i]->isr.empty() || topic.partitions[i]->elr.empty())
+            continue;
+        protocol::PartitionChangeRecord record;
+        record.topicId = topic.id;
+        record.partitionId = static_cast<PartitionIndex>(i);
+        record.eligibleLeaderReplicas.emplace();
+        out.emplace_back(std::move(record));
+    }
 }
 
 namespace {

@@ -29,6 +29,7 @@ struct PartitionChangeOptions {
     std::int32_t minIsr = 1;
     bool elrEnabled = true;            ///< eligible.leader.replicas (KIP-966)
     std::set<NodeId> uncleanReplicas;  ///< came back without their last records: never in sync, never eligible
+    std::set<NodeId> confirmedReplicas; ///< the leader has seen all committed records there since their last start
     std::optional<std::int8_t> recoveryState;
     std::optional<Assignment> assignment;         ///< starts or cancels a reassignment
     std::function<Uuid(NodeId)> defaultDirectory; ///< of a new replica; unassigned without it
@@ -39,6 +40,10 @@ struct PartitionChangeOptions {
 /// it.
 std::optional<protocol::PartitionChangeRecord> changePartition(const Uuid& topicId, PartitionIndex index, const PartitionState& partition,
                                                                const PartitionChangeOptions& options);
+
+/// For when records may be committed without the eligible replicas. Partitions without a leader keep theirs: they
+/// commit nothing, and need them for their next election.
+void forgetEligibleReplicas(const TopicImage& topic, std::vector<Record>& out);
 
 /// By broker. Brokers that are not listed count as one more rack.
 using Racks = std::map<NodeId, std::string>;

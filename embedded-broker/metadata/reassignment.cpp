@@ -47,6 +47,14 @@ std::optional<Assignment> completeReassignment(const Assignment& current, const 
     return done;
 }
 
+NodeId soleSurvivor(const Assignment& current, const std::vector<NodeId>& isr) {
+    if (current.removing.empty())
+        return kNoNode;
+    const auto done = completeReassignment(current, isr);
+    const auto staying = done ? done->retain(isr) : std::vector<NodeId>{};
+    return staying.size() == 1 ? staying.front() : kNoNode;
+}
+
 Assignment cancelReassignment(const Assignment& current) {
     return {.replicas = without(current.replicas, current.adding)};
 }

@@ -30,6 +30,9 @@ struct Assignment {
 [[nodiscard]] Assignment startReassignment(const PartitionState& partition, const std::vector<NodeId>& target);
 /// Nothing while there is no reassignment, or while this in-sync set cannot do without the removing replicas.
 [[nodiscard]] std::optional<Assignment> completeReassignment(const Assignment& current, const std::vector<NodeId>& isr);
+/// The only in-sync replica that would be left if the reassignment removed replicas now, else kNoNode. It may have
+/// restarted on an older copy of its disk, so the reassignment waits until the leader confirms its log.
+[[nodiscard]] NodeId soleSurvivor(const Assignment& current, const std::vector<NodeId>& isr);
 [[nodiscard]] Assignment cancelReassignment(const Assignment& current);
 
 } // namespace broker::metadata

@@ -126,7 +126,9 @@ std::optional<IsrProposal> IsrCore::pending() const {
     IsrProposal proposal{m_facts.leaderEpoch, m_facts.partitionEpoch, {}};
     for (const NodeId member : *m_pending) {
         const auto it = m_replicas.find(member);
-        proposal.isr.emplace_back(member, member == m_self ? m_selfEpoch : it == m_replicas.end() ? -1 : it->second.brokerEpoch);
+        const bool unconfirmed = m_facts.reassigning && contains(m_facts.isr, member) && !hasAllCommitted(member);
+        const BrokerEpoch epoch = it == m_replicas.end() || unconfirmed ? -1 : it->second.brokerEpoch;
+        proposal.isr.emplace_back(member, member == m_self ? m_selfEpoch : epoch);
     }
     return proposal;
 }
@@ -148,7 +150,22 @@ std::optional<IsrProposal> IsrCore::nextExpansion(Offset highWatermark, Instant 
         if (progress.endOffset >= 0 && caughtUp(progress, now))
             if (auto proposal = expansion(replica, highWatermark))
                 return proposal;
-    return std::nullopt;
+    return confirmation();
+}
+
+bool IsrCore::hasAllCommitted(NodeId replica) const {
+    const auto* known = progress(replica);
+    return replica == m_self || (known != nullptr && known->endOffset >= std::max(m_highWatermark, m_epochStart));
+}
+
+std::optional<IsrProposal> IsrCore::confirmation() {
+    const NodeId survivor = m_facts.soleSurvivor;
+    if (m_pending || survivor == kNoNode || !contains(m_facts.isr, survivor) || !hasAllCommitted(survivor))
+        return std::nullopt;
+    if (const auto* known = progress(survivor);
+        known != nullptr && (known->brokerEpoch < 0 || !m_eligible(survivor, known->brokerEpoch)))
+        return std::nullopt; // it has restarted since that fetch
+    return propose(m_facts.isr);
 }
 
 std::optional<IsrProposal> IsrCore::shrinking(Instant now) {

@@ -29,6 +29,10 @@ struct PartitionFacts {
     std::vector<NodeId> isr;
     bool recovering = false; ///< LeaderRecoveryState 1: the leader was elected uncleanly
     std::vector<NodeId> elr = {}; ///< eligible leader replicas: not in sync, but they have all committed records
+    bool lossless = false;        ///< while `recovering`: the last known leader was elected, and nobody accepted a loss
+    LeaderEpoch uncleanEpoch = kNoEpoch; ///< no later election accepted a loss of committed records
+    NodeId soleSurvivor = kNoNode;       ///< a reassignment completes once the leader confirms this replica's log
+    bool reassigning = false;
     bool operator==(const PartitionFacts&) const = default;
 };
 
@@ -36,6 +40,7 @@ struct IsrProposal {
     LeaderEpoch leaderEpoch = kNoEpoch;
     std::int32_t partitionEpoch = -1;
     /// With the broker epoch that each fetches under (KIP-903): the controller refuses a member that restarted since.
+    /// During a reassignment, a member that is not known to have all committed records goes without its epoch.
     std::vector<std::pair<NodeId, BrokerEpoch>> isr;
     /// The leader gives up its role: to the one replica in `isr`, or to nobody (log_comparison.h).
     bool yields = false;
@@ -77,6 +82,7 @@ public:
     bool update(const PartitionFacts& facts);
 
     void setLocalEnd(Offset synced, Offset logEnd);
+    void setHighWatermark(Offset offset) { m_highWatermark = offset; }
     /// A follower asked for data from `offset` (so: holds everything below, synced). False = a stale broker epoch: answer
     /// NOT_LEADER_OR_FOLLOWER and forget it.
     bool fetched(NodeId replica, BrokerEpoch epoch, Offset offset, Offset logStart, Instant now);
@@ -97,6 +103,8 @@ public:
     /// Somebody who keeps up and was kept out, by another proposal or a fence that is gone, may join now? Who waits in a long poll says nothing
     /// for a while.
     [[nodiscard]] std::optional<IsrProposal> nextExpansion(Offset highWatermark, Instant now);
+    /// The unchanged in-sync set, once `soleSurvivor` is known to have all committed records.
+    [[nodiscard]] std::optional<IsrProposal> confirmation();
     /// Members that lag for too long may go?
     [[nodiscard]] std::optional<IsrProposal> shrinking(Instant now);
     /// Again, after AlterIsrResult::Retry.
@@ -115,6 +123,7 @@ public:
 
 private:
     [[nodiscard]] bool caughtUp(const ReplicaProgress& progress, Instant now) const;
+    [[nodiscard]] bool hasAllCommitted(NodeId replica) const;
     [[nodiscard]] IsrProposal propose(std::vector<NodeId> isr);
     void takeReplicas();
 
@@ -128,6 +137,7 @@ private:
     Offset m_localSynced = 0;
     Offset m_logEnd = 0;
     Offset m_epochStart = 0;
+    Offset m_highWatermark = 0;
 };
 
 } // namespace broker::replication

@@ -45,12 +45,15 @@ LogComparison::Decision LogComparison::decide(const PartitionFacts& facts, const
     }
     if (anySilent && !overdue && (strict || !anyHeard))
         return {Step::Wait};
+    const bool lossAccepted = facts.recovering && !facts.lossless;
+    // This comes before a handover, because a successor that has not restarted would lead without comparing.
+    if (needsAll && !lossAccepted && down != kNoNode)
+        return {Step::Resign, down};
     if (best != kNoNode)
         return {Step::HandOver, best};
-    // After an unclean election nobody waits: it was asked for, or the controller has waited for all replicas.
-    if (!strict || facts.recovering || (anyHeard && !needsAll))
+    if (!strict || lossAccepted || (anyHeard && !needsAll))
         return {Step::Lead};
-    if (anySilent)
+    if (anySilent && !facts.recovering)
         return {Step::Wait};
     return down == kNoNode ? Decision{Step::Lead} : Decision{Step::Resign, down};
 }

@@ -1,5 +1,7 @@
 #include "embedded-broker/replication/metadata_changes.h"
 
+#include "embedded-broker/metadata/reassignment.h"
+
 namespace broker::replication {
 
 namespace {
@@ -15,6 +17,11 @@ PartitionChange changeOf(NodeId self, const metadata::TopicImage& topic, Partiti
     change.facts.isr = state.isr;
     change.facts.elr = state.elr;
     change.facts.recovering = state.leaderRecoveryState != metadata::kRecovered;
+    change.facts.lossless = state.recoversFromAllReplicas();
+    change.facts.uncleanEpoch = state.uncleanEpoch;
+    change.facts.reassigning = state.reassigning();
+    if (state.reassigning())
+        change.facts.soleSurvivor = metadata::soleSurvivor(metadata::Assignment::of(state), state.isr);
     const Uuid directory = state.directoryOf(self);
     if (directory > reservedUuid(99)) // below are the reserved ones: unassigned, lost, migrating
         change.directoryId = directory;

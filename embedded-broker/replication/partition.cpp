@@ -49,6 +49,7 @@ void Partition::lead(const PartitionFacts& facts) {
     m_isr.setSelfEpoch(m_seams.selfEpoch());
     m_isr.lead(facts, end, m_seams.scheduler.now());
     m_isr.setLocalEnd(m_log->syncedEndOffset(), end);
+    m_isr.setHighWatermark(m_highWatermark);
     m_log->assignEpochStart(facts.leaderEpoch, end);
     m_role = Role::Leader;
     m_refusedTruncation = false;
@@ -56,6 +57,7 @@ void Partition::lead(const PartitionFacts& facts) {
               facts.leaderEpoch, end, m_highWatermark, facts.isr.size());
     advance();
     watchLag();
+    send(m_isr.confirmation());
     // Fetches that wait here carry the old epoch.
     tell(Notice::Now, Notice::Now);
 }
@@ -64,11 +66,12 @@ void Partition::follow(const PartitionFacts& facts) {
     const bool wasLeader = m_role == Role::Leader;
     const bool newEpoch = facts.leaderEpoch != m_isr.facts().leaderEpoch;
     m_role = Role::Follower;
-    m_refusedTruncation = m_refusedTruncation && !facts.recovering;
     if (wasLeader || newEpoch)
         m_isr.lead(facts, m_log->logEndOffset(), m_seams.scheduler.now());
     else
         m_isr.update(facts);
+    if (countedOn())
+        m_countedOnIn = leaderEpoch();
     if (wasLeader || newEpoch) {
         failWaiters(ReplicaError::NotLeaderOrFollower);
         tell(Notice::Now, Notice::Now);
@@ -231,6 +234,7 @@ void Partition::advance() {
 
 void Partition::setHighWatermark(Offset offset) {
     m_highWatermark = offset;
+    m_isr.setHighWatermark(offset);
     m_log->setHighWatermark(offset);
 }
 
@@ -282,6 +286,7 @@ ReplicaError Partition::followerFetched(const FetchParams& params, const FetchEn
         return ReplicaError::NotLeaderOrFollower;
     advance();
     send(m_isr.expansion(params.replica, m_highWatermark));
+    send(m_isr.confirmation());
     if (!m_deletions.empty())
         settleDeletions();
     watchLag();
@@ -442,19 +447,33 @@ void Partition::takeLeaderOffsets(Offset highWatermark, Offset logStart) {
     tell(Notice::Now, Notice::Now); // those who read from this follower
 }
 
+bool Partition::countedOn() const {
+    return std::ranges::count(facts().isr, m_seams.self) > 0 || std::ranges::count(facts().elr, m_seams.self) > 0;
+}
+
 bool Partition::refusesTruncation(Offset offset, Offset leaderCommitted) {
-    if (offset >= m_highWatermark)
+    const bool lossAccepted = std::max(m_log->latestEpoch(), m_countedOnIn) < facts().uncleanEpoch;
+    if (offset >= m_highWatermark || lossAccepted)
         return m_refusedTruncation = false;
-    const bool countedOn =
-        std::ranges::count(facts().isr, m_seams.self) > 0 || std::ranges::count(facts().elr, m_seams.self) > 0;
-    // A leader that has as many records only disagrees about their epochs, and sends the same ones again.
-    if (countedOn && leaderCommitted < m_highWatermark && !std::exchange(m_refusedTruncation, true))
-        log::notice(
-            kLog,
-            "{}-{}: leader {} lacks the committed records from offset {} to {}. This broker keeps them and no "
-            "longer follows. Copy its directory if you need them; a restart, once it is out of sync, drops them.",
-            m_tp.topic, m_tp.partition, facts().leader, offset, m_highWatermark);
-    return m_refusedTruncation;
+    if (m_refusedTruncation)
+        return true;
+    if (leaderCommitted >= m_highWatermark) {
+        // No checksum covers a batch's epoch. If the logs differ in one batch only, a flipped bit explains that, and
+        // the leader sends the same records again.
+        const Offset from = std::max(offset, m_log->logStartOffset());
+        if (from >= m_highWatermark)
+            return false;
+        const auto first = m_log->read(from, 1, m_highWatermark, true);
+        if (first && first->checking)
+            return true; // until the fetcher asks again
+        if (!first || first->bytes == 0 || first->endOffset >= m_highWatermark)
+            return false;
+    }
+    log::notice(kLog,
+                "{}-{}: leader {} lacks the committed records from offset {} to {}. This broker keeps them and no "
+                "longer follows. To go on, stop it, move the partition's directory elsewhere and start it again.",
+                m_tp.topic, m_tp.partition, facts().leader, offset, m_highWatermark);
+    return m_refusedTruncation = true;
 }
 
 Result<void> Partition::truncate(Offset offset) {

@@ -114,8 +114,7 @@ public:
     /// What the leader said in a fetch answer, after its records were appended.
     void takeLeaderOffsets(Offset highWatermark, Offset logStart);
     /// Whether it refuses to truncate to `offset` for a leader whose committed records end at `leaderCommitted` at
-    /// most. An unclean election leaves no other replica in sync or eligible, so one that still is has no reason to
-    /// drop committed records; once it has refused, it does so until such an election.
+    /// most. It drops committed records only for an unclean election that is newer than its log.
     [[nodiscard]] bool refusesTruncation(Offset offset, Offset leaderCommitted);
     /// Cuts the log to `offset`; the high watermark follows it down.
     Result<void> truncate(Offset offset);
@@ -135,6 +134,8 @@ private:
 
     std::expected<storage::AppendInfo, AppendOutcome> append(const Slice& records,
                                                              const storage::AppendOptions& options, bool all);
+    /// In sync or eligible. An unclean election leaves no replica but the leader so.
+    [[nodiscard]] bool countedOn() const;
     void onSynced(Offset end);
     void advance();
     void setHighWatermark(Offset offset);
@@ -165,6 +166,7 @@ private:
     Offset m_reportedLogStart = kNoOffset; ///< the log's start that they know of
     Throttled m_throttled;
     Doubt m_doubt = Doubt::None;
+    LeaderEpoch m_countedOnIn = kNoEpoch; ///< the latest epoch in which it followed and was counted on
     bool m_refusedTruncation = false;
     bool m_lagWatched = false;
     bool m_expansionDue = false; ///< the controller refused one, and a timer will propose it again

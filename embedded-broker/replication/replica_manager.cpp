@@ -279,6 +279,7 @@ void ReplicaManager::fetch(FetchParams params, std::vector<FetchEntry> entries, 
     }
     fetch(params, set, [done = std::move(done)](FetchSet& all) mutable {
         std::vector<FetchOutcome> outcomes;
+        outcomes.reserve(all.looks.size());
         for (auto& look : all.looks)
             outcomes.push_back(std::move(look.outcome));
         done(std::move(outcomes));

@@ -38,11 +38,11 @@ std::size_t editDistance(std::string_view a, std::string_view b) {
 }
 
 /// The setting that says what this one does: itself, or the one of a topic or broker with the same meaning.
-const Setting& described(const Setting& setting) {
+const Setting* described(const Setting& setting) {
     if (!setting.description.empty())
-        return setting;
+        return &setting;
     const Setting* other = setting.broker.empty() ? givenBy(setting.name) : find(Scope::Broker, setting.broker);
-    return other == nullptr ? setting : *other;
+    return other == nullptr ? &setting : other;
 }
 
 } // namespace
@@ -80,14 +80,14 @@ const Setting* givenBy(std::string_view brokerName) {
 }
 
 std::string description(const Setting& setting) {
-    const Setting& other = described(setting);
+    const Setting& other = *described(setting);
     if (&other == &setting || !setting.broker.empty())
         return std::string(other.description);
     return fmt::format("The default of {} for topics. {}", other.name, other.description);
 }
 
 std::string_view withoutEffect(const Setting& setting) {
-    return described(setting).withoutEffect;
+    return described(setting)->withoutEffect;
 }
 
 std::string documentation(const Setting& setting) {

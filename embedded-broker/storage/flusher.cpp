@@ -272,13 +272,11 @@ void Flusher::turn() {
     for (auto& log : std::exchange(m_queue, {})) {
         log->queued = false;
         const bool waits = log->progress.durable() < log->logEnd || log->progress.barrierNeeded();
-        if (log->retired) {
+        if (log->retired || log->full) {
             if (!log->full && laneMayRun(*log))
                 startLane(*log, false);
             else
-                enqueue(*log);
-        } else if (log->full) {
-            enqueue(*log); // also when the journal has it all: retryFull() looks for it here
+                enqueue(*log); // a full one also when the journal has it all: retryFull() looks for it here
         } else if (!waits) {
             continue;
         } else if (!m_context->synced && !log->metadataLog()) {

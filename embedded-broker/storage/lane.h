@@ -17,8 +17,8 @@
 
 namespace broker::storage {
 
-/// A segment's file, opened when first needed, and each time anew while descriptors are scarce.
-/// Any thread; the mutex guards the handle.
+/// The file of a segment. It is opened on first use and normally stays open; when file descriptors are scarce, it is
+/// closed after each use. Any thread may use it, because the mutex guards the handle.
 class SegmentFile {
 public:
     SegmentFile(Disk& disk, std::string path, bool isNew) : m_disk(disk), m_path(std::move(path)), m_new(isNew) {}

@@ -266,7 +266,8 @@ Result<void> run(const Options& options) {
     node.onReady([&] {
         if (options.changedSettingsFile.empty())
             return parent.ready();
-        enforcing = std::jthread([&] { // the loop must go on: this node may be the controller
+        // This blocks until the controller answers. It needs its own thread, because this node may be the controller.
+        enforcing = std::jthread([&] {
             if (const auto enforced = tools::enforceSettings(*config, *disk, options.changedSettingsFile); enforced)
                 ::unlink(options.changedSettingsFile.c_str());
             else

@@ -201,6 +201,7 @@ std::vector<TransactionError> TransactionShard::verify(const std::string& id, co
     const TransactionError error = it == m_entries.end() ? TransactionError::InvalidProducerIdMapping
                                                          : transactions::verify(it->second->now, producer);
     std::vector<TransactionError> errors;
+    errors.reserve(partitions.size());
     for (const auto& tp : partitions)
         errors.push_back(error != TransactionError::None || it->second->now.partitions.contains(tp)
                              ? error

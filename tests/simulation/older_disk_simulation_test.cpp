@@ -4,6 +4,7 @@
 //
 //   SAMSA_OLDER_SEEDS, SAMSA_OLDER_FIRST, SAMSA_OLDER_SEED  as sim_seeds.h says
 
+#include "tests/support/simulation/sim_operator.h"
 #include "tests/support/simulation/sim_seeds.h"
 #include "tests/support/simulation/sim_troubles.h"
 #include "tests/support/test_registry.h"
@@ -117,7 +118,8 @@ std::string simulateSetback(std::uint64_t seed) {
     return problem.empty() ? problem : fmt::format("{} (setback {} of node {})", problem, seed % 4, victim);
 }
 
-/// Node 3 is down while 1 and 2 go on, so that only node 2 has the latest metadata and records in the end.
+/// Nodes 1 and 2 take writes while node 3 is down. Node 1 then returns to an older copy of its disk, which leaves node
+/// 2 as the only one with the latest metadata and records. Node 2 starts last.
 std::string simulateOlderMajority(std::uint64_t seed) {
     SimCluster cluster(seed, threePartitions());
     if (auto problem = comeUp(cluster); !problem.empty())
@@ -136,6 +138,7 @@ std::string simulateOlderMajority(std::uint64_t seed) {
     return goesOnWithEverything(cluster);
 }
 
+/// Node 1 returns to an older copy of its disk and only one other node starts. The two must accept writes again.
 std::string simulateMissingNode(std::uint64_t seed) {
     SimCluster cluster(seed, threePartitions());
     if (auto problem = comeUp(cluster); !problem.empty())
@@ -150,8 +153,33 @@ std::string simulateMissingNode(std::uint64_t seed) {
     cluster.start(1);
     cluster.start(2 + static_cast<int>(seed % 2));
     if (!acknowledgeSome(cluster, 6))
-        return "two of three nodes do not go on: " + cluster.violation();
+        return "nothing is acknowledged with two of three nodes running: " + cluster.violation();
     return cluster.verify(seconds(30));
+}
+
+/// Every partition is reassigned to node 1 alone while that node restarts on an older copy of its disk.
+std::string simulateShrinkingToOlderNode(std::uint64_t seed) {
+    SimCluster cluster(seed, threePartitions());
+    if (auto problem = comeUp(cluster); !problem.empty())
+        return problem;
+    if (!acknowledgeSome(cluster, 6))
+        return "nothing is acknowledged";
+    const auto older = copyOf(cluster.disk(1));
+    if (!acknowledgeSome(cluster, 12))
+        return "nothing is acknowledged";
+    killEveryNode(cluster);
+    restore(cluster.disk(1), older);
+    for (int node = 1; node <= cluster.nodeCount(); ++node)
+        cluster.start(node);
+    SimOperator admin(cluster);
+    for (int attempt = 0; attempt < 100; ++attempt) {
+        for (int partition = 0; partition < cluster.partitions(); ++partition)
+            admin.reassign(1 + attempt % 3, partition, std::vector<NodeId>{1});
+        cluster.run(milliseconds(10));
+    }
+    if (!admin.awaitReassignments(seconds(20)))
+        return "a reassignment does not complete: " + cluster.violation();
+    return goesOnWithEverything(cluster);
 }
 
 } // namespace
@@ -166,6 +194,11 @@ private slots:
 
     void anOlderVoterDoesNotElectALaggingOne() {
         const auto seeds = runSeeds(QStringLiteral("SAMSA_OLDER"), 20, simulateOlderMajority);
+        QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
+    }
+
+    void aReassignmentToAnOlderNodeLosesNothing() {
+        const auto seeds = runSeeds(QStringLiteral("SAMSA_OLDER"), 20, simulateShrinkingToOlderNode);
         QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
     }
 

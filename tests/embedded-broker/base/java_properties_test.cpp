@@ -25,8 +25,8 @@ private slots:
     void readsAsJava_data() {
         QTest::addColumn<std::string>("text");
         QTest::addColumn<Pairs>("pairs");
-        const auto row = [](const char* name, std::string text, Pairs pairs) {
-            QTest::newRow(name) << std::move(text) << std::move(pairs);
+        const auto row = [](const char* name, const std::string& text, const Pairs& pairs) {
+            QTest::newRow(name) << text << pairs;
         };
         row("separators", "a=1\nb:2\nc 3\nd\t=\t4\ne = = 5\nf : = 6\ng  =7",
             {{"a", "1"}, {"b", "2"}, {"c", "3"}, {"d", "4"}, {"e", "= 5"}, {"f", "= 6"}, {"g", "7"}});

@@ -507,7 +507,7 @@ private slots:
         const std::vector<std::function<void(GroupCoordinator&)>> ways = {
             [](auto& coordinator) { coordinator.deleteGroup("g", [](GroupError) {}); },
             [](auto& coordinator) {
-                coordinator.deleteOffsets("g", {{"t", 0}}, [](GroupError, std::vector<GroupError>) {});
+                coordinator.deleteOffsets("g", {{"t", 0}}, [](GroupError, const std::vector<GroupError>&) {});
             },
             [](auto& coordinator) { coordinator.topicsDeleted({"t"}); },
         };

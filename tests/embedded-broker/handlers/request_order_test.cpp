@@ -46,6 +46,7 @@ private slots:
         int gone = 0;
         auto first = order.enter({{{"t", 0}, 1}});
         std::vector<RequestOrder::Turn> turns;
+        turns.reserve(100'000);
         for (int i = 0; i < 100'000; ++i)
             turns.push_back(order.enter({{{"t", 0}, 1}}));
         for (auto& turn : turns)

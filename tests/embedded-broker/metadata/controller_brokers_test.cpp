@@ -1,6 +1,9 @@
+#include "embedded-broker/metadata/image_records.h"
 #include "embedded-broker/metadata/leader_yield.h"
 #include "embedded-broker/protocol/messages/allocate_producer_ids_request.h"
 #include "embedded-broker/protocol/messages/allocate_producer_ids_response.h"
+#include "embedded-broker/protocol/messages/alter_partition_reassignments_request.h"
+#include "embedded-broker/protocol/messages/alter_partition_reassignments_response.h"
 #include "embedded-broker/protocol/messages/alter_partition_request.h"
 #include "embedded-broker/protocol/messages/alter_partition_response.h"
 #include "embedded-broker/protocol/messages/controller_registration_request.h"
@@ -64,6 +67,23 @@ protocol::AlterPartitionResponse alterIsr(SimController& sim, NodeId leader, con
 }
 
 int errorOf(const protocol::AlterPartitionResponse& response) { return response.topics.front().partitions.front().errorCode; }
+
+/// Without `replicas`: cancels.
+void reassignOrders(SimController& sim, std::optional<std::vector<NodeId>> replicas) {
+    protocol::AlterPartitionReassignmentsRequest request;
+    auto& topic = request.topics.emplace_back();
+    topic.name = "orders";
+    topic.partitions.emplace_back().replicas = std::move(replicas);
+    sim.ask<protocol::AlterPartitionReassignmentsResponse>(
+        [&](auto reply) { sim.controller().alterPartitionReassignments(request, reply); });
+}
+
+void electUncleanly(SimController& sim) {
+    protocol::ElectLeadersRequest election;
+    election.topicPartitions.reset();
+    election.electionType = 1;
+    sim.ask<protocol::ElectLeadersResponse>([&](auto reply) { sim.controller().electLeaders(election, 2, reply); });
+}
 
 } // namespace
 
@@ -319,6 +339,76 @@ private slots:
         QCOMPARE(sim.image().partition(topic, 0)->leader, 1);
     }
 
+    void theLastKnownLeaderWaitsAgainUntilItRecoversOrALossIsAccepted() {
+        for (const bool givenUp : {false, true}) {
+            SimController sim;
+            for (const NodeId id : {1, 2})
+                sim.join(id);
+            const Uuid topic = createTopic(sim, "orders", {1, 2});
+            const auto now = [&] { return *sim.image().partition(topic, 0); };
+            alterIsr(sim, 1, topic, {1});
+            sim.join(1, 2, -1);
+            QVERIFY(now().leader == 1 && now().recoversFromAllReplicas());
+            sim.heartbeat(2, false, true);
+            alterIsr(sim, 1, topic, {}, {}, {}, kYielding);
+            QCOMPARE(now().leader, kNoLeader);
+            if (givenUp)
+                electUncleanly(sim);
+            sim.heartbeat(2);
+            QCOMPARE(now().leader, 1);
+            QCOMPARE(now().recoversFromAllReplicas(), !givenUp);
+            alterIsr(sim, 1, topic, {1, 2});
+            QVERIFY(now().leaderRecoveryState == kRecovered && now().lastKnownElr.empty());
+            QCOMPARE(now().uncleanEpoch, givenUp ? now().leaderEpoch : 0);
+        }
+    }
+
+    void anUncleanElectionIsRememberedAfterTheRecoveryAndInSnapshots() {
+        SimController sim;
+        for (const NodeId id : {1, 2})
+            sim.join(id);
+        const Uuid topic = createTopic(sim, "orders", {1, 2});
+        alterIsr(sim, 1, topic, {1});
+        sim.heartbeat(1, false, true);
+        electUncleanly(sim);
+        const LeaderEpoch unclean = sim.image().partition(topic, 0)->leaderEpoch;
+        alterIsr(sim, 2, topic, {2});
+        sim.heartbeat(2, false, true);
+        sim.heartbeat(2);
+        const PartitionState later = *sim.image().partition(topic, 0);
+        QVERIFY(unclean > 0 && later.leaderEpoch > unclean);
+        QCOMPARE(later.uncleanEpoch, unclean);
+
+        std::optional<protocol::PartitionRecord> stored;
+        for (const auto& record : imageRecords(sim.image()))
+            if (std::holds_alternative<protocol::PartitionRecord>(record.body))
+                stored = std::get<protocol::PartitionRecord>(decodeRecord(encodeRecord(record)).value().body);
+        QCOMPARE(uncleanEpochOf(stored.value()), unclean);
+        stored.value().unknownTaggedFields.clear(); // as Apache Kafka writes it
+        QCOMPARE(uncleanEpochOf(stored.value()), later.leaderEpoch);
+    }
+
+    void theOnlyReplicaThatStaysMustBeConfirmedByTheLeader() {
+        SimController sim;
+        for (const NodeId id : {1, 2, 3})
+            sim.join(id);
+        const Uuid topic = createTopic(sim, "orders", {1, 2});
+        const auto replicas = [&] { return sim.image().partition(topic, 0)->replicas; };
+        reassignOrders(sim, std::vector<NodeId>{2});
+        QCOMPARE(replicas(), (std::vector<NodeId>{2, 1}));
+        alterIsr(sim, 1, topic, {1, 2}, {}, -1);
+        QCOMPARE(replicas(), (std::vector<NodeId>{2, 1}));
+        alterIsr(sim, 1, topic, {1, 2});
+        QCOMPARE(replicas(), std::vector<NodeId>{2});
+
+        reassignOrders(sim, std::vector<NodeId>{1, 3});
+        alterIsr(sim, 2, topic, {2, 1});
+        reassignOrders(sim, std::nullopt);
+        QCOMPARE(replicas(), (std::vector<NodeId>{2, 1}));
+        alterIsr(sim, 2, topic, {2, 1});
+        QCOMPARE(replicas(), std::vector<NodeId>{2});
+    }
+
     void aLeaderHandsOverToTheReplicaItNames() {
         SimController sim;
         for (const NodeId id : {1, 2, 3})
@@ -348,10 +438,7 @@ private slots:
         QCOMPARE(sim.image().partition(topic, 0)->leaderRecoveryState, kRecovered);
 
         QCOMPARE(resign(), kNoLeader);
-        protocol::ElectLeadersRequest election;
-        election.topicPartitions.reset();
-        election.electionType = 1;
-        sim.ask<protocol::ElectLeadersResponse>([&](auto reply) { sim.controller().electLeaders(election, 2, reply); });
+        electUncleanly(sim);
         QCOMPARE(sim.image().partition(topic, 0)->leader, 1);
         QCOMPARE(sim.image().partition(topic, 0)->leaderRecoveryState, kRecovering);
         QVERIFY(sim.image().partition(topic, 0)->elr.empty());

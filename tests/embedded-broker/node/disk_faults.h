@@ -53,7 +53,8 @@ private:
     std::string journalMissing(int victim, broker::Random& random);
     std::string journalOlder(int victim, broker::Random& random);
     std::string nodeOlder(int victim, broker::Random& random);
-    /// Copies the log directories of the running victim, and lets the load go on. Returns what went wrong.
+    /// Copies the victim's log directories during a short pause, then lets the producers write more so that the copy is
+    /// out of date. Returns a description of the failure, or an empty string.
     std::string copyAside(int victim, broker::Random& random);
     void crashAll();
 

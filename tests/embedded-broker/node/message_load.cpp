@@ -202,6 +202,7 @@ std::string MessageLoad::checkCommits() {
 std::vector<std::vector<std::pair<std::int64_t, std::int64_t>>> MessageLoad::acknowledged() {
     const std::lock_guard lock(m_mutex);
     std::vector<std::vector<std::pair<std::int64_t, std::int64_t>>> all;
+    all.reserve(m_partitions.size());
     for (const auto& partition : m_partitions)
         all.push_back(partition.acked);
     return all;

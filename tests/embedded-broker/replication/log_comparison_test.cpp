@@ -79,6 +79,20 @@ private slots:
         QVERIFY(one.decides(Step::Lead));
     }
 
+    void theLastKnownLeaderWaitsForAReplicaThatDiesBeforeItIsHeard() {
+        Elected one;
+        one.facts.isr = {1};
+        one.facts.recovering = one.facts.lossless = true;
+        one.down = {2};
+        one.logs.heard[3] = {4, 0, 10};
+        QVERIFY(one.decides(Step::Resign, 2));
+        one.logs.heard[3] = {4, 0, 110};
+        QVERIFY(one.decides(Step::Resign, 2));
+        one.down = {};
+        one.logs.heard[2] = {4, 0, 120};
+        QVERIFY(one.decides(Step::HandOver, 2));
+    }
+
     void anOnlyReplicaLeads() {
         Elected one;
         one.facts.replicas = one.facts.isr = {1};

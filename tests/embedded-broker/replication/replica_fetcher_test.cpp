@@ -244,8 +244,37 @@ private slots:
         ++facts.partitionEpoch;
         QCOMPARE(leaderEndsAtOne(facts), Offset{2});
         facts.recovering = true;
-        ++facts.leaderEpoch;
+        facts.uncleanEpoch = ++facts.leaderEpoch;
         QCOMPARE(leaderEndsAtOne(facts), Offset{1});
+    }
+
+    void anOutOfSyncFollowerCutsOnlyForAnUncleanElectionThatItMissed() {
+        const auto endAfter = [](LeaderEpoch uncleanEpoch, Offset leaderEnd, Offset leaderCommitted) {
+            Follower f;
+            for (const char* value : {"one", "two", "three"})
+                f.append(value, 3);
+            f.partition->takeLeaderOffsets(3, 0);
+            f.partition->follow({.leader = kLeader,
+                                 .leaderEpoch = 7,
+                                 .partitionEpoch = 9,
+                                 .replicas = {1, 2, 3},
+                                 .isr = {1, kLeader},
+                                 .uncleanEpoch = uncleanEpoch});
+            f.fetcher->add(f.partition);
+            f.settle();
+            f.take().done(Follower::about(0, [&](auto& p) {
+                p.divergingEpoch.epoch = 3;
+                p.divergingEpoch.endOffset = leaderEnd;
+                p.highWatermark = leaderCommitted;
+            }));
+            f.settle();
+            return f.partition->log().logEndOffset();
+        };
+        QCOMPARE(endAfter(0, 1, 1), Offset{3});
+        QCOMPARE(endAfter(3, 1, 1), Offset{3});  // its records were written after that election
+        QCOMPARE(endAfter(0, 1, 50), Offset{3}); // the leader has written other records since
+        QCOMPARE(endAfter(0, 2, 50), Offset{2}); // one batch, as after a flipped bit in its epoch
+        QCOMPARE(endAfter(5, 1, 1), Offset{1});
     }
 
     /// Its own high watermark is no proof: after a crash that of a new leader may be far below what was committed.

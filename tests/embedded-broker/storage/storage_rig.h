@@ -94,6 +94,7 @@ public:
     /// Until the journal's next file has all its zeros: they have syncs of their own.
     void fillJournal() {
         std::vector<std::shared_ptr<broker::storage::Log>> logs; // more than are synced each in its own file
+        logs.reserve(3);
         for (int i = 0; i < 3; ++i)
             logs.push_back(create("filler", i));
         for (int i = 0; i < 20; ++i) {
