@@ -30,7 +30,11 @@ QList<std::pair<QString, QString>> fieldsOf(const AuditEntry& entry) {
             {u"before"_s, entry.before},
             {u"after"_s, entry.after},
             {u"command"_s, entry.command},
-            {u"detail"_s, entry.detail}};
+            {u"detail"_s, entry.detail},
+            {u"principal"_s, entry.principal},
+            {u"via"_s, entry.via},
+            {u"samsa_command"_s, entry.samsaCommand},
+            {u"undoes"_s, entry.undoes == 0 ? QString() : QString::number(entry.undoes)}};
 }
 
 } // namespace
@@ -57,6 +61,7 @@ QByteArray toJson(const QList<AuditEntry>& entries) {
             one.insert(name, value);
         one.insert(u"id"_s, entry.id);
         one.insert(u"undone_by"_s, entry.undoneBy == 0 ? QJsonValue() : QJsonValue(entry.undoneBy));
+        one.insert(u"undoes"_s, entry.undoes == 0 ? QJsonValue() : QJsonValue(entry.undoes));
         one.insert(u"ended"_s, entry.endedMs <= 0 ? QJsonValue() : QJsonValue(utc(entry.endedMs)));
         all.append(one);
     }

@@ -1,6 +1,7 @@
 #pragma once
 // What was done, to which cluster, by whom, with before and after. A row is written as intended before the request and
-// closed after it: a row still open when the program starts means "outcome unknown".
+// closed after it. If the process that wrote an open row has ended, the outcome is unknown. Several processes may use
+// the log at the same time.
 
 #include "models/store/database.h"
 
@@ -10,7 +11,8 @@
 
 namespace models::audit {
 
-enum class Outcome { Intended, Done, Failed, Unknown };
+/// Refused means that Samsa itself sent nothing, because of the lock or because the plan was out of date.
+enum class Outcome { Intended, Done, Failed, Unknown, Refused };
 QString toString(Outcome outcome);
 
 struct AuditEntry {
@@ -31,8 +33,22 @@ struct AuditEntry {
     QString leftBehind;  ///< what that change has to find; empty = not known
     QString undoText;    ///< how it is undone, or why not; empty: written by a Samsa that did not keep it
     qint64 undoneBy = 0; ///< the row of the change that took it back; 0 = it stands
+    QString principal;   ///< The identity with which Samsa logged in to Kafka. Empty if it is unknown.
+    QString via;         ///< "window", "command line" or "MCP". Empty if it is unknown.
+    QString samsaCommand;   ///< The samsa commands that do the same, one on each line.
+    qint64 undoes = 0;      ///< The entry that this one takes back.
+    bool continues = false; ///< The cluster finishes the change later, so `detail` describes only its start.
+    QString kindTitle;      ///< "Create topic". It is not stored, and only AuditTableModel fills it in.
     bool operator==(const AuditEntry&) const = default;
 };
+
+/// The kinds of entries that record no change.
+inline constexpr QLatin1String kUnlockKind("Unlock");
+inline constexpr QLatin1String kExportKind("ExportMessages");
+inline constexpr QLatin1String kCopyKind("CopyMessages");
+
+/// Returns an entry that starts now, with the name of the user who runs this process.
+AuditEntry newEntry(const QString& clusterKey, const QString& clusterName, const QString& kind, const QString& target);
 
 /// Which entries are wanted; empty fields want all.
 struct AuditQuery {
@@ -43,6 +59,8 @@ struct AuditQuery {
     qint64 sinceMs = 0;
     QString words = {};    ///< each of them stands somewhere in the entry; case does not matter
     int count = kCountMax; ///< the newest so many
+    QString clusterName = {};
+    bool undoCandidates = false; ///< Only changes that may have been applied, are not undone, and are no undo.
     bool operator==(const AuditQuery&) const = default;
 };
 
@@ -53,22 +71,32 @@ struct AuditChoices {
     bool operator==(const AuditChoices&) const = default;
 };
 
+/// AuditLog::record() for callers that have only the database. It emits no signal.
+QFuture<Result<qint64>> record(store::Database& database, const QList<AuditEntry>& entries);
+
 /// Thread-safe; changed() comes on the thread that owns it.
 class AuditLog : public QObject {
     Q_OBJECT
 public:
     explicit AuditLog(std::shared_ptr<store::Database> database, QObject* parent = nullptr);
 
-    /// Rows left open by a crash become Unknown. Once, at start, before the first intend().
+    [[nodiscard]] const std::shared_ptr<store::Database>& database() const { return m_database; }
+
+    /// Marks the open rows of processes that have ended as Unknown, and returns their number.
     QFuture<Result<qint64>> closeForgotten();
-    QFuture<Result<qint64>> intend(const AuditEntry& entry); ///< the row's id, once it is on disk
+    /// Emits changed() if another process has written to the database since the last call.
+    void checkForChanges();
+    /// Returns the row's ID once it is on disk. ChangedMeanwhile if the entry that it undoes is undone already, or is
+    /// being undone.
+    QFuture<Result<qint64>> intend(const AuditEntry& entry);
+    /// If the row is an undo and is Done, its entry becomes undone, and what that entry had undone is in effect again.
     QFuture<Result<void*>> close(qint64 id, Outcome outcome, const QString& after, const QString& detail);
+    /// Writes entries that have ended, either all or none. Returns the ID of the last one.
+    QFuture<Result<qint64>> record(const QList<AuditEntry>& entries);
     /// What the undo of this row has to find.
     QFuture<Result<void*>> noteLeftBehind(qint64 id, const QString& leftBehind);
-    /// The change of row `by` did what `undo` says and found what `leftBehind` has in it: the newest entry of that
-    /// cluster which is undone by that is undone now. What it had taken back itself stands again.
-    QFuture<Result<void*>> noteUndone(const QString& clusterKey, const QString& undo, const QString& leftBehind,
-                                      qint64 by);
+    /// NotFound if there is no such entry.
+    QFuture<Result<AuditEntry>> entry(qint64 id);
     /// The newest `count`, newest first; of one cluster, or of all when the key is empty.
     QFuture<Result<QList<AuditEntry>>> newest(const QString& clusterKey, int count);
     /// Newest first.
@@ -81,7 +109,9 @@ signals:
 private:
     template <class T>
     void announce(QFuture<T>& future);
+    struct State;
     std::shared_ptr<store::Database> m_database;
+    std::shared_ptr<State> m_state; ///< Only the database's thread uses it.
 };
 
 } // namespace models::audit

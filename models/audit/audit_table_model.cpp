@@ -1,8 +1,7 @@
 #include "models/audit/audit_table_model.h"
 
+#include "models/audit/entry_text.h"
 #include "models/base/format.h"
-
-#include <QCoreApplication>
 
 namespace models::audit {
 namespace {
@@ -23,6 +22,7 @@ QString stateOf(const AuditEntry& entry) {
     case Outcome::Failed:
         return u"error"_s;
     case Outcome::Unknown:
+    case Outcome::Refused:
         return u"warning"_s;
     case Outcome::Intended:
         break;
@@ -49,13 +49,13 @@ QVariant cellOf(const AuditEntry& row, int column, int role) {
     case AuditTableModel::ClusterColumn:
         return row.clusterName;
     case AuditTableModel::ActionColumn:
-        return kindText(row.kind);
+        return row.kindTitle;
     case AuditTableModel::TargetColumn:
         return inOneLine(row.target);
     case AuditTableModel::OutcomeColumn:
         return outcomeText(row);
     case AuditTableModel::DetailColumn:
-        return inOneLine(row.detail);
+        return inOneLine(detailText(row));
     case AuditTableModel::ActorColumn:
         return row.actor;
     case AuditTableModel::BeforeColumn:
@@ -64,6 +64,14 @@ QVariant cellOf(const AuditEntry& row, int column, int role) {
         return inOneLine(row.after);
     case AuditTableModel::CommandColumn:
         return inOneLine(row.command);
+    case AuditTableModel::PrincipalColumn:
+        return row.principal;
+    case AuditTableModel::ViaColumn:
+        return row.via;
+    case AuditTableModel::SamsaCommandColumn:
+        return inOneLine(row.samsaCommand);
+    case AuditTableModel::IdColumn:
+        return role == SortRole ? QVariant(row.id) : QVariant(QString::number(row.id));
     default:
         return {};
     }
@@ -71,78 +79,26 @@ QVariant cellOf(const AuditEntry& row, int column, int role) {
 
 } // namespace
 
-QString kindText(const QString& kind) {
-    static const QHash<QString, const char*> known{
-        {u"CreateTopic"_s, QT_TRANSLATE_NOOP("AuditLog", "Create topic")},
-        {u"DeleteTopic"_s, QT_TRANSLATE_NOOP("AuditLog", "Delete topic")},
-        {u"AddPartitions"_s, QT_TRANSLATE_NOOP("AuditLog", "Add partitions")},
-        {u"AlterConfig"_s, QT_TRANSLATE_NOOP("AuditLog", "Change settings")},
-        {u"DeleteRecords"_s, QT_TRANSLATE_NOOP("AuditLog", "Delete messages")},
-        {u"DeleteGroup"_s, QT_TRANSLATE_NOOP("AuditLog", "Delete group")},
-        {u"ResetOffsets"_s, QT_TRANSLATE_NOOP("AuditLog", "Reset offsets")},
-        {u"ProduceMessage"_s, QT_TRANSLATE_NOOP("AuditLog", "Send message")},
-        {u"ReplayMessages"_s, QT_TRANSLATE_NOOP("AuditLog", "Replay or import")},
-        {u"AlterAcls"_s, QT_TRANSLATE_NOOP("AuditLog", "Change ACLs")},
-        {u"AlterScramUser"_s, QT_TRANSLATE_NOOP("AuditLog", "Change user")},
-        {u"AddSchema"_s, QT_TRANSLATE_NOOP("AuditLog", "Register schema")},
-        {u"DeleteSchemas"_s, QT_TRANSLATE_NOOP("AuditLog", "Delete schemas")},
-        {u"RestoreSchemas"_s, QT_TRANSLATE_NOOP("AuditLog", "Restore schemas")},
-        {u"SetCompatibility"_s, QT_TRANSLATE_NOOP("AuditLog", "Set compatibility")},
-        {u"MovePartitions"_s, QT_TRANSLATE_NOOP("AuditLog", "Move partitions")},
-        {u"CancelMoves"_s, QT_TRANSLATE_NOOP("AuditLog", "Cancel moves")},
-        {u"ThrottleMoves"_s, QT_TRANSLATE_NOOP("AuditLog", "Change throttle")},
-        {u"MoveToDirectory"_s, QT_TRANSLATE_NOOP("AuditLog", "Move to directory")},
-        {u"ElectLeaders"_s, QT_TRANSLATE_NOOP("AuditLog", "Elect leaders")},
-        {u"UnregisterBroker"_s, QT_TRANSLATE_NOOP("AuditLog", "Unregister broker")},
-        {u"AlterQuota"_s, QT_TRANSLATE_NOOP("AuditLog", "Change quota")},
-        {u"AbortTransaction"_s, QT_TRANSLATE_NOOP("AuditLog", "Abort transaction")},
-        {u"AbortHangingTransaction"_s, QT_TRANSLATE_NOOP("AuditLog", "Abort hanging transaction")},
-        {u"RemoveMember"_s, QT_TRANSLATE_NOOP("AuditLog", "Remove member")},
-        {u"KillBroker"_s, QT_TRANSLATE_NOOP("AuditLog", "Kill broker")},
-        {u"PauseBroker"_s, QT_TRANSLATE_NOOP("AuditLog", "Pause broker")},
-        {u"ResumeBroker"_s, QT_TRANSLATE_NOOP("AuditLog", "Resume broker")},
-        {u"RestartBroker"_s, QT_TRANSLATE_NOOP("AuditLog", "Restart broker")},
-        {u"StartBroker"_s, QT_TRANSLATE_NOOP("AuditLog", "Start broker")},
-        {u"AddBroker"_s, QT_TRANSLATE_NOOP("AuditLog", "Add broker")},
-        {u"ReplaceDisk"_s, QT_TRANSLATE_NOOP("AuditLog", "Replace disk")},
-        {u"UpgradeCluster"_s, QT_TRANSLATE_NOOP("AuditLog", "Upgrade cluster")},
-        {u"ConfigureCluster"_s, QT_TRANSLATE_NOOP("AuditLog", "Change cluster settings")},
-        {u"ResetCluster"_s, QT_TRANSLATE_NOOP("AuditLog", "Reset cluster")},
-        {u"DeleteCluster"_s, QT_TRANSLATE_NOOP("AuditLog", "Delete cluster")},
-    };
-    const auto found = known.constFind(kind);
-    return found == known.cend() ? kind : QCoreApplication::translate("AuditLog", *found);
-}
-
-QString outcomeText(const AuditEntry& entry) {
-    if (entry.undoneBy != 0)
-        return AuditTableModel::tr("undone");
-    switch (entry.outcome) {
-    case Outcome::Intended:
-        return AuditTableModel::tr("under way");
-    case Outcome::Done:
-        return AuditTableModel::tr("done");
-    case Outcome::Failed:
-        return AuditTableModel::tr("failed");
-    case Outcome::Unknown:
-        return AuditTableModel::tr("outcome unknown");
-    }
-    return {};
-}
-
-AuditTableModel::AuditTableModel(AuditLog* log, QObject* parent)
+AuditTableModel::AuditTableModel(AuditLog* log, const operations::Registry* registry, QObject* parent)
     : SnapshotTableModel({{u"time"_s, tr("Time")},
                           {u"cluster"_s, tr("Cluster")},
                           {u"action"_s, tr("Action")},
                           {u"target"_s, tr("Target")},
                           {u"outcome"_s, tr("Outcome")},
+                          {u"actor"_s, tr("User")},
+                          {.id = u"principal"_s,
+                           .title = tr("Principal"),
+                           .toolTip = tr("The identity with which Samsa logged in to Kafka, if it is known")},
                           {u"detail"_s, tr("Details")},
-                          {.id = u"actor"_s, .title = tr("User"), .shownAtFirst = false},
                           {.id = u"before"_s, .title = tr("Before"), .shownAtFirst = false},
                           {.id = u"after"_s, .title = tr("After"), .shownAtFirst = false},
-                          {.id = u"command"_s, .title = tr("Command"), .shownAtFirst = false}},
+                          {.id = u"command"_s, .title = tr("Kafka command"), .shownAtFirst = false},
+                          {.id = u"samsaCommand"_s, .title = tr("Samsa command"), .shownAtFirst = false},
+                          {.id = u"via"_s, .title = tr("Made from"), .shownAtFirst = false},
+                          {.id = u"id"_s, .title = tr("ID"), .numeric = true, .shownAtFirst = false}},
                          parent)
-    , m_log(log) {
+    , m_log(log)
+    , m_registry(registry) {
     setCellFunction(cellOf);
     if (log != nullptr)
         connect(log, &AuditLog::changed, this, &AuditTableModel::refresh);
@@ -173,7 +129,10 @@ void AuditTableModel::refresh() {
             return;
         }
         m_answered = true;
-        setRows(*entries);
+        auto rows = *entries;
+        for (auto& row : rows)
+            row.kindTitle = kindText(m_registry, row.kind);
+        setRows(rows);
         emit answered();
     });
 }

@@ -4,14 +4,13 @@
 #include "models/audit/audit_log.h"
 #include "models/base/snapshot_table_model.h"
 
+namespace models::operations {
+class Registry;
+}
+
 namespace models::audit {
 
-/// "CreateTopic" as people say it: "Create topic".
-QString kindText(const QString& kind);
-/// "done", "failed", "outcome unknown"; what was taken back since is "undone".
-QString outcomeText(const AuditEntry& entry);
-
-/// StateRole: "ok", "error", "warning" (unknown), "off" (under way, or undone).
+/// StateRole: "ok", "error", "warning" (unknown or refused), "off" (under way, or undone).
 class AuditTableModel : public SnapshotTableModel<AuditEntry> {
     Q_OBJECT
 public:
@@ -21,13 +20,18 @@ public:
         ActionColumn,
         TargetColumn,
         OutcomeColumn,
-        DetailColumn,
         ActorColumn,
+        PrincipalColumn,
+        DetailColumn,
         BeforeColumn,
         AfterColumn,
-        CommandColumn
+        CommandColumn,
+        SamsaCommandColumn,
+        ViaColumn,
+        IdColumn
     };
-    explicit AuditTableModel(AuditLog* log, QObject* parent = nullptr);
+    /// `registry` has the titles of the kinds. Without it, their stored names are shown.
+    explicit AuditTableModel(AuditLog* log, const operations::Registry* registry = nullptr, QObject* parent = nullptr);
     void setCluster(const QString& clusterKey); ///< empty = all
     void setQuery(const AuditQuery& query);
     [[nodiscard]] const AuditQuery& query() const { return m_query; }
@@ -46,6 +50,7 @@ protected:
 
 private:
     AuditLog* m_log;
+    const operations::Registry* m_registry;
     AuditQuery m_query{.count = 1000};
     quint64 m_request = 0;
     bool m_answered = false;

@@ -27,6 +27,7 @@ class ChangeService : public QObject {
     Q_OBJECT
 public:
     ChangeService(Target target, audit::AuditLog* audit, QObject* parent = nullptr);
+    /// Stops long-running changes, cancels requests, and waits up to two seconds. Work that hangs is left behind.
     ~ChangeService() override;
 
     [[nodiscard]] QString clusterName() const { return m_target.info().name; }
@@ -46,6 +47,8 @@ public:
     void plan(const operations::Operation& operation, const operations::Arguments& arguments, QObject* context,
               PlanReady deliver);
     void planUndo(const audit::AuditEntry& entry, QObject* context, PlanReady deliver);
+    /// Reads the entry from the audit log first.
+    void planUndo(qint64 entryId, QObject* context, PlanReady deliver);
     void apply(const operations::Plan& plan, QObject* context, std::function<void(Result<Applied>)> deliver);
     /// Records in the audit log that the user unlocked the cluster, for example "for 15 minutes".
     void recordUnlock(const QString& duration);
@@ -54,7 +57,16 @@ signals:
     void applied(const models::operations::Plan& plan, const models::changes::Applied& outcome);
 
 private:
+    class Workers;
+    class Worker;
+    [[nodiscard]] Pipeline pipeline() const;
+    void planOnWorker(operations::Needs needs, std::function<Result<operations::Plan>(Worker&)> work, QObject* context,
+                      PlanReady deliver);
+
     Target m_target;
+    std::shared_ptr<audit::AuditLog> m_audit; ///< The workers share it, because one that hangs outlives the window.
+    std::shared_ptr<std::mutex> m_exclusive = std::make_shared<std::mutex>();
+    std::shared_ptr<Workers> m_workers;
 };
 
 } // namespace models::changes

@@ -1,65 +1,59 @@
 #include "models/changes/command_notes.h"
 
-#include "models/audit/recorded_elsewhere.h"
-#include "models/changes/planner.h"
+#include "models/changes/state_check.h"
+#include "models/changes/text.h"
 #include "models/changes/undo_record.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QDir>
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QMap>
+#include <array>
 #include <sys/file.h>
 
 namespace models::changes {
 namespace {
 
 using namespace Qt::StringLiterals;
-using Kind = BrokerAction::Kind;
 
 constexpr qint64 kLongestMs = 3'600'000; ///< the start of a large cluster takes minutes
 
-/// A cluster whose broker is in a known state: plans are made of it that were never shown.
-class KnownBroker : public LocalBrokerControl {
-public:
-    explicit KnownBroker(QString state)
-        : m_state(std::move(state)) {}
-    Result<QString> brokerState(const QString&, int) override { return m_state; }
-    Result<void> perform(const client::ApprovedPlan&, const BrokerAction& action) override {
-        return fail(ErrorCode::Refused, action.cluster, u"a plan changes nothing"_s);
-    }
-
-private:
-    QString m_state;
+/// What the plan of a localcluster::BrokerAction has. The stored form of that change is fixed, and a test compares the
+/// two.
+struct BrokerNote {
+    const char* kind;
+    const char* stateAfter;
+    int undoAction; ///< The number of a BrokerAction::Kind, or -1 if there is no undo.
+    const char* undoText;
 };
+constexpr std::array<BrokerNote, 5> kBrokerNotes{{
+    {"KillBroker", QT_TRANSLATE_NOOP("Changes", "killed"), 4, QT_TRANSLATE_NOOP("Changes", "Start it again.")},
+    {"PauseBroker", QT_TRANSLATE_NOOP("Changes", "paused"), 2, QT_TRANSLATE_NOOP("Changes", "Resume it.")},
+    {"ResumeBroker", QT_TRANSLATE_NOOP("Changes", "running"), 1, QT_TRANSLATE_NOOP("Changes", "Pause it again.")},
+    {"RestartBroker", QT_TRANSLATE_NOOP("Changes", "running again"), -1,
+     QT_TRANSLATE_NOOP("Changes", "A restart leaves nothing to undo.")},
+    {"StartBroker", QT_TRANSLATE_NOOP("Changes", "running"), 0, QT_TRANSLATE_NOOP("Changes", "Kill it again.")},
+}};
 
-Result<Plan> planOf(const BrokerAction& action, const QString& state) {
-    KnownBroker broker(state);
-    return makePlan(action, {nullptr, &broker, {}, false});
-}
-
-std::optional<Kind> actionOf(const QString& kind) {
-    for (const auto action : {Kind::Kill, Kind::Pause, Kind::Resume, Kind::Restart, Kind::Start})
-        if (kindName(BrokerAction{action, {}, 0}) == kind)
-            return action;
-    return std::nullopt;
-}
-
-void fillFromPlan(audit::AuditEntry& entry, const BrokerAction& action, const QByteArray& before) {
-    const auto plan = planOf(action, QCoreApplication::translate("Changes", before.constData()));
-    if (!plan || plan->lines.isEmpty())
+void describeBrokerChange(audit::AuditEntry& entry, const BrokerNote& note, int broker) {
+    const QString what = Text::tr("broker %1").arg(broker);
+    const QString after = Text::tr(note.stateAfter);
+    entry.target = u"%1/%2"_s.arg(entry.clusterName, QString::number(broker));
+    entry.before = u"%1: %2"_s.arg(what, Text::tr(entry.before.toUtf8().constData()));
+    entry.after = u"%1: %2"_s.arg(what, after);
+    entry.undoText = Text::tr(note.undoText);
+    if (note.undoAction < 0)
         return;
-    const auto& line = plan->lines.first();
-    entry.target = plan->target;
-    entry.before = u"%1: %2"_s.arg(line.what, line.before);
-    entry.after = u"%1: %2"_s.arg(line.what, line.after);
-    entry.undoText = plan->undoText;
-    if (!plan->undo)
-        return;
-    entry.undo = toText(*plan->undo);
-    if (const auto undo = planOf(std::get<BrokerAction>(*plan->undo), line.after))
-        entry.leftBehind = foundBy(*undo);
+    entry.undo = toText(QJsonObject{{u"kind"_s, u"BrokerAction"_s},
+                                    {u"action"_s, note.undoAction},
+                                    {u"cluster"_s, entry.clusterName},
+                                    {u"broker"_s, broker}});
+    operations::Plan undo;
+    undo.lines.append({what, after, {}});
+    undo.expectation = operations::fingerprint({u"broker"_s, entry.target, QLatin1String(note.stateAfter)});
+    entry.leftBehind = foundBy(undo);
 }
 
 audit::AuditEntry entryOf(const QJsonObject& begun, const QJsonObject& ended) {
@@ -73,15 +67,18 @@ audit::AuditEntry entryOf(const QJsonObject& begun, const QJsonObject& ended) {
     entry.before = begun[u"before"].toString();
     entry.after = begun[u"after"].toString();
     entry.command = begun[u"command"].toString();
+    entry.samsaCommand = entry.command;
+    entry.via = u"command line"_s;
+    entry.undoText = Text::tr("Cannot be undone.");
     entry.actor = begun[u"actor"].toString();
     entry.outcome = ended.isEmpty()           ? audit::Outcome::Unknown
                     : ended[u"done"].toBool() ? audit::Outcome::Done
                                               : audit::Outcome::Failed;
     entry.detail = ended[u"detail"].toString();
     const int broker = begun[u"broker"].toInt(-1);
-    const auto action = actionOf(entry.kind);
-    if (action && broker >= 0)
-        fillFromPlan(entry, {*action, entry.clusterName, broker}, begun[u"before"].toString().toUtf8());
+    for (const auto& note : kBrokerNotes)
+        if (broker >= 0 && entry.kind == QLatin1String(note.kind))
+            describeBrokerChange(entry, note, broker);
     if (entry.outcome != audit::Outcome::Done)
         entry.undo.clear();
     return entry;
@@ -123,10 +120,20 @@ Result<int> takeCommandNotes(store::Database& database, const QString& path) {
     const auto notes = readCommandNotes(file.readAll(), QDateTime::currentMSecsSinceEpoch() - kLongestMs);
     if (notes.entries.isEmpty())
         return 0;
-    const auto written = TRY(audit::record(database, notes.entries).result());
+    TRY(audit::record(database, notes.entries).result());
     if (!file.resize(0) || !file.seek(0) || file.write(notes.open) != notes.open.size() || !file.flush())
         return unreadable(file);
-    return static_cast<int>(written);
+    return static_cast<int>(notes.entries.size());
+}
+
+Result<int> takeCommandNotes(audit::AuditLog& log) {
+    const QFileInfo file(QFileInfo(log.database()->path()).dir(), u"audit.notes"_s);
+    if (file.size() == 0)
+        return 0;
+    const int taken = TRY(takeCommandNotes(*log.database(), file.filePath()));
+    if (taken > 0)
+        QMetaObject::invokeMethod(&log, &audit::AuditLog::changed, Qt::QueuedConnection);
+    return taken;
 }
 
 } // namespace models::changes

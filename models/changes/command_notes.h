@@ -26,5 +26,7 @@ CommandNotes readCommandNotes(const QByteArray& lines, qint64 forgottenMs);
 /// Moves them from the file to the log; answers how many there were. Blocking, on a worker. The file is there
 /// afterwards, so that it can be watched.
 Result<int> takeCommandNotes(store::Database& database, const QString& path);
+/// The same for the file beside the log's database, if there is one.
+Result<int> takeCommandNotes(audit::AuditLog& log);
 
 } // namespace models::changes

@@ -47,7 +47,7 @@ private:
     Setup m_setup;
 };
 
-/// Declares the batch, and the kinds of the audit entries that the pipeline writes for itself.
+/// Declares the batch, the `audit` queries, and the kinds of audit entries that no change writes.
 void registerOperations(operations::Registry& registry);
 
 } // namespace models::changes

@@ -1,20 +1,15 @@
 #pragma once
-// How a change is taken back, as text for the audit log, so that it can be done after a restart as well. Pure.
+// The change that takes another one back, as text for the audit log, so that it works after a restart. Pure.
 
-#include "models/changes/change.h"
+#include "models/operations/operation.h"
 
 namespace models::changes {
 
-/// Empty: a kind that takes nothing back, or one that holds a secret.
-QString toText(const Change& change);
-/// Corrupt: not written by toText. Unsupported: by a newer Samsa.
-Result<Change> changeFromText(const QString& text);
-
-/// What the plan of an undo finds right after the change that it takes back.
-QString foundBy(const Plan& undo);
-/// The part of it by which one state is known from another.
-QString expectationIn(const QString& expectation);
-/// Empty when `undo`, planned now, finds the same; else what is different, a sentence.
-QString changedSince(const QString& found, const Plan& undo);
+/// Adds the version of the format to a change's JSON. Empty if the JSON is.
+QString toText(QJsonObject json);
+/// Empty if there is no change.
+QString toText(const operations::Change& change);
+/// Corrupt if toText() did not write it, and Unsupported if a newer Samsa did.
+Result<operations::Change> changeFromText(const QString& text, const operations::Registry& registry);
 
 } // namespace models::changes

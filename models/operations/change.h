@@ -164,7 +164,12 @@ template <class T>
 struct Change::Holder final : Change::Steps {
     explicit Holder(T value)
         : change(std::move(value)) {}
-    [[nodiscard]] ChangeType type() const override { return T::type(); }
+    [[nodiscard]] ChangeType type() const override {
+        if constexpr (requires { change.combinedType(); }) // A batch needs whatever its parts need.
+            return change.combinedType();
+        else
+            return T::type();
+    }
     [[nodiscard]] QJsonObject toJson() const override { return change.toJson(); }
     [[nodiscard]] QList<QStringList> commands() const override { return change.commands(); }
     Result<Plan> plan(Context& context) const override { return change.plan(context); }

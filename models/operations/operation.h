@@ -29,6 +29,9 @@ struct Parameter {
     QStringList choices = {};
     Names completion = Names::None;
     QString defaultValue = {};
+
+    /// "--partitions", or "TOPIC" if it is positional.
+    [[nodiscard]] QString spelling() const;
 };
 
 /// The values given for an operation's parameters. After check(), they have the declared types.
@@ -68,7 +71,7 @@ struct Operation {
     /// The words after the ID, without the cluster. The help shows them, and tests/app runs the first example of every
     /// operation on the cluster that tests/app/operations/README.md describes.
     QList<QStringList> examples = {};
-    Query query = {};       ///< Exactly one of `query` and `change` is set.
+    Query query = {}; ///< Exactly one of `query` and `change` is set.
     MakeChange change = {};
     bool forAssistants = true; ///< Whether `samsa mcp` offers it.
 
@@ -76,7 +79,8 @@ struct Operation {
     [[nodiscard]] QString verb() const { return id.section(u' ', 1); }
 };
 
-/// Returns the arguments with the defaults filled in. Invalid if one is unknown, missing or of the wrong type.
+/// Returns the arguments with the defaults filled in. Invalid if one is unknown, missing or of the wrong type; the
+/// error's `what` is then the parameter's spelling.
 Result<Arguments> check(const Operation& operation, Arguments arguments);
 
 /// All operations, and all kinds of change that can be read back from the audit log. It is filled once and then only
@@ -87,10 +91,14 @@ public:
     /// Makes the stored kinds of T known. Every change that the pipeline applies must be declared like this, once.
     template <class T>
     void addChange() {
-        addKinds(T::type().kinds, [](const QJsonObject& json) -> Result<Change> { return Change(TRY(T::fromJson(json))); });
+        addKinds(T::type().kinds,
+                 [](const QJsonObject& json) -> Result<Change> { return Change(TRY(T::fromJson(json))); });
     }
     /// `read` is null for audit entries that no change writes, such as those of `samsa cluster`.
     void addKinds(const QList<StoredKind>& kinds, Result<Change> (*read)(const QJsonObject&) = nullptr);
+    using ReadNested = Result<Change> (*)(const QJsonObject&, const Registry&);
+    /// For a kind of change that contains other changes.
+    void addNestingKind(const StoredKind& kind, ReadNested read);
 
     [[nodiscard]] const QList<Operation>& operations() const { return m_operations; }
     /// Returns null if there is no such operation.
@@ -99,14 +107,18 @@ public:
     [[nodiscard]] Result<Change> changeFromJson(const QJsonObject& json) const;
     /// Returns the name itself if the kind is unknown.
     [[nodiscard]] QString titleOfKind(const QString& name) const;
+    /// For operations that use the kinds of all features. It stays valid if the registry is moved, and it knows the
+    /// kinds that are added later, but no operations.
+    [[nodiscard]] Registry kindsOnly() const;
 
 private:
     struct Kind {
         QString title;
         Result<Change> (*read)(const QJsonObject&) = nullptr;
+        ReadNested readNested = nullptr;
     };
     QList<Operation> m_operations;
-    QHash<QString, Kind> m_kinds;
+    std::shared_ptr<QHash<QString, Kind>> m_kinds = std::make_shared<QHash<QString, Kind>>();
 };
 
 } // namespace models::operations

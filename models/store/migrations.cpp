@@ -114,6 +114,23 @@ const QList<Migration>& migrations() {
             ALTER TABLE alert_event ADD COLUMN pattern TEXT NOT NULL DEFAULT '';
             ALTER TABLE alert_webhook ADD COLUMN heartbeat_ms INTEGER NOT NULL DEFAULT 0;
         )sql"},
+        {10, R"sql(
+            -- An empty text is unknown. `undoes` is the entry that this one takes back.
+            ALTER TABLE audit ADD COLUMN principal TEXT NOT NULL DEFAULT '';
+            ALTER TABLE audit ADD COLUMN via TEXT NOT NULL DEFAULT '';
+            ALTER TABLE audit ADD COLUMN samsa_command TEXT NOT NULL DEFAULT '';
+            ALTER TABLE audit ADD COLUMN undoes INTEGER NOT NULL DEFAULT 0;
+            ALTER TABLE audit ADD COLUMN continues INTEGER NOT NULL DEFAULT 0;
+            UPDATE audit SET undoes = undone.id
+                FROM (SELECT id, undone_by FROM audit WHERE undone_by IS NOT NULL) AS undone
+                WHERE undone.undone_by = audit.id;
+            UPDATE audit SET continues = 1 WHERE kind = 'MovePartitions';
+            CREATE INDEX audit_open ON audit(id) WHERE outcome = 'Intended';
+            -- Messages per second. 0 is no limit, and -1 means that the rate was not recorded.
+            ALTER TABLE replay ADD COLUMN rate INTEGER NOT NULL DEFAULT -1;
+            -- Until this time, the move that the throttle belongs to may not have started yet.
+            ALTER TABLE throttle ADD COLUMN held_until_ms INTEGER NOT NULL DEFAULT 0;
+        )sql"},
     };
     return all;
 }

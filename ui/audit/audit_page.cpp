@@ -2,7 +2,10 @@
 
 #include "models/audit/audit_export.h"
 #include "models/audit/audit_table_model.h"
+#include "models/audit/entry_text.h"
+#include "models/base/task.h"
 #include "models/changes/change_service.h"
+#include "models/changes/undo_record.h"
 #include "ui/audit/entry_view.h"
 #include "ui/changes/change_flow.h"
 #include "ui/shell/error_text.h"
@@ -13,7 +16,6 @@
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
-#include <QCoreApplication>
 #include <QDateTime>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -21,7 +23,7 @@
 #include <QSaveFile>
 #include <QScrollArea>
 #include <QSplitter>
-#include <QThreadPool>
+#include <QTimer>
 
 namespace ui::audit {
 
@@ -38,6 +40,10 @@ theme::Tone toneOf(const QString& state) {
     return state == u"error" ? theme::Tone::Bad : state == u"warning" ? theme::Tone::Warn : theme::Tone::Neutral;
 }
 
+QString commandOf(const AuditEntry& entry) {
+    return entry.samsaCommand.isEmpty() ? entry.command : entry.samsaCommand;
+}
+
 QString problemOfWriting(const QString& path, const QByteArray& bytes) {
     QSaveFile file(path);
     return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit() ? QString()
@@ -49,7 +55,7 @@ QString problemOfWriting(const QString& path, const QByteArray& bytes) {
 AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* parent)
     : Page(context, parent)
     , m_tools(std::move(tools))
-    , m_model(new AuditTableModel(m_tools.log, this)) {
+    , m_model(new AuditTableModel(m_tools.log, m_tools.registry, this)) {
     auto* page = widgets::pageLayout(this);
     auto* filters = new QHBoxLayout;
     filters->setSpacing(theme::kGap);
@@ -82,12 +88,17 @@ AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* par
     m_table->setSource(m_model);
     m_table->setAccessibleName(tr("Changes"));
     m_table->sortByColumn(AuditTableModel::TimeColumn, Qt::DescendingOrder);
-    m_table->setInitialWidths(
-        {{u"time"_s, 170}, {u"cluster"_s, 130}, {u"action"_s, 150}, {u"target"_s, 200}, {u"outcome"_s, 130}},
-        u"detail"_s);
+    m_table->setInitialWidths({{u"time"_s, 170},
+                               {u"cluster"_s, 130},
+                               {u"action"_s, 150},
+                               {u"target"_s, 200},
+                               {u"outcome"_s, 150},
+                               {u"actor"_s, 100},
+                               {u"principal"_s, 110}},
+                              u"detail"_s);
     m_table->setNarrow(
-        {{u"time"_s, 170}, {u"cluster"_s, 100}, {u"action"_s, 120}, {u"target"_s, 130}, {u"outcome"_s, 120}},
-        {u"detail"_s, u"cluster"_s});
+        {{u"time"_s, 170}, {u"cluster"_s, 100}, {u"action"_s, 120}, {u"target"_s, 130}, {u"outcome"_s, 150}},
+        {u"detail"_s, u"principal"_s, u"cluster"_s, u"actor"_s});
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
         const QString state = index.data(models::StateRole).toString();
@@ -124,6 +135,13 @@ AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* par
     auto* column = new QVBoxLayout(inside);
     column->setContentsMargins({});
     m_entry = new EntryView(inside);
+    connect(
+        m_entry, &EntryView::linkChosen, this,
+        [this](const QString& link) {
+            if (const auto place = shell::Location::fromText(link))
+                this->context().go(*place);
+        },
+        Qt::QueuedConnection);
     column->addWidget(m_entry);
     column->addStretch(1);
     m_scroll->setWidget(inside);
@@ -150,6 +168,12 @@ AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* par
     });
     if (m_tools.log)
         connect(m_tools.log, &models::audit::AuditLog::changed, this, [this] { fillChoices(); });
+    auto* poll = new QTimer(this); // Commands write to the log, too.
+    connect(poll, &QTimer::timeout, this, [this] {
+        if (m_tools.log && isVisible())
+            m_tools.log->checkForChanges();
+    });
+    poll->start(1000);
     context.onTick(this, [this] { // clusters connect and are locked elsewhere
         if (const auto* entry = chosen())
             m_undo->setRefusal(undoProblem(*entry));
@@ -162,7 +186,7 @@ void AuditPage::makeActions() {
                            .text = tr("Refresh"),
                            .key = QKeySequence(tr("F5")),
                            .context = kHere,
-                           .explanation = tr("Also shows recent changes made from the command line"),
+                           .explanation = tr("Read the audit log again"),
                            .run = [this] { fillChoices(), m_model->refresh(); }},
                           this);
     m_copy = actions.add({.id = u"audit.copy"_s,
@@ -174,7 +198,7 @@ void AuditPage::makeActions() {
                           .run =
                               [this] {
                                   if (const auto* entry = chosen())
-                                      context().copy(entry->command, tr("the command"));
+                                      context().copy(commandOf(*entry), tr("the command"));
                               }},
                          this);
     m_export =
@@ -216,7 +240,8 @@ void AuditPage::open(const shell::Location& place) {
         };
         want(m_cluster, place.view.value(u"of"_s, place.cluster),
              place.cluster.startsWith(u"local:") ? place.cluster.mid(6) : tr("This cluster"));
-        want(m_kind, place.view.value(u"kind"_s), models::audit::kindText(place.view.value(u"kind"_s)));
+        want(m_kind, place.view.value(u"kind"_s),
+             models::audit::kindText(m_tools.registry, place.view.value(u"kind"_s)));
         search();
     }
     fillChoices();
@@ -250,7 +275,7 @@ void AuditPage::fillChoices() {
         fill(m_cluster, m_choices.clusters);
         QList<std::pair<QString, QString>> kinds;
         for (const auto& kind : m_choices.kinds)
-            kinds.append({kind, models::audit::kindText(kind)});
+            kinds.append({kind, models::audit::kindText(m_tools.registry, kind)});
         fill(m_kind, kinds);
     });
 }
@@ -290,26 +315,26 @@ const AuditEntry* AuditPage::chosen() const {
 QString AuditPage::undoProblem(const AuditEntry& entry) const {
     if (const QString refusal = undoRefusal(entry); !refusal.isEmpty())
         return refusal;
-    auto* changes = m_tools.changes(entry.clusterKey);
-    if (!changes)
-        return tr("%1 is no longer among your clusters.").arg(entry.clusterName);
-    const auto refused = changes->refusal();
-    // One that is only not connected is connected when it comes to that.
-    return refused && refused->code != models::ErrorCode::Unreachable ? shell::whatFailed(*refused) : QString();
+    if (entry.clusterKey.isEmpty())
+        return tr("This change belongs to no cluster. Undo it with: samsa undo %1").arg(entry.id);
+    if (m_tools.changes(entry.clusterKey) == nullptr)
+        return tr("%1 is not among your clusters. Undo it with: samsa undo %2")
+            .arg(entry.clusterName, QString::number(entry.id));
+    return {};
 }
 
 void AuditPage::refresh() {
     const auto* entry = chosen();
     m_card->setVisible(entry != nullptr);
     if (entry) {
-        m_card->setTitle(models::audit::kindText(entry->kind));
+        m_card->setTitle(models::audit::kindText(m_tools.registry, entry->kind));
         m_card->setNote(tr("%1 on %2", "topic, cluster").arg(entry->target.left(200), entry->clusterName));
         m_entry->show(*entry);
     }
     m_undo->setRefusal(entry ? undoProblem(*entry) : tr("Select a change first"));
-    m_copy->setRefusal(!entry                     ? tr("Select a change first")
-                       : entry->command.isEmpty() ? tr("This change has no command-line equivalent")
-                                                  : QString());
+    m_copy->setRefusal(!entry                        ? tr("Select a change first")
+                       : commandOf(*entry).isEmpty() ? tr("This change has no command-line equivalent")
+                                                     : QString());
     const int rows = m_model->rowCount();
     m_export->setRefusal(rows > 0 ? QString() : tr("There is nothing to export"));
     if (!m_tools.log) {
@@ -341,7 +366,13 @@ void AuditPage::undo() {
     auto* changes = entry ? m_tools.changes(entry->clusterKey) : nullptr;
     if (!changes)
         return;
-    if (const auto refused = changes->refusal(); refused && refused->code == models::ErrorCode::Unreachable) {
+    const auto* registry = changes->target().registry;
+    const auto change =
+        registry != nullptr
+            ? models::changes::changeFromText(entry->undo, *registry).value_or(models::operations::Change())
+            : models::operations::Change();
+    if (const auto refused = change ? changes->refusal(change->type().needs) : std::nullopt;
+        refused && refused->code == models::ErrorCode::Unreachable) {
         m_tools.connectTo(entry->clusterKey);
         context().notify(
             {tr("Connecting to %1. Choose Undo again once connected.").arg(entry->clusterName), theme::Tone::Info});
@@ -358,24 +389,19 @@ void AuditPage::exportFile() {
     if (!where)
         return;
     const auto& [path, kind] = *where;
-    QThreadPool::globalInstance()->start([self = QPointer<AuditPage>(this), path = path, json = kind == 1,
-                                          rows = m_model->rows()] {
-        const QString problem = problemOfWriting(path, json ? models::audit::toJson(rows) : models::audit::toCsv(rows));
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [self, path, problem, count = static_cast<int>(rows.size())] {
-                if (!self)
-                    return;
-                if (problem.isEmpty())
-                    self->context().notify(
-                        {tr("Exported %n change(s) to %1", nullptr, count).arg(path), theme::Tone::Good});
-                else
-                    self->context().notify(
-                        {tr("The audit log could not be written to %1: %2. Choose another folder.").arg(path, problem),
-                         theme::Tone::Bad});
-            },
-            Qt::QueuedConnection);
-    });
+    models::task::run(
+        this,
+        [path = path, json = kind == 1, rows = m_model->rows()] {
+            return problemOfWriting(path, json ? models::audit::toJson(rows) : models::audit::toCsv(rows));
+        },
+        [this, path = path, count = m_model->rowCount()](const QString& problem) {
+            if (problem.isEmpty())
+                context().notify({tr("Exported %n change(s) to %1", nullptr, count).arg(path), theme::Tone::Good});
+            else
+                context().notify(
+                    {tr("The audit log could not be written to %1: %2. Choose another folder.").arg(path, problem),
+                     theme::Tone::Bad});
+        });
 }
 
 shell::PageHeader AuditPage::header() const {

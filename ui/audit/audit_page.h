@@ -19,6 +19,9 @@ class AuditTableModel;
 namespace models::changes {
 class ChangeService;
 }
+namespace models::operations {
+class Registry;
+}
 namespace ui::changes {
 class ChangeFlow;
 }
@@ -42,6 +45,7 @@ struct AuditTools {
     std::function<void(const QString& key)> connectTo;
     std::function<QStringList(const QString& key)>
         addresses; ///< "localhost:19092": what the command line may call a cluster
+    const models::operations::Registry* registry = nullptr; ///< It has the titles of the kinds of change.
 };
 
 class AuditPage : public shell::Page {

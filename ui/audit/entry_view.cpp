@@ -1,6 +1,8 @@
 #include "ui/audit/entry_view.h"
 
+#include "models/audit/entry_text.h"
 #include "models/base/format.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/command_box.h"
 #include "ui/widgets/label.h"
 
@@ -20,10 +22,14 @@ constexpr qsizetype kLinesMax = 100; ///< an export has them all
 QString sentenceOf(const AuditEntry& entry) {
     const QString when = models::format::dateTime(entry.startedMs);
     const QString who = entry.actor.isEmpty() ? when : EntryView::tr("%1 by %2", "time, user").arg(when, entry.actor);
+    const QString detail = detailText(entry);
     switch (entry.outcome) {
     case Outcome::Done:
-        return entry.detail.isEmpty() ? EntryView::tr("Done %1.").arg(who)
-                                      : EntryView::tr("Done %1: %2").arg(who, entry.detail);
+        if (entry.continues)
+            return EntryView::tr("Started %1: %2").arg(who, detail);
+        return detail.isEmpty() ? EntryView::tr("Done %1.").arg(who) : EntryView::tr("Done %1: %2").arg(who, detail);
+    case Outcome::Refused:
+        return EntryView::tr("Attempted %1, but refused: %2").arg(who, detail);
     case Outcome::Failed:
         return EntryView::tr("Attempted %1, but failed: %2").arg(who, entry.detail);
     case Outcome::Unknown:
@@ -34,43 +40,19 @@ QString sentenceOf(const AuditEntry& entry) {
     return {};
 }
 
+/// "Entry 12 · made from: window · Kafka principal: alice"
+QString originOf(const AuditEntry& entry) {
+    QStringList parts{EntryView::tr("Entry %1").arg(entry.id)};
+    if (entry.undoes != 0)
+        parts.append(EntryView::tr("undo of entry %1").arg(entry.undoes));
+    if (!entry.via.isEmpty())
+        parts.append(EntryView::tr("made from: %1").arg(entry.via));
+    if (!entry.principal.isEmpty())
+        parts.append(EntryView::tr("Kafka principal: %1").arg(entry.principal));
+    return parts.join(u", ");
+}
+
 } // namespace
-
-QList<ValueLine> valuesOf(const AuditEntry& entry) {
-    QList<ValueLine> values;
-    for (const bool after : {false, true}) {
-        for (const auto& line : (after ? entry.after : entry.before).split(u'\n', Qt::SkipEmptyParts)) {
-            const auto colon = line.indexOf(u": "_s);
-            const QString what = colon < 0 ? QString() : line.left(colon);
-            const QString value = colon < 0 ? line : line.mid(colon + 2);
-            const auto same = std::find_if(values.begin(), values.end(), [&](const ValueLine& each) {
-                return each.what == what && each.after.isEmpty();
-            });
-            if (after && same != values.end())
-                same->after = value;
-            else
-                values.append(after ? ValueLine{what, {}, value} : ValueLine{what, value, {}});
-        }
-    }
-    return values;
-}
-
-QString undoRefusal(const AuditEntry& entry) {
-    if (entry.undoneBy != 0)
-        return EntryView::tr("This change has already been undone.");
-    if (entry.outcome == Outcome::Failed)
-        return EntryView::tr("It failed, so there is nothing to undo.");
-    if (entry.outcome != Outcome::Done)
-        return EntryView::tr("It is not known whether the change was applied. Check the cluster first.");
-    if (entry.undo.isEmpty())
-        return entry.undoText.isEmpty()
-                   ? EntryView::tr(
-                         "It was recorded by an earlier version of Samsa, which did not save undo information.")
-                   : entry.undoText;
-    if (entry.leftBehind.isEmpty())
-        return EntryView::tr("Samsa exited before recording the result of this change.");
-    return {};
-}
 
 EntryView::EntryView(QWidget* parent)
     : QWidget(parent)
@@ -93,12 +75,20 @@ void EntryView::show(const AuditEntry& entry) {
         column->addWidget(label);
     };
     say(sentenceOf(entry), entry.outcome == Outcome::Failed ? theme::Ink::Bad : theme::Ink::Primary);
+    say(originOf(entry), theme::Ink::Secondary);
+    for (const auto& link : linksOf(entry).mid(0, 2)) {
+        const QString text = entry.detail.contains(link) ? tr("Show the message") : tr("Show the original");
+        auto* action = widgets::localAction(m_content, text, [this, link] { emit linkChosen(link); });
+        column->addWidget((new widgets::Button(action, theme::ButtonKind::Normal, m_content))->small(), 0,
+                          Qt::AlignLeading);
+    }
     if (const auto values = valuesOf(entry); !values.isEmpty()) {
         auto* grid = new QGridLayout;
         grid->setHorizontalSpacing(20);
         grid->setVerticalSpacing(4);
         int row = 0, column3 = 0;
-        for (const auto& head : {tr("What"), tr("Before"), tr("After")})
+        for (const auto& head :
+             {tr("What"), tr("Before"), entry.outcome == Outcome::Done ? tr("After") : tr("Planned")})
             grid->addWidget(new widgets::PlainLabel(head, m_content, theme::Face::SmallMedium, theme::Ink::Tertiary),
                             row, column3++);
         const auto cell = [&](const QString& text, int at, theme::Ink ink) {
@@ -111,7 +101,7 @@ void EntryView::show(const AuditEntry& entry) {
             cell(value.what, 0, theme::Ink::Primary);
             cell(value.before.isEmpty() ? QStringLiteral("\u2013") : value.before, 1, theme::Ink::Secondary);
             cell(value.after.isEmpty() ? tr("removed") : value.after, 2,
-                 value.after.isEmpty() ? theme::Ink::Bad : theme::Ink::Good);
+                 value.after.isEmpty() ? theme::Ink::Bad : theme::Ink::Primary);
         }
         for (int i = 0; i < 3; ++i)
             grid->setColumnStretch(i, 1);
@@ -119,11 +109,16 @@ void EntryView::show(const AuditEntry& entry) {
         if (values.size() > kLinesMax)
             say(tr("and %n more", nullptr, static_cast<int>(values.size() - kLinesMax)), theme::Ink::Secondary);
     }
-    if (!entry.command.isEmpty()) {
-        column->addWidget(new widgets::PlainLabel(tr("Command-line equivalent"), m_content, theme::Face::Small,
-                                                  theme::Ink::Secondary));
-        column->addWidget(new widgets::CommandBox(entry.command, m_content));
-    }
+    const auto addCommand = [&](const QString& title, const QString& command) {
+        if (command.isEmpty())
+            return;
+        column->addWidget(new widgets::PlainLabel(title, m_content, theme::Face::Small, theme::Ink::Secondary));
+        column->addWidget(new widgets::CommandBox(command, m_content));
+    };
+    addCommand(tr("With the samsa command"), entry.samsaCommand);
+    if (entry.command != entry.samsaCommand)
+        addCommand(entry.samsaCommand.isEmpty() ? tr("Command-line equivalent") : tr("With Kafka's tools"),
+                   entry.command);
     const QString refusal = undoRefusal(entry);
     say(refusal.isEmpty() ? tr("Can be undone unless it has been changed since.") : refusal, theme::Ink::Secondary);
     m_column->addWidget(m_content);

@@ -9,24 +9,14 @@ class QVBoxLayout;
 
 namespace ui::audit {
 
-/// What a change did to one thing.
-struct ValueLine {
-    QString what;
-    QString before; ///< empty = it was not there
-    QString after;  ///< empty = it is gone
-    bool operator==(const ValueLine&) const = default;
-};
-/// The entry's texts side by side, in their order.
-QList<ValueLine> valuesOf(const models::audit::AuditEntry& entry);
-
-/// Why the change cannot be undone; empty = it can, if the cluster is still as it left it.
-QString undoRefusal(const models::audit::AuditEntry& entry);
-
 class EntryView : public QWidget {
     Q_OBJECT
 public:
     explicit EntryView(QWidget* parent = nullptr);
     void show(const models::audit::AuditEntry& entry);
+
+signals:
+    void linkChosen(const QString& link); ///< A `samsa:` link of the entry.
 
 private:
     QVBoxLayout* m_column;

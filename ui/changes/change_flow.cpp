@@ -1,167 +1,186 @@
 #include "ui/changes/change_flow.h"
 
-#include "models/changes/change_service.h"
-#include "models/maintenance/cancel_moves.h"
-#include "models/maintenance/elect_leaders.h"
-#include "models/maintenance/move_partitions.h"
-#include "models/maintenance/move_to_directory.h"
-#include "models/maintenance/throttle_moves.h"
-#include "models/replay/produce_message.h"
-#include "models/topics/create_topic.h"
-#include "models/topics/delete_records.h"
+#include "models/changes/outcome_text.h"
+#include "ui/changes/plan_progress.h"
+#include "ui/changes/plan_view.h"
 #include "ui/shell/error_text.h"
-#include "ui/widgets/plan_dialog.h"
-
-#include <QLineEdit>
-#include <algorithm>
 
 namespace ui::changes {
 
+using models::ErrorCode;
 using models::changes::Applied;
+using models::operations::Change;
 using models::operations::Plan;
-using models::operations::Safety;
+
+namespace {
+
+bool mayBePartlyDone(const Plan& plan, ErrorCode code) {
+    if (code == ErrorCode::ChangedMeanwhile || code == ErrorCode::ReadOnly || code == ErrorCode::Storage)
+        return false; // Nothing was sent.
+    return code == ErrorCode::TimedOut || code == ErrorCode::Cancelled || plan.hasSteps;
+}
+
+QString planFailureText(const models::Error& error, bool isUndo) {
+    return isUndo && error.code == ErrorCode::ChangedMeanwhile ? ChangeFlow::tr("Not undone: %1.").arg(error.why)
+                                                               : shell::failureSentence(error);
+}
+
+} // namespace
 
 ChangeFlow::ChangeFlow(models::changes::ChangeService* service, shell::PageContext& context, QWidget* near)
-    : QObject(near), m_service(service), m_context(context), m_near(near) {}
+    : QObject(near)
+    , m_service(service)
+    , m_context(context)
+    , m_near(near) {}
+
+ChangeFlow::Request ChangeFlow::requestFor(const Change& change, std::function<void()> done) const {
+    return {[this, change](QObject* receiver, const auto& deliver) { m_service->plan(change, receiver, deliver); },
+            std::move(done)};
+}
+
+void ChangeFlow::start(const Change& change, bool askIfSafe, std::function<void()> done) {
+    if (const auto refusal = change ? m_service->refusal(change->type().needs) : std::nullopt)
+        return m_context.notify({shell::failureSentence(*refusal), theme::Tone::Bad});
+    begin(requestFor(change, std::move(done)), askIfSafe);
+}
+
+void ChangeFlow::startFrom(widgets::Dialog* form, const Change& change, const Refused& refused,
+                           const std::function<void()>& done) {
+    beginFrom(form, requestFor(change, done), refused);
+}
+
+void ChangeFlow::startFrom(widgets::Dialog* form, const models::operations::Operation& operation,
+                           const models::operations::Arguments& arguments, const Refused& refused) {
+    const auto plan = [this, operation, arguments](QObject* receiver, const auto& deliver) {
+        m_service->plan(operation, arguments, receiver, deliver);
+    };
+    beginFrom(form, {plan}, refused);
+}
 
 void ChangeFlow::undo(const models::audit::AuditEntry& entry) {
-    m_service->planUndo(entry, this, [this](const models::Result<Plan>& plan) {
-        if (!plan && plan.error().code == models::ErrorCode::ChangedMeanwhile)
-            m_context.notify(
-                {tr("Not undone, because it has been changed since: %1.").arg(plan.error().why), theme::Tone::Bad});
-        else if (!plan)
-            showFailure(plan.error());
-        else
-            show(*plan, {});
-    });
+    undoEntry(entry.id);
 }
 
-void ChangeFlow::start(const models::operations::Change& change, bool askIfSafe, std::function<void()> done) {
-    if (const auto refusal = m_service->refusal(change)) {
-        showFailure(*refusal);
-        return;
+void ChangeFlow::undoLast() {
+    if (m_undoEntry != 0)
+        undoEntry(m_undoEntry);
+}
+
+void ChangeFlow::undoEntry(qint64 id) {
+    const auto plan = [this, id](QObject* receiver, const auto& deliver) {
+        m_service->planUndo(id, receiver, deliver);
+    };
+    begin({.plan = plan, .isUndo = true}, true);
+}
+
+void ChangeFlow::begin(const Request& request, bool askIfSafe, const QString& changed) {
+    auto* progress = new PlanProgress(m_near);
+    connect(this, &QObject::destroyed, progress, &PlanProgress::cancel);
+    if (askIfSafe) { // Only the newest plan is shown, but every change that needs no dialog is applied.
+        if (auto* earlier = qobject_cast<PlanProgress*>(m_pending))
+            earlier->cancel();
+        m_pending = progress;
     }
-    m_service->plan(change, this, [this, askIfSafe, done = std::move(done)](models::Result<Plan> plan) {
-        if (!plan) {
-            showFailure(plan.error());
+    request.plan(progress, [this, progress, request, askIfSafe, changed](const models::Result<Plan>& plan) {
+        if (progress->isCancelled())
             return;
-        }
-        if (plan->safety == Safety::Safe && !askIfSafe)
-            apply(*plan, nullptr, done);
-        else
-            show(*plan, done);
+        const bool movedOn = progress->hasUserMovedOn();
+        progress->cancel();
+        if (!plan)
+            return m_context.notify({planFailureText(plan.error(), request.isUndo), theme::Tone::Bad});
+        if (!askIfSafe && plan->safety == models::operations::Safety::Safe && !m_service->locked())
+            return apply(*plan, request, nullptr);
+        if (!movedOn)
+            return show(*plan, request, changed);
+        const auto showNow = [self = QPointer(this), plan = *plan, request, changed] {
+            if (self)
+                self->show(plan, request, changed);
+        };
+        m_context.notify({tr("The plan \u201c%1\u201d is ready. Nothing has been changed.").arg(plan->title),
+                          theme::Tone::Info, tr("Show the plan"), showNow, placeOf(m_near).cluster});
     });
 }
 
-void ChangeFlow::startFrom(widgets::Dialog* form, const models::operations::Change& change,
-                           const std::function<void(const models::Error&)>& refused,
-                           const std::function<void()>& done) {
-    if (const auto refusal = m_service->refusal(change))
-        return refused(*refusal);
-    m_service->plan(change, this, [this, open = QPointer(form), refused, done](const models::Result<Plan>& plan) {
+void ChangeFlow::beginFrom(widgets::Dialog* form, const Request& request, const Refused& refused) {
+    request.plan(this, [this, open = QPointer(form), request, refused](const models::Result<Plan>& plan) {
         if (!open || open->isHidden())
             return;
         if (!plan)
             return refused(plan.error());
         open->dismiss();
-        show(*plan, done);
+        show(*plan, request);
     });
 }
 
-void ChangeFlow::show(const Plan& plan, std::function<void()> done) {
-    widgets::PlanText text;
-    text.title = plan.title;
-    text.target = m_service->clusterName(); // where, not what: the title says what
-    for (const auto& line : plan.lines)
-        text.lines.append({line.what, line.before, line.after, line.note});
-    text.consequences = plan.consequences;
-    text.warnings = plan.warnings;
-    text.command = plan.command;
-    text.undo = plan.undoText;
-    text.typeToConfirm = plan.typeToConfirm;
-    text.doText = plan.action;
-    text.destructive = plan.safety == Safety::Destructive;
-    text.showLog = [this] { m_context.go({m_service->clusterKey(), QStringLiteral("audit"), {}, {}}); };
-    auto* dialog = new widgets::PlanDialog(text, m_near);
-    connect(dialog, &widgets::PlanDialog::approved, this, [this, plan, dialog, done] {
-        dialog->setBusy(tr("Applying…"));
-        apply(plan, dialog, done);
+void ChangeFlow::show(const Plan& plan, const Request& request, const QString& changed) {
+    auto* dialog = openPlan(plan, m_service, m_context, m_near, changed);
+    connect(dialog, &widgets::PlanDialog::approved, this, [this, plan, request, dialog] {
+        dialog->setBusy(tr("Applying\u2026"));
+        apply(plan, request, dialog);
     });
-    dialog->open();
-    if (auto* name = dialog->findChild<QLineEdit*>()) // what is to be typed, before the command that may be copied
-        name->setFocus(Qt::TabFocusReason);
 }
 
-namespace {
-
-/// "Create topic orders: 6 partitions", "orders is gone", "Done: Kill broker 2". Nothing is said twice.
-QString outcomeText(const Plan& plan, const QString& seen) {
-    const bool oneWord = std::all_of(seen.begin(), seen.end(), [](QChar c) { return c.isLetter(); });
-    if (oneWord) // nothing, or the word that the title has already: "Kill broker 2", "killed"
-        return ChangeFlow::tr("Done: %1").arg(plan.title);
-    if (!plan.target.isEmpty() && seen.startsWith(plan.target + QLatin1Char(' ')))
-        return seen;
-    const QString named = plan.target + QStringLiteral(": ");
-    if (std::holds_alternative<models::replay::ProduceMessage>(plan.change))
-        return ChangeFlow::tr("Sent to %1: %2").arg(plan.target, seen);
-    if (std::holds_alternative<models::topics::CreateTopic>(plan.change))
-        return ChangeFlow::tr("Created topic %1").arg(seen);
-    return ChangeFlow::tr("%1: %2").arg(plan.title, !plan.target.isEmpty() && seen.startsWith(named) ? seen.mid(named.size()) : seen);
+void ChangeFlow::apply(const Plan& plan, const Request& request, widgets::PlanDialog* dialog) {
+    m_service->apply(plan, this,
+                     [this, plan, request, shown = QPointer(dialog),
+                      hadDialog = dialog != nullptr](const models::Result<Applied>& outcome) {
+                         const bool isOpen = shown && !shown->isHidden();
+                         if (outcome) {
+                             if (isOpen)
+                                 shown->dismiss();
+                             announce(plan, *outcome);
+                             if (request.done)
+                                 request.done();
+                             return;
+                         }
+                         const models::Error& error = outcome.error();
+                         if (error.code == ErrorCode::ChangedMeanwhile && (isOpen || !hadDialog))
+                             return planAgain(request, error, shown);
+                         const QString sentence = shell::failureSentence(error);
+                         const QString partly =
+                             mayBePartlyDone(plan, error.code) ? tr("It may have been partly applied.") : QString();
+                         if (!isOpen)
+                             return m_context.notify(
+                                 {partly.isEmpty() ? sentence : sentence + u' ' + partly, theme::Tone::Bad});
+                         shown->setFailed(sentence);
+                         if (!partly.isEmpty())
+                             shown->setFooterText(partly);
+                     });
 }
 
-bool mayBePartlyDone(const models::operations::Change& change, models::ErrorCode code) {
-    using namespace models::changes;
-    using models::ErrorCode;
-    if (code == ErrorCode::ChangedMeanwhile || code == ErrorCode::ReadOnly || code == ErrorCode::Storage)
-        return false; // refused before anything was sent
-    const auto isOneOf = [&change]<class... T>() { return (std::holds_alternative<T>(change) || ...); };
-    return code == ErrorCode::TimedOut || isOneOf.operator()<BatchChange, DeleteRecords, MovePartitions, CancelMoves,
-                                                             ThrottleMoves, MoveToDirectory, ElectLeaders>();
-}
-} // namespace
-
-void ChangeFlow::apply(const Plan& plan, QPointer<QObject> shown, std::function<void()> done) {
-    m_service->apply(plan, this, [this, plan, shown, done](models::Result<Applied> outcome) {
-        auto* dialog = qobject_cast<widgets::PlanDialog*>(shown.data());
-        if (!outcome) {
-            const QString sentence = shell::failureSentence(outcome.error());
-            if (dialog != nullptr)
-                dialog->setFailed(sentence);
-            else
-                m_context.notify({sentence, theme::Tone::Bad});
-            if (dialog != nullptr && mayBePartlyDone(plan.change, outcome.error().code))
-                dialog->setFooterText(tr("It may have been partly applied."));
+void ChangeFlow::planAgain(const Request& request, const models::Error& refusal, widgets::PlanDialog* dialog) {
+    const QString reason = tr("Nothing was changed, because %1.").arg(refusal.why);
+    const QString changed = tr("%1 This is the new plan.").arg(reason);
+    if (dialog == nullptr)
+        return begin(request, true, changed);
+    dialog->setBusy(tr("Planning again\u2026"));
+    request.plan(this, [this, request, reason, changed, shown = QPointer(dialog)](const models::Result<Plan>& plan) {
+        if (!shown || shown->isHidden())
             return;
-        }
-        if (dialog != nullptr)
-            dialog->dismiss();
-        shell::Notice notice{outcomeText(plan, outcome->verified), theme::Tone::Good};
-        for (const QWidget* up = m_near; up != nullptr && notice.cluster.isEmpty(); up = up->parentWidget())
-            if (const auto* page = qobject_cast<const shell::Page*>(up))
-                notice.cluster = page->location().cluster;
-        m_undo = plan.undo;
-        m_undoTitle = plan.title;
-        emit undoChanged();
-        if (plan.undo) {
-            notice.actionText = tr("Undo");
-            notice.action = [self = QPointer<ChangeFlow>(this), undo = plan.undo] {
-                if (self)
-                    self->start(*undo);
-            };
-        }
-        m_context.notify(notice);
-        if (done)
-            done();
+        if (!plan)
+            return shown->setOutdated(plan.error().code == ErrorCode::ChangedMeanwhile
+                                          ? reason
+                                          : reason + u' ' + shell::failureSentence(plan.error()));
+        shown->dismiss();
+        show(*plan, request, changed);
     });
 }
 
-void ChangeFlow::undoLast() {
-    if (m_undo)
-        start(*m_undo);
-}
-
-void ChangeFlow::showFailure(const models::Error& error) {
-    m_context.notify({shell::failureSentence(error), theme::Tone::Bad});
+void ChangeFlow::announce(const Plan& plan, const Applied& applied) {
+    shell::Notice notice{models::changes::outcomeText(plan, applied),
+                         applied.seen ? theme::Tone::Good : theme::Tone::Warn};
+    notice.cluster = placeOf(m_near).cluster;
+    m_undoEntry = plan.undo ? applied.auditRow : 0;
+    m_undoTitle = plan.title;
+    emit undoChanged();
+    if (plan.undo) {
+        notice.actionText = tr("Undo");
+        notice.action = [self = QPointer(this), id = applied.auditRow] {
+            if (self)
+                self->undoEntry(id);
+        };
+    }
+    m_context.notify(notice);
 }
 
 } // namespace ui::changes

@@ -1,8 +1,8 @@
 #pragma once
-// One change from wish to outcome: plan, the dialog that shows it, apply, the notice that says what came of it (with Undo where
-// there is one). Pages call `start` and need nothing else.
+// Takes a change from the user's request to its outcome: it plans, shows the plan, applies it, and posts a notice with
+// Undo. Pages call start() and need nothing else.
 
-#include "models/operations/change.h"
+#include "models/operations/operation.h"
 #include "ui/shell/page.h"
 
 #include <QPointer>
@@ -10,6 +10,7 @@
 
 namespace models::changes {
 class ChangeService;
+struct Applied;
 }
 namespace models::audit {
 struct AuditEntry;
@@ -17,6 +18,7 @@ struct AuditEntry;
 
 namespace ui::widgets {
 class Dialog;
+class PlanDialog;
 }
 
 namespace ui::changes {
@@ -24,34 +26,54 @@ namespace ui::changes {
 class ChangeFlow : public QObject {
     Q_OBJECT
 public:
-    /// `service` and `near` must outlive the flow; it goes with `near`.
+    /// `service` must outlive the flow, which is a child of `near`.
     ChangeFlow(models::changes::ChangeService* service, shell::PageContext& context, QWidget* near);
 
-    /// Shows the plan of `change` and carries it out when the user agrees. `done` runs after it was applied.
-    /// A change that is safe and asked for on a form of its own may skip the dialog: `askIfSafe` false.
+    [[nodiscard]] models::changes::ChangeService* service() const { return m_service; }
+
+    /// Shows the plan of `change` and applies it when the user agrees. `done` runs after it was applied. If `askIfSafe`
+    /// is false, a safe change to an unlocked cluster skips the dialog.
     void start(const models::operations::Change& change, bool askIfSafe = true, std::function<void()> done = {});
-    /// The same from a form, which the plan replaces. If there is no plan, the form stays and `refused` hears why.
-    void startFrom(widgets::Dialog* form, const models::operations::Change& change,
-                   const std::function<void(const models::Error&)>& refused, const std::function<void()>& done);
-    /// Takes back what the audit log has, in the same way, if the cluster is still as that change left it.
+    using Refused = std::function<void(const models::Error&)>;
+    /// The same from a form, which the plan replaces. If no plan can be made, the form stays and `refused` is called.
+    void startFrom(widgets::Dialog* form, const models::operations::Change& change, const Refused& refused,
+                   const std::function<void()>& done);
+    /// The same for the change that an operation makes of these arguments.
+    void startFrom(widgets::Dialog* form, const models::operations::Operation& operation,
+                   const models::operations::Arguments& arguments, const Refused& refused);
+    /// Takes back an audit entry in the same way, if the cluster is still as that change left it.
     void undo(const models::audit::AuditEntry& entry);
 
-    /// The last change that was made here and can be undone; empty = none. For a command of the page: the notice that offers it may be gone.
-    [[nodiscard]] QString undoTitle() const { return m_undo ? m_undoTitle : QString(); }
+    /// The title of the last change that was made here, or an empty text if that cannot be undone. It is for a page's
+    /// Undo command, because the notice that offers it may be gone.
+    [[nodiscard]] QString undoTitle() const { return m_undoEntry != 0 ? m_undoTitle : QString(); }
     void undoLast();
 
 signals:
     void undoChanged();
 
 private:
-    void show(const models::operations::Plan& plan, std::function<void()> done);
-    void apply(const models::operations::Plan& plan, QPointer<QObject> dialog, std::function<void()> done);
-    void showFailure(const models::Error& error);
+    using Plan = models::operations::Plan;
+    /// What the user asked for. It is planned again if the cluster changes under its plan.
+    struct Request {
+        std::function<void(QObject* receiver, std::function<void(models::Result<Plan>)> deliver)> plan;
+        std::function<void()> done = {};
+        bool isUndo = false;
+    };
+    [[nodiscard]] Request requestFor(const models::operations::Change& change, std::function<void()> done) const;
+    void undoEntry(qint64 id);
+    void begin(const Request& request, bool askIfSafe, const QString& changed = {});
+    void beginFrom(widgets::Dialog* form, const Request& request, const Refused& refused);
+    void show(const Plan& plan, const Request& request, const QString& changed = {});
+    void apply(const Plan& plan, const Request& request, widgets::PlanDialog* dialog);
+    void planAgain(const Request& request, const models::Error& refusal, widgets::PlanDialog* dialog);
+    void announce(const Plan& plan, const models::changes::Applied& applied);
 
     models::changes::ChangeService* m_service;
     shell::PageContext& m_context;
     QWidget* m_near;
-    std::shared_ptr<const models::operations::Change> m_undo;
+    QPointer<QObject> m_pending; ///< Waits for the plan that is to be shown next.
+    qint64 m_undoEntry = 0;
     QString m_undoTitle;
 };
 

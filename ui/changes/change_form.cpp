@@ -44,27 +44,33 @@ std::unexpected<models::Error> ChangeForm::wrong(const QString& sentence) {
 }
 
 void ChangeForm::ask(const std::function<Outcome()>& read, const std::function<void()>& done) {
-    auto* problem = new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Bad);
-    problem->setWordWrap(true);
-    problem->hide();
-    body()->addWidget(problem);
-    addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
-    auto* submit = addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [] {});
-    const auto refuse = [this, problem, submit](const models::Error& error) {
-        problem->setText(error.what.isEmpty() ? error.why : shell::whatFailed(error));
-        problem->show();
-        submit->setEnabled(true);
-        setFooterText({});
-    };
-    connect(submit, &QAction::triggered, this, [this, read, done, refuse, submit] {
+    openWith([this, read, done] {
         const auto change = read();
         if (!change)
-            return refuse(change.error());
-        submit->setEnabled(false);
+            return showProblem(change.error());
+        m_flow->startFrom(this, *change, [this](const models::Error& error) { showProblem(error); }, done);
+    });
+}
+
+void ChangeForm::openWith(const std::function<void()>& submit) {
+    m_problem = new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Bad);
+    m_problem->setWordWrap(true);
+    m_problem->hide();
+    body()->addWidget(m_problem);
+    addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
+    m_submit = addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this, submit] {
+        m_submit->setEnabled(false);
         setFooterText(tr("Planning…"));
-        m_flow->startFrom(this, *change, refuse, done);
+        submit();
     });
     open();
+}
+
+void ChangeForm::showProblem(const models::Error& error) {
+    m_problem->setText(shell::whatFailed(error));
+    m_problem->show();
+    m_submit->setEnabled(true);
+    setFooterText({});
 }
 
 } // namespace ui::changes

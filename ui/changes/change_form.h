@@ -24,8 +24,16 @@ public:
     void ask(const std::function<Outcome()>& read, const std::function<void()>& done = {});
     static std::unexpected<models::Error> wrong(const QString& sentence);
 
+protected:
+    /// Opens it. `submit` starts to plan; the form waits until it is dismissed or showProblem() is called.
+    void openWith(const std::function<void()>& submit);
+    void showProblem(const models::Error& error);
+    [[nodiscard]] ChangeFlow* flow() const { return m_flow; }
+
 private:
     ChangeFlow* m_flow;
+    widgets::PlainLabel* m_problem = nullptr;
+    QAction* m_submit = nullptr;
     QFormLayout* m_form;
 };
 

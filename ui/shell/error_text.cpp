@@ -52,6 +52,8 @@ ErrorText errorText(const models::Error& error) {
             "This error came from the SSH host or proxy, not the cluster. Open the connection and test it.");
         return text;
     }
+    // Samsa's own refusals say what is wrong, and stock advice would often contradict them.
+    const bool isFromBroker = error.kafkaCode != 0;
     switch (error.code) {
     case ErrorCode::Unreachable:
         text.title = QCoreApplication::translate("ErrorText", "No broker reachable");
@@ -79,20 +81,24 @@ ErrorText errorText(const models::Error& error) {
         break;
     case ErrorCode::NotFound:
         text.title = QCoreApplication::translate("ErrorText", "Not found");
-        text.nextStep = QCoreApplication::translate("ErrorText", "It may have been deleted. Refresh the list.");
+        if (isFromBroker)
+            text.nextStep = QCoreApplication::translate("ErrorText", "It may have been deleted. Refresh the list.");
         break;
     case ErrorCode::AlreadyExists:
         text.title = QCoreApplication::translate("ErrorText", "Already exists");
-        text.nextStep = QCoreApplication::translate("ErrorText", "Choose another name.");
+        if (isFromBroker || error.why.contains(QLatin1String("name")))
+            text.nextStep = QCoreApplication::translate("ErrorText", "Choose another name.");
         break;
     case ErrorCode::Invalid:
         text.title = QCoreApplication::translate("ErrorText", "Invalid value");
-        text.nextStep = QCoreApplication::translate("ErrorText", "Correct this and try again.");
+        if (isFromBroker)
+            text.nextStep = QCoreApplication::translate("ErrorText", "Correct the value and try again.");
         break;
     case ErrorCode::Refused:
         text.title = QCoreApplication::translate("ErrorText", "Rejected by the cluster");
-        text.nextStep =
-            QCoreApplication::translate("ErrorText", "The cluster's state or policy does not allow this now.");
+        if (isFromBroker)
+            text.nextStep =
+                QCoreApplication::translate("ErrorText", "The cluster's state or policy does not allow this now.");
         break;
     case ErrorCode::ReadOnly:
         text.title = QCoreApplication::translate("ErrorText", "This connection is read-only");
@@ -101,11 +107,12 @@ ErrorText errorText(const models::Error& error) {
         break;
     case ErrorCode::ChangedMeanwhile:
         text.title = QCoreApplication::translate("ErrorText", "Changed in the meantime");
-        text.nextStep = QCoreApplication::translate("ErrorText", "Nothing was changed. Review the new plan.");
+        text.nextStep = QCoreApplication::translate("ErrorText", "Nothing was changed.");
         break;
     case ErrorCode::Unsupported:
         text.title = QCoreApplication::translate("ErrorText", "Not supported by this cluster");
-        text.nextStep = QCoreApplication::translate("ErrorText", "Its Kafka version does not have this feature.");
+        if (isFromBroker)
+            text.nextStep = QCoreApplication::translate("ErrorText", "Its Kafka version does not have this feature.");
         break;
     case ErrorCode::Cancelled:
         text.title = QCoreApplication::translate("ErrorText", "Cancelled");
@@ -142,7 +149,10 @@ QString whatFailed(const models::Error& error) {
     if (error.what.isEmpty())
         return error.why;
     QString what = error.what;
-    what[0] = what[0].toUpper();
+    // A phrase starts with a capital, but a name or an address stays as it is.
+    const qsizetype space = what.indexOf(u' ');
+    if (space > 0 && std::all_of(what.cbegin(), what.cbegin() + space, [](QChar c) { return c.isLetter(); }))
+        what[0] = what[0].toUpper();
     return error.why.isEmpty() ? what : what + QStringLiteral(": ") + error.why;
 }
 
@@ -151,7 +161,7 @@ QString nextStep(const models::Error& error) { return errorText(error).nextStep;
 QString failureSentence(const models::Error& error) {
     const QString next = nextStep(error);
     QString what = whatFailed(error);
-    if (!next.isEmpty() && !what.isEmpty() && !QStringLiteral(".!?:…").contains(what.back()))
+    if (!what.isEmpty() && !QStringLiteral(".!?:…").contains(what.back()))
         what += QLatin1Char('.');
     return what + (next.isEmpty() ? QString() : QLatin1Char(' ') + next);
 }

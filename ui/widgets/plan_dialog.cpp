@@ -1,5 +1,6 @@
 #include "ui/widgets/plan_dialog.h"
 
+#include "ui/widgets/button.h"
 #include "ui/widgets/command_box.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
@@ -13,74 +14,106 @@ namespace ui::widgets {
 
 namespace {
 
-constexpr qsizetype kLinesMax = 100; ///< the dialog scrolls; more of them nobody reads
+constexpr qsizetype kLinesMax = 100; ///< The dialog scrolls, but nobody reads more than this.
 constexpr qsizetype kLinesFirstMax = 12;
+constexpr qsizetype kAssumptionsMax = 4;
+
+QGridLayout* planGrid(const PlanText& plan, QWidget* parent) {
+    auto* grid = new QGridLayout;
+    grid->setHorizontalSpacing(20);
+    grid->setVerticalSpacing(4);
+    const auto add = [&](const QString& text, int row, int column, theme::Face face, theme::Ink ink) {
+        grid->addWidget(new PlainLabel(text, parent, face, ink), row, column);
+    };
+    // Something new has no values before, and a column of dashes would say nothing.
+    const bool isNew = std::ranges::all_of(plan.lines, [](const PlanLine& line) { return line.before.isEmpty(); });
+    add(PlanDialog::tr("What"), 0, 0, theme::Face::SmallMedium, theme::Ink::Tertiary);
+    if (!isNew)
+        add(PlanDialog::tr("Now"), 0, 1, theme::Face::SmallMedium, theme::Ink::Tertiary);
+    add(isNew ? PlanDialog::tr("New") : PlanDialog::tr("After"), 0, 2, theme::Face::SmallMedium, theme::Ink::Tertiary);
+    const auto newInk = plan.destructive || !plan.losses.isEmpty() ? theme::Ink::Primary : theme::Ink::Good;
+    int row = 1;
+    for (const auto& line : plan.lines.mid(0, kLinesMax)) {
+        add(line.what, row, 0, theme::Face::Mono, theme::Ink::Primary);
+        if (!isNew)
+            add(line.before.isEmpty() ? QStringLiteral("\u2013") : line.before, row, 1, theme::Face::Mono,
+                theme::Ink::Secondary);
+        add(line.after.isEmpty() ? PlanDialog::tr("removed") : line.after, row, 2, theme::Face::Mono,
+            line.after.isEmpty() ? theme::Ink::Bad : newInk);
+        if (!line.note.isEmpty())
+            add(line.note, row, 3, theme::Face::Text, theme::Ink::Secondary);
+        ++row;
+    }
+    if (const auto more = static_cast<int>(plan.lines.size() - kLinesMax); more > 0)
+        add(PlanDialog::tr("and %n more", nullptr, more), row, 0, theme::Face::Small, theme::Ink::Secondary);
+    grid->setColumnStretch(3, 1);
+    return grid;
+}
+
+QString assumptionsText(const QStringList& assumptions) {
+    QStringList shown = assumptions.mid(0, kAssumptionsMax);
+    if (const auto more = static_cast<int>(assumptions.size() - kAssumptionsMax); more > 0)
+        shown.append(PlanDialog::tr("(%n more)", nullptr, more));
+    return PlanDialog::tr("Checked again before applying: %1").arg(shown.join(u' '));
+}
 
 } // namespace
 
 PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
-    : Dialog(plan.title, tr("On %1. Nothing has been changed yet.").arg(plan.target), near), m_type(plan.typeToConfirm) {
-    auto wrapped = [this](const QString& text, theme::Ink ink) {
-        auto* label = new PlainLabel(text, this, theme::Face::Text, ink);
-        label->setWordWrap(true);
-        return label;
-    };
-    auto* grid = plan.lines.isEmpty() ? nullptr : new QGridLayout;
-    if (grid != nullptr) {
-        grid->setHorizontalSpacing(20);
-        grid->setVerticalSpacing(4);
-        // What is made has no state before: a column of dashes says nothing.
-        const bool made = std::all_of(plan.lines.begin(), plan.lines.end(), [](const auto& line) { return line.before.isEmpty(); });
-        int column = 0;
-        for (const auto& head : made ? QStringList{tr("What"), QString(), tr("New")} : QStringList{tr("What"), tr("Now"), tr("After")}) {
-            if (!head.isEmpty())
-                grid->addWidget(new PlainLabel(head, this, theme::Face::SmallMedium, theme::Ink::Tertiary), 0, column);
-            ++column;
-        }
-        int row = 1;
-        for (const auto& line : plan.lines.first(std::min<qsizetype>(plan.lines.size(), kLinesMax))) {
-            grid->addWidget(new PlainLabel(line.what, this, theme::Face::Mono), row, 0);
-            if (!made)
-                grid->addWidget(new PlainLabel(line.before.isEmpty() ? QStringLiteral("\u2013") : line.before, this,
-                                               theme::Face::Mono, theme::Ink::Secondary),
-                                row, 1);
-            grid->addWidget(new PlainLabel(line.after.isEmpty() ? tr("removed") : line.after, this, theme::Face::Mono,
-                                           line.after.isEmpty() ? theme::Ink::Bad : theme::Ink::Good),
-                            row, 2);
-            if (!line.note.isEmpty())
-                grid->addWidget(new PlainLabel(line.note, this, theme::Face::Text, theme::Ink::Secondary), row, 3);
-            ++row;
-        }
-        if (plan.lines.size() > kLinesMax)
-            grid->addWidget(new PlainLabel(tr("and %n more", nullptr, static_cast<int>(plan.lines.size() - kLinesMax)), this, theme::Face::Small, theme::Ink::Secondary), row, 0);
-        grid->setColumnStretch(3, 1);
-    }
+    : Dialog(plan.title,
+             plan.target.isEmpty() ? tr("Nothing has been changed yet.")
+                                   : tr("On %1. Nothing has been changed yet.").arg(plan.target),
+             near)
+    , m_type(plan.typeToConfirm)
+    , m_lock(new QWidget(this))
+    , m_lockText(new PlainLabel({}, m_lock, theme::Face::Medium, theme::Ink::Info)) {
+    auto* lockRow = new QHBoxLayout(m_lock);
+    lockRow->setContentsMargins({});
+    m_lockText->setWordWrap(true);
+    lockRow->addWidget(m_lockText, 1);
+    if (plan.unlock)
+        lockRow->addWidget(
+            new Button(localAction(this, tr("Unlock\u2026"), plan.unlock), theme::ButtonKind::Normal, m_lock));
+    m_lock->hide();
+    body()->addWidget(m_lock);
+    if (!plan.changed.isEmpty())
+        addText(plan.changed, theme::Ink::Warn, theme::Face::Medium);
+
+    const bool linesLast = plan.lines.size() > kLinesFirstMax; // A long list would push the warnings out of sight.
+    if (!plan.lines.isEmpty() && !linesLast)
+        body()->addLayout(planGrid(plan, this));
+    for (const auto& text : plan.losses)
+        addText(text, theme::Ink::Bad, theme::Face::Strong);
     for (const auto& text : plan.consequences)
-        body()->addWidget(wrapped(text, theme::Ink::Primary));
+        addText(text, theme::Ink::Primary);
     for (const auto& text : plan.warnings)
-        body()->addWidget(wrapped(text, theme::Ink::Warn));
+        addText(text, theme::Ink::Warn);
     if (!plan.undo.isEmpty())
-        body()->addWidget(wrapped(plan.undo, theme::Ink::Secondary));
-    if (!plan.command.isEmpty()) {
-        body()->addWidget(
-            new PlainLabel(tr("Command-line equivalent"), this, theme::Face::Small, theme::Ink::Secondary));
-        body()->addWidget(new CommandBox(plan.command, this));
-    }
+        addText(plan.undo, theme::Ink::Secondary);
+    if (!plan.assumptions.isEmpty())
+        addText(assumptionsText(plan.assumptions), theme::Ink::Secondary, theme::Face::Small);
+    addCommand(tr("With the samsa command"), plan.samsaCommand);
+    if (plan.command != plan.samsaCommand)
+        addCommand(plan.samsaCommand.isEmpty()        ? tr("Command-line equivalent")
+                   : plan.command.startsWith(u"curl") ? tr("With curl")
+                                                      : tr("With Kafka's tools"),
+                   plan.command);
     if (!m_type.isEmpty()) {
-        body()->addWidget(wrapped(tr("Type \u201c%1\u201d to confirm.").arg(m_type), theme::Ink::Primary));
+        const QString prompt = tr("Type \u201c%1\u201d to confirm.").arg(m_type);
+        addText(prompt, theme::Ink::Primary);
         m_name = new QLineEdit(this);
-        m_name->setAccessibleName(tr("Type \u201c%1\u201d to confirm.").arg(m_type));
+        m_name->setAccessibleName(prompt);
         setMono(m_name);
-        connect(m_name, &QLineEdit::textChanged, this, [this] { m_do->setEnabled(confirmed()); });
+        connect(m_name, &QLineEdit::textChanged, this, [this] { m_do->setEnabled(canApply()); });
         body()->addWidget(m_name);
     }
-    m_problem = wrapped({}, theme::Ink::Bad);
+    m_problem = addText({}, theme::Ink::Bad);
     m_problem->hide();
-    body()->addWidget(m_problem);
-    if (grid != nullptr) // a long list goes last, or it would push the warnings out of sight
-        body()->insertLayout(plan.lines.size() > kLinesFirstMax ? -1 : 0, grid);
+    if (linesLast)
+        body()->addLayout(planGrid(plan, this));
     body()->addStretch(1);
-    setFooterText(tr("Recorded in the audit log."));
+
+    setFooterText(tr("Will be recorded in the audit log."));
     if (plan.showLog)
         addChoice(tr("Audit log"), theme::ButtonKind::Quiet, [this, show = plan.showLog] {
             dismiss();
@@ -88,25 +121,57 @@ PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
         });
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     m_do = addChoice(plan.doText, plan.destructive ? theme::ButtonKind::Danger : theme::ButtonKind::Primary, [this] {
-        if (confirmed())
+        if (canApply())
             emit approved();
     });
-    m_do->setEnabled(confirmed());
+    m_do->setEnabled(canApply());
 }
 
-bool PlanDialog::confirmed() const { return m_type.isEmpty() || (m_name && m_name->text() == m_type); }
+PlainLabel* PlanDialog::addText(const QString& text, theme::Ink ink, theme::Face face) {
+    auto* label = new PlainLabel(text, this, face, ink);
+    label->setWordWrap(true);
+    body()->addWidget(label);
+    return label;
+}
+
+void PlanDialog::addCommand(const QString& title, const QString& command) {
+    if (command.isEmpty())
+        return;
+    body()->addWidget(new PlainLabel(title, this, theme::Face::Small, theme::Ink::Secondary));
+    body()->addWidget(new CommandBox(command, this));
+}
+
+bool PlanDialog::canApply() const {
+    return m_state == State::Open && m_lockText->text().isEmpty() && (m_name == nullptr || m_name->text() == m_type);
+}
 
 void PlanDialog::setBusy(const QString& text) {
+    m_state = State::Busy;
     m_problem->hide();
     m_do->setEnabled(false);
     setFooterText(text);
 }
 
 void PlanDialog::setFailed(const QString& reason) {
+    m_state = State::Open;
     m_problem->setText(reason);
     m_problem->show();
-    m_do->setEnabled(confirmed());
+    m_do->setEnabled(canApply());
     setFooterText(tr("Nothing was changed."));
+}
+
+void PlanDialog::setOutdated(const QString& reason) {
+    setFailed(reason);
+    m_state = State::Outdated;
+    m_do->setEnabled(false);
+}
+
+void PlanDialog::setLocked(const QString& reason) {
+    if (reason == m_lockText->text())
+        return;
+    m_lockText->setText(reason);
+    m_lock->setVisible(!reason.isEmpty());
+    m_do->setEnabled(canApply());
 }
 
 } // namespace ui::widgets

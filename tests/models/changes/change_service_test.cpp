@@ -1,18 +1,18 @@
 // The one way to change anything, on a cluster made of values.
 #include "models/access/alter_acls.h"
 #include "models/access/alter_scram_user.h"
-#include "models/changes/change_service.h"
+#include "models/changes/batch_change.h"
 #include "models/changes/undo_record.h"
 #include "models/groups/delete_group.h"
 #include "models/groups/reset_offsets.h"
 #include "models/localcluster/broker_action.h"
-#include "models/replay/produce_message.h"
 #include "models/store/database.h"
 #include "models/topics/add_partitions.h"
 #include "models/topics/alter_config.h"
 #include "models/topics/create_topic.h"
 #include "models/topics/delete_records.h"
 #include "models/topics/delete_topic.h"
+#include "tests/support/operation_rig.h"
 #include "tests/support/test_registry.h"
 
 #include <QTemporaryDir>
@@ -21,18 +21,34 @@
 
 using namespace models;
 using namespace models::changes;
+using namespace Qt::StringLiterals;
+using groups::DeleteGroup;
+using groups::ResetOffsets;
+using localcluster::BrokerAction;
+using models::access::AlterAcls;
+using models::access::AlterScramUser;
+using operations::Change;
+using operations::Plan;
+using operations::Safety;
+using topics::AddPartitions;
+using topics::AlterConfig;
+using topics::CreateTopic;
+using topics::DeleteRecords;
+using topics::DeleteTopic;
 
 namespace {
 
-struct FakeCluster : ClusterOperations {
+struct FakeCluster : wire::AdminClient {
     std::mutex mutex; ///< guards all below
     client::ClusterMetadata state;
     QHash<QString, QList<client::ConfigEntry>> settings;
     qint64 end = 100; ///< below zero: the leaders do not answer
     int mutations = 0;
+    int lastTopicId = 0;
     std::optional<Error> failure;
 
-    FakeCluster() {
+    FakeCluster()
+        : AdminClient({}) {
         state.brokers = {{1, QStringLiteral("a"), 1, {}}, {2, QStringLiteral("a"), 2, {}}, {3, QStringLiteral("a"), 3, {}}};
         add(QStringLiteral("orders"), 3);
         client::ConfigEntry retention;
@@ -43,6 +59,7 @@ struct FakeCluster : ClusterOperations {
     void add(const QString& name, int partitions) {
         client::TopicState topic;
         topic.name = name;
+        topic.topicId = QString::number(++lastTopicId);
         for (int i = 0; i < partitions; ++i)
             topic.partitions.append({i, 1, {1, 2, 3}, {1, 2, 3}});
         state.topics.append(topic);
@@ -62,13 +79,16 @@ struct FakeCluster : ClusterOperations {
         const std::lock_guard lock(mutex);
         return settings.value(resource.name);
     }
-    Result<QList<client::OffsetResult>> offsets(const QList<client::OffsetQuery>& queries) override {
+    Result<QList<client::OffsetResult>> offsets(const QList<client::OffsetQuery>& queries, bool) override {
         if (end < 0)
             return fail(ErrorCode::TimedOut, {}, {});
         QList<client::OffsetResult> answers;
         for (const auto& query : queries)
             answers.append({query.partition, query.at == client::OffsetAt::Earliest ? 0 : end, -1, std::nullopt});
         return answers;
+    }
+    Result<QList<client::OffsetResult>> offsetsQuickly(const QList<client::OffsetQuery>& queries) override {
+        return offsets(queries, false);
     }
     Result<QList<client::GroupListing>> groups() override { return QList<client::GroupListing>{{QStringLiteral("billing"), {}, {}, false}}; }
     Result<client::GroupDescription> group(const QString& id) override {
@@ -112,10 +132,6 @@ struct FakeCluster : ClusterOperations {
         return QList<client::OffsetResult>();
     }
     Result<void> deleteGroup(const client::ApprovedPlan&, const QString&) override { return change(); }
-    Result<void> setOffsets(const client::ApprovedPlan&, const QString&, const QList<client::CommittedOffset>&) override { return change(); }
-    Result<client::OffsetResult> produce(const client::ApprovedPlan&, const ProduceMessage& message) override {
-        return client::OffsetResult{{message.topic, 1}, 42, -1, std::nullopt};
-    }
 };
 
 } // namespace
@@ -124,9 +140,15 @@ class ChangeServiceTest : public QObject {
     Q_OBJECT
 private slots:
     void init() {
-        m_dir = std::make_unique<QTemporaryDir>();
+        m_rig = std::make_unique<tests::OperationRig>(client::ClientConfig{u"a:1"_s, {}, {}});
         m_cluster = std::make_shared<FakeCluster>();
-        m_readOnly = m_production = false;
+        m_rig->provide<wire::AdminClient>(m_cluster);
+        m_rig->registry.addChange<DeleteTopic>();
+        m_rig->registry.addChange<AlterConfig>();
+        m_rig->registry.addChange<ResetOffsets>();
+        m_rig->registry.addChange<AlterAcls>();
+        m_rig->registry.addChange<AlterScramUser>();
+        m_rig->registry.addChange<BrokerAction>();
         startAgain();
     }
     void cleanup() {
@@ -139,7 +161,7 @@ private slots:
         QVERIFY2(plan.has_value(), plan ? "" : qPrintable(plan.error().toString()));
         QCOMPARE(plan->command, QStringLiteral("kafka-topics.sh --bootstrap-server a:1 --create --topic payments --partitions 6 --replication-factor 3 --config retention.ms=1000"));
         QVERIFY(plan->safety == Safety::Safe);
-        QVERIFY(plan->undo != nullptr);
+        QVERIFY(plan->undo);
         QCOMPARE(m_cluster->mutations, 0);
         const auto done = applied(*plan);
         QVERIFY2(done.has_value(), done ? "" : qPrintable(done.error().toString()));
@@ -149,7 +171,7 @@ private slots:
         QVERIFY(rows[0].outcome == audit::Outcome::Done);
         QCOMPARE(rows[0].kind, QStringLiteral("CreateTopic"));
         // And its undo is a change like any other.
-        QVERIFY(applied(*planned(*plan->undo)).has_value());
+        QVERIFY(applied(*planned(plan->undo)).has_value());
         QCOMPARE(m_cluster->state.topics.size(), 1);
     }
 
@@ -173,15 +195,15 @@ private slots:
         const auto plan = planned(DeleteTopic{QStringLiteral("orders")});
         QVERIFY(plan->safety == Safety::Destructive);
         QCOMPARE(plan->typeToConfirm, QStringLiteral("orders"));
-        QVERIFY(plan->consequences.join(QString()).contains(QStringLiteral("300")));
+        QVERIFY(plan->losses.join(QString()).contains(QStringLiteral("300")));
         QVERIFY(plan->warnings.join(QString()).contains(QStringLiteral("billing")));
-        QVERIFY(plan->undo == nullptr);
+        QVERIFY(!plan->undo);
     }
 
     void aTopicThatCannotBeCountedIsNotCalledEmpty() {
         m_cluster->end = -1;
         QCOMPARE(
-            planned(DeleteTopic{QStringLiteral("orders")})->consequences,
+            planned(DeleteTopic{QStringLiteral("orders")})->losses,
             QStringList{QStringLiteral("All its messages will be permanently deleted. They could not be counted.")});
         QVERIFY(!planned(DeleteRecords{QStringLiteral("orders"), {}}).has_value());
     }
@@ -189,7 +211,7 @@ private slots:
     void aConnectionThatBecomesProductionAsksForTheName() {
         const AddPartitions change{QStringLiteral("orders"), 6};
         QCOMPARE(planned(change)->typeToConfirm, QString());
-        m_production = true;
+        m_rig->production = true;
         QCOMPARE(planned(change)->typeToConfirm, QStringLiteral("orders"));
     }
 
@@ -197,10 +219,10 @@ private slots:
         m_cluster->add(QStringLiteral("pay.ments"), 1);
         m_cluster->add(QStringLiteral("stays"), 1);
         const auto plan =
-            planned(together({DeleteTopic{QStringLiteral("orders")}, DeleteTopic{QStringLiteral("pay.ments")}}));
+            planned(makeBatch({DeleteTopic{QStringLiteral("orders")}, DeleteTopic{QStringLiteral("pay.ments")}}));
         QVERIFY2(plan.has_value(), plan ? "" : qPrintable(plan.error().toString()));
         QCOMPARE(plan->lines.size(), 2);
-        QCOMPARE(plan->typeToConfirm, QStringLiteral("2"));
+        QCOMPARE(plan->typeToConfirm, QStringLiteral("dev"));
         QVERIFY(plan->safety == Safety::Destructive);
         QVERIFY(plan->warnings.join(QString()).startsWith(QStringLiteral("orders: "))); // of one of them only
         QCOMPARE(plan->command,
@@ -214,19 +236,19 @@ private slots:
         const auto rows = m_audit->newest({}, 10).result().value();
         QCOMPARE(rows[0].kind, QStringLiteral("DeleteTopic"));
         QCOMPARE(rows[0].target, QStringLiteral("orders, pay.ments"));
-        QVERIFY(!planned(together({DeleteTopic{QStringLiteral("stays")}, DeleteTopic{QStringLiteral("gone")}}))
+        QVERIFY(!planned(makeBatch({DeleteTopic{QStringLiteral("stays")}, DeleteTopic{QStringLiteral("gone")}}))
                      .has_value());
-        QVERIFY(std::holds_alternative<DeleteTopic>(together({DeleteTopic{QStringLiteral("stays")}})));
+        QVERIFY(makeBatch({DeleteTopic{QStringLiteral("stays")}}).as<DeleteTopic>());
     }
 
     void readOnlyIsRefusedAndNothingIsSent() {
         const auto plan = planned(DeleteTopic{QStringLiteral("orders")});
-        m_readOnly = true;
-        QVERIFY(m_service->refusal()->code == ErrorCode::ReadOnly);
+        m_rig->locked = true;
+        QVERIFY(!m_service->refusal() && m_service->locked()->code == ErrorCode::ReadOnly);
         const auto done = applied(*plan);
         QVERIFY(!done.has_value() && done.error().code == ErrorCode::ReadOnly);
         QCOMPARE(m_cluster->mutations, 0);
-        QVERIFY(m_audit->newest({}, 10).result()->isEmpty());
+        QVERIFY(m_rig->entries().first().outcome == audit::Outcome::Refused);
     }
 
     void aResetThatMayShortenRetentionWarns() {
@@ -245,10 +267,10 @@ private slots:
 
     void aPlanForSeveralTopicsCountsEach() {
         m_cluster->add(QStringLiteral("payments"), 3);
-        BatchChange both;
-        for (const char* topic : {"orders", "payments"})
-            both.changes.append(std::make_shared<const ChangeBox>(ChangeBox{DeleteTopic{QLatin1String(topic)}}));
-        QVERIFY(planned(both)->consequences.first().startsWith(u"For each: Up to "));
+        const auto losses = planned(makeBatch({DeleteTopic{u"orders"_s}, DeleteTopic{u"payments"_s}}))->losses;
+        QCOMPARE(losses.size(), 1);
+        QVERIFY2(losses.first().contains(u"300") && losses.first().contains(u"applies to each of orders"),
+                 qPrintable(losses.first()));
     }
 
     void aPlanThatNoLongerFitsIsRefused() {
@@ -266,7 +288,7 @@ private slots:
         QCOMPARE(plan->lines[0].after, QStringLiteral("1000"));
         const auto done = applied(*plan);
         QVERIFY(done.has_value() && done->seen);
-        const auto& undo = std::get<AlterConfig>(*plan->undo);
+        const auto& undo = *plan->undo.as<AlterConfig>();
         QVERIFY(undo.changes[0].op == client::ConfigChange::Op::Reset); // it was the default before
         QVERIFY(!planned(AlterConfig{{client::ResourceKind::Topic, QStringLiteral("orders")}, {{client::ConfigChange::Op::Set, QStringLiteral("no.such"), QStringLiteral("1")}}}).has_value());
     }
@@ -324,25 +346,26 @@ private slots:
                                  {{client::ConfigChange::Op::Set, QStringLiteral("a"), QStringLiteral("")},
                                   {client::ConfigChange::Op::Reset, QStringLiteral("b"), {}}}};
         const Change all =
-            together({DeleteTopic{QStringLiteral("t")}, config, offsets, AlterAcls{{rule}, {}}, AlterScramUser{user},
-                      BrokerAction{BrokerAction::Kind::Start, QStringLiteral("dev"), 2}});
+            makeBatch({DeleteTopic{QStringLiteral("t")}, config, offsets, AlterAcls{{rule}, {}}, AlterScramUser{user},
+                       BrokerAction{BrokerAction::Kind::Start, QStringLiteral("dev"), 2}});
         const QString text = toText(all);
-        const auto read = changeFromText(text);
+        const auto read = changeFromText(text, m_rig->registry);
         QVERIFY2(read.has_value(), read ? "" : qPrintable(read.error().toString()));
         QCOMPARE(toText(*read), text);
-        const auto& parts = std::get<BatchChange>(*read).changes;
+        const auto parts = partsOf(*read);
         QCOMPARE(parts.size(), 6);
-        QCOMPARE(std::get<ResetOffsets>(parts[2]->change).targets[0].offset, 9'007'199'254'740'993);
-        QVERIFY(std::get<AlterConfig>(parts[1]->change).changes[0].op == client::ConfigChange::Op::Set);
-        QVERIFY(std::get<AlterAcls>(parts[3]->change).add[0] == rule);
+        QCOMPARE(parts[2].as<ResetOffsets>()->targets[0].offset, 9'007'199'254'740'993);
+        QVERIFY(parts[1].as<AlterConfig>()->changes[0].op == client::ConfigChange::Op::Set);
+        QVERIFY(parts[3].as<AlterAcls>()->add[0] == rule);
         // A password never gets there.
         user.password = std::make_shared<const client::Secret>(QByteArray("planted"));
-        QVERIFY(toText(AlterScramUser{user}).isEmpty());
-        QVERIFY(toText(together({DeleteTopic{QStringLiteral("t")}, AlterScramUser{user}})).isEmpty());
+        const QString withPassword = toText(makeBatch({DeleteTopic{u"t"_s}, AlterScramUser{user}}));
+        QVERIFY(!withPassword.contains(u"planted") && !withPassword.contains(u"DeleteScramUser"));
         for (const char* bad : {"", "{}", "[1]", R"({"version":1,"kind":"Together","changes":[{"kind":"no"}]})"})
-            QVERIFY(!changeFromText(QString::fromLatin1(bad)).has_value());
-        QVERIFY(changeFromText(QStringLiteral(R"({"version":2,"kind":"DeleteTopic","topic":"t"})")).error().code ==
-                ErrorCode::Unsupported);
+            QVERIFY(!changeFromText(QString::fromLatin1(bad), m_rig->registry).has_value());
+        QVERIFY(changeFromText(QStringLiteral(R"({"version":2,"kind":"DeleteTopic","topic":"t"})"), m_rig->registry)
+                    .error()
+                    .code == ErrorCode::Unsupported);
     }
 
     void failuresAreKept() {
@@ -362,13 +385,42 @@ private slots:
 
     void brokersElsewhereCannotBeKilled() {
         QVERIFY(planned(BrokerAction{BrokerAction::Kind::Kill, QStringLiteral("dev"), 2}).error().code == ErrorCode::Unsupported);
-        QVERIFY(m_service->refusal(BrokerAction{}).has_value());
+        QVERIFY(m_service->refusal(BrokerAction::type().needs).has_value());
     }
 
-    void messagesSayWhereTheyWent() {
-        const auto plan = planned(ProduceMessage{QStringLiteral("orders"), -1, QByteArray("k"), std::nullopt, {}});
-        QVERIFY(plan->warnings.join(QString()).contains(QStringLiteral("tombstone")));
-        QCOMPARE(applied(*plan)->verified, QStringLiteral("partition 1, offset 42"));
+    void entriesOfEarlierVersionsAreUndone() {
+        // These rows are as version 44a1f58 wrote them.
+        m_cluster->add(u"payments"_s, 3);
+        auto& retention = m_cluster->settings[u"orders"_s][0];
+        retention.value = u"1000"_s;
+        retention.source = client::ConfigSource::Topic;
+        retention.isDefault = false;
+        const auto stored = [this](const char* kind, const char* undo, const char* leftBehind) {
+            const auto insert = [=](store::Connection& connection) {
+                return connection.insert(
+                    "INSERT INTO audit(started_ms, ended_ms, cluster_key, cluster_name, kind, target, before, after, "
+                    "command,"
+                    " outcome, detail, actor, undo, left_behind, undo_text) VALUES(1, 2, 'c-1', 'dev', ?, '', '', '', "
+                    "'', 'Done', '', 'ann', ?, ?, '')",
+                    {QString::fromUtf8(kind), QString::fromUtf8(undo), QString::fromUtf8(leftBehind)});
+            };
+            return m_audit->entry(m_rig->database->run<qint64>(insert).result().value()).result().value();
+        };
+        const auto created = stored(
+            "CreateTopic", R"({"kind":"DeleteTopic","topic":"payments","version":1})",
+            R"({"expectation":"aecd34ae018eeb8266fa154170505bc0","values":{"payments":"3 partitions, 3 replicas"}})");
+        const auto changed = stored(
+            "AlterConfig",
+            R"({"changes":[{"kind":"AlterConfig","name":"orders","resource":0,"settings":[{"name":"retention.ms"}]}],"kind":"Together","version":1})",
+            R"({"expectation":"774719a09d621bab2d7ece152020edc0","values":{"orders: retention.ms":"1000"}})");
+        for (const auto& entry : {created, changed}) {
+            const auto undo = undone(entry);
+            QVERIFY2(undo.has_value(), undo ? "" : qPrintable(undo.error().toString()));
+            QCOMPARE(toText(undo->change), entry.undo);
+            QVERIFY(applied(*undo).has_value());
+        }
+        QCOMPARE(m_cluster->state.topics.size(), 1);
+        QVERIFY(retention.isDefault);
     }
 
     void shellsReadTheCommand() {
@@ -383,28 +435,10 @@ private:
     void startAgain() {
         m_service.reset();
         m_audit.reset();
-        m_audit =
-            std::make_unique<audit::AuditLog>(store::Database::open(m_dir->filePath(QStringLiteral("t.db"))).value());
-        Target target;
-        target.key = QStringLiteral("c-1");
-        target.name = QStringLiteral("payments");
-        target.bootstrapServers = QStringLiteral("a:1");
-        target.readOnly = [this] { return m_readOnly; };
-        target.operations = [this] { return m_cluster; };
-        target.follow = [this](Target& now) { now.production = m_production; };
-        m_service = std::make_unique<ChangeService>(target, m_audit.get());
+        m_audit = std::make_unique<audit::AuditLog>(store::Database::open(m_rig->database->path()).value());
+        m_service = std::make_unique<ChangeService>(m_rig->target(), m_audit.get());
     }
-    /// The newest row, once it is known what its change left.
-    audit::AuditEntry recorded() {
-        audit::AuditEntry entry;
-        const bool came = QTest::qWaitFor(
-            [&] {
-                entry = m_audit->newest({}, 1).result().value().value(0);
-                return !entry.leftBehind.isEmpty();
-            },
-            20'000);
-        return came ? entry : audit::AuditEntry{};
-    }
+    audit::AuditEntry recorded() { return m_rig->lastEntry(); }
     Result<Plan> undone(const audit::AuditEntry& entry) {
         std::optional<Result<Plan>> got;
         m_service->planUndo(entry, this, [&got](Result<Plan> plan) { got = std::move(plan); });
@@ -414,21 +448,20 @@ private:
     Result<Plan> planned(const Change& change) {
         std::optional<Result<Plan>> got;
         m_service->plan(change, this, [&got](Result<Plan> plan) { got = std::move(plan); });
-        const bool came = QTest::qWaitFor([&got] { return got.has_value(); }, 5000);
+        const bool came = QTest::qWaitFor([&got] { return got.has_value(); }, 20'000);
         return came ? *got : fail(ErrorCode::TimedOut, {}, QStringLiteral("no plan came"));
     }
     Result<Applied> applied(const Plan& plan) {
         std::optional<Result<Applied>> got;
         m_service->apply(plan, this, [&got](Result<Applied> outcome) { got = std::move(outcome); });
-        const bool came = QTest::qWaitFor([&got] { return got.has_value(); }, 8000);
+        const bool came = QTest::qWaitFor([&got] { return got.has_value(); }, 20'000);
         return came ? *got : fail(ErrorCode::TimedOut, {}, QStringLiteral("no outcome came"));
     }
 
-    std::unique_ptr<QTemporaryDir> m_dir;
+    std::unique_ptr<tests::OperationRig> m_rig;
     std::unique_ptr<audit::AuditLog> m_audit;
     std::shared_ptr<FakeCluster> m_cluster;
     std::unique_ptr<ChangeService> m_service;
-    bool m_readOnly = false, m_production = false;
 };
 
 SAMSA_TEST(ChangeServiceTest)

@@ -1,6 +1,6 @@
 // What `samsa cluster` did in a shell stands in the audit log like the window's own changes.
 #include "models/changes/command_notes.h"
-#include "models/changes/planner.h"
+#include "models/changes/state_check.h"
 #include "models/changes/undo_record.h"
 #include "models/localcluster/broker_action.h"
 #include "tests/support/test_registry.h"
@@ -24,16 +24,6 @@ const QByteArray kReset =
     R"({"id":"8-1","startedMs":2000,"kind":"ResetCluster","cluster":"dev","broker":-1,"before":"data","after":"","command":"samsa cluster reset dev","actor":"ann"})"
     "\n";
 
-/// A cluster whose broker is in this state.
-class Broker : public LocalBrokerControl {
-public:
-    explicit Broker(QString now)
-        : state(std::move(now)) {}
-    Result<QString> brokerState(const QString&, int) override { return state; }
-    Result<void> perform(const client::ApprovedPlan&, const BrokerAction&) override { return {}; }
-    QString state;
-};
-
 } // namespace
 
 class CommandNotesTest : public QObject {
@@ -43,21 +33,37 @@ private slots:
         const auto notes = readCommandNotes(kKilled, 0);
         QCOMPARE(notes.entries.size(), 1);
         const auto& entry = notes.entries.first();
-        Broker before(u"running"_s), after(u"killed"_s);
-        const auto plan = makePlan(BrokerAction{BrokerAction::Kind::Kill, u"dev"_s, 2}, {nullptr, &before, {}, false});
+        const localcluster::BrokerAction kill{localcluster::BrokerAction::Kind::Kill, u"dev"_s, 2};
+        const auto plan = localcluster::planBrokerAction(kill, u"running"_s);
         QCOMPARE(entry.kind, u"KillBroker"_s);
         QCOMPARE(entry.clusterKey, u"local:dev"_s);
-        QCOMPARE(entry.target, plan->target);
+        QCOMPARE(entry.target, plan.target);
         QCOMPARE(entry.before, u"broker 2: running"_s);
         QCOMPARE(entry.after, u"broker 2: killed"_s);
-        QCOMPARE(entry.command, plan->command);
+        QCOMPARE(entry.samsaCommand, u"samsa "_s + kill.commands().first().join(u' '));
         QVERIFY(entry.outcome == audit::Outcome::Done);
         QCOMPARE(entry.endedMs, 1200);
-        // It can be undone as long as the broker is as it was left.
-        const auto undo = changeFromText(entry.undo);
-        QVERIFY(undo.has_value());
-        QCOMPARE(changedSince(entry.leftBehind, *makePlan(*undo, {nullptr, &after, {}, false})), QString());
-        QVERIFY(!changedSince(entry.leftBehind, *makePlan(*undo, {nullptr, &before, {}, false})).isEmpty());
+    }
+
+    void aBrokersChangeHasTheUndoOfItsPlan() {
+        using localcluster::BrokerAction;
+        using Kind = BrokerAction::Kind;
+        for (const auto kind : {Kind::Kill, Kind::Pause, Kind::Resume, Kind::Restart, Kind::Start}) {
+            const BrokerAction action{kind, u"dev"_s, 2};
+            const auto plan = localcluster::planBrokerAction(action, u"running"_s);
+            const auto entry =
+                readCommandNotes(QByteArray(kKilled).replace("KillBroker", action.auditKind().toUtf8()), 0)
+                    .entries.first();
+            QCOMPARE(entry.undo, toText(plan.undo));
+            QCOMPARE(entry.undoText, plan.undoText);
+            if (!plan.undo)
+                continue;
+            // It can be undone as long as the broker is as it was left.
+            const auto& undo = *plan.undo.as<BrokerAction>();
+            QCOMPARE(changedSince(entry.leftBehind, localcluster::planBrokerAction(undo, plan.lines.first().after)),
+                     QString());
+            QVERIFY(!changedSince(entry.leftBehind, localcluster::planBrokerAction(undo, u"crashed"_s)).isEmpty());
+        }
     }
 
     void whatHasNotEndedWaits() {

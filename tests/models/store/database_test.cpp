@@ -280,7 +280,8 @@ private slots:
         entry.clusterKey = QStringLiteral("c-1");
         entry.kind = QStringLiteral("DeleteTopic");
         entry.target = QStringLiteral("orders");
-        const auto first = log.intend(entry).result().value();
+        const auto first =
+            audit::AuditLog(Database::open(m_path).value()).intend(entry).result().value(); // Its writer ends.
         const auto second = log.intend(entry).result().value();
         QVERIFY(log.close(second, audit::Outcome::Done, QStringLiteral("gone"), QStringLiteral("verified")).result().has_value());
         QCOMPARE(log.closeForgotten().result().value(), 1);

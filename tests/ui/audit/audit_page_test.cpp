@@ -1,5 +1,6 @@
 // The audit log as a page: what it lists, what it says of a change, what can be undone and why not.
 #include "models/audit/audit_table_model.h"
+#include "models/audit/entry_text.h"
 #include "models/changes/change_service.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/test_registry.h"
@@ -28,11 +29,11 @@ private slots:
         AuditEntry entry;
         entry.before = u"retention.ms: 604800000 (default)\npartition 3: 5"_s;
         entry.after = u"retention.ms: 1000\nUser:alice on topic a: Allow Read"_s;
-        const auto values = ui::audit::valuesOf(entry);
+        const auto values = audit::valuesOf(entry);
         QCOMPARE(values.size(), 3);
-        QCOMPARE(values[0], (ui::audit::ValueLine{u"retention.ms"_s, u"604800000 (default)"_s, u"1000"_s}));
-        QCOMPARE(values[1], (ui::audit::ValueLine{u"partition 3"_s, u"5"_s, {}}));
-        QCOMPARE(values[2], (ui::audit::ValueLine{u"User:alice on topic a"_s, {}, u"Allow Read"_s}));
+        QCOMPARE(values[0], (audit::ValueLine{u"retention.ms"_s, u"604800000 (default)"_s, u"1000"_s}));
+        QCOMPARE(values[1], (audit::ValueLine{u"partition 3"_s, u"5"_s, {}}));
+        QCOMPARE(values[2], (audit::ValueLine{u"User:alice on topic a"_s, {}, u"Allow Read"_s}));
     }
 
     void whatCannotBeUndoneSaysWhy() {
@@ -40,18 +41,18 @@ private slots:
         entry.outcome = Outcome::Done;
         entry.undo = u"{}"_s;
         entry.leftBehind = u"{}"_s;
-        QVERIFY(ui::audit::undoRefusal(entry).isEmpty());
+        QVERIFY(audit::undoRefusal(entry).isEmpty());
         auto other = entry;
         other.undoneBy = 7;
-        QVERIFY(ui::audit::undoRefusal(other).contains(u"already"_s));
+        QVERIFY(audit::undoRefusal(other).contains(u"already"_s));
         other = entry;
         other.outcome = Outcome::Failed;
-        QVERIFY(ui::audit::undoRefusal(other).contains(u"failed"_s));
+        QVERIFY(audit::undoRefusal(other).contains(u"failed"_s));
         other = entry;
         other.undo.clear();
-        QVERIFY(ui::audit::undoRefusal(other).contains(u"earlier version"_s));
+        QVERIFY(audit::undoRefusal(other).contains(u"earlier version"_s));
         other.undoText = u"Cannot be undone: a message cannot be taken back."_s;
-        QCOMPARE(ui::audit::undoRefusal(other), other.undoText);
+        QCOMPARE(audit::undoRefusal(other), other.undoText);
     }
 
     void listsFiltersAndGoesOn() {
@@ -106,6 +107,11 @@ private slots:
         QVERIFY(page.location().view.contains(u"of"_s));
         page.open({u"dev"_s, u"audit"_s, {}, {{u"of"_s, {}}, {u"kind"_s, u"CreateTopic"_s}}});
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 2, 20'000);
+
+        // An entry that a command writes appears by itself.
+        audit::AuditLog command(store::Database::open(home.filePath(u"samsa.db"_s)).value());
+        command.record({audit::newEntry(u"eu"_s, u"eu"_s, u"CreateTopic"_s, u"refunds"_s)}).waitForFinished();
+        QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 3, 20'000);
         page.open({u"dev"_s, u"audit"_s, {}, {{u"filter"_s, u"nothing like it"_s}}});
         QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"No results"_s), 20'000);
     }

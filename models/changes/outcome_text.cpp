@@ -1,0 +1,32 @@
+#include "models/changes/outcome_text.h"
+
+#include "models/changes/text.h"
+
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace models::changes {
+namespace {
+
+/// Whether `text` contains every word of `addition`.
+bool repeatsWords(const QString& text, const QString& addition) {
+    static const QRegularExpression separators(QStringLiteral("[\\s,:;]+"));
+    const QStringList known = text.toLower().split(separators);
+    return std::ranges::all_of(addition.toLower().split(separators, Qt::SkipEmptyParts),
+                               [&known](const QString& word) { return known.contains(word); });
+}
+
+} // namespace
+
+QString outcomeText(const operations::Plan& plan, const Applied& applied) {
+    QString seen = applied.verified;
+    if (const QString named = plan.target + QStringLiteral(": "); seen.startsWith(named))
+        seen.remove(0, named.size());
+    if (!applied.seen) {
+        const QString text = Text::tr("%1: accepted, but the cluster does not show it yet").arg(plan.title);
+        return seen.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, seen);
+    }
+    return repeatsWords(plan.doneText, seen) ? plan.doneText : Text::tr("%1: %2").arg(plan.doneText, seen);
+}
+
+} // namespace models::changes

@@ -1,0 +1,226 @@
+#include "models/changes/pipeline.h"
+
+#include "models/changes/command_notes.h"
+#include "models/changes/principal.h"
+#include "models/changes/state_check.h"
+#include "models/changes/text.h"
+#include "models/changes/undo_entry.h"
+#include "models/changes/undo_record.h"
+#include "models/operations/shell_text.h"
+
+#include <array>
+#include <chrono>
+#include <thread>
+
+namespace models::changes {
+namespace {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using operations::Change;
+using operations::Context;
+using operations::Plan;
+using operations::Safety;
+
+/// The pauses before each look at the cluster. Metadata reaches the brokers a moment after the controller answers.
+constexpr std::array kSettlingPauses{0ms, 50ms, 150ms, 400ms, 1000ms};
+
+std::unique_lock<std::mutex> lockIfExclusive(const Pipeline::Setup& setup, const Change& change) {
+    return change->type().exclusive ? std::unique_lock(*setup.exclusive) : std::unique_lock<std::mutex>();
+}
+
+QString samsaLines(const QList<QStringList>& commands, const Change& change, const operations::ClusterInfo& cluster) {
+    const bool needsCluster = change->type().needs.cluster();
+    QStringList lines;
+    for (const auto& words : commands) {
+        const bool withOptions = needsCluster && words.value(0) != u"cluster";
+        const qsizetype end = words.contains(u"--") ? words.indexOf(u"--") : words.size(); // No option may follow "--".
+        lines.append(operations::shellLine(QStringList{u"samsa"_s} + words.first(end) +
+                                           (withOptions ? cluster.commandOptions : QStringList()) + words.sliced(end)));
+    }
+    return lines.join(u'\n');
+}
+
+/// The user types when data is lost, or when production is disrupted.
+QString confirmationFor(const Plan& plan, const operations::ClusterInfo& cluster) {
+    if (plan.safety == Safety::Safe || (plan.safety == Safety::Disruptive && !cluster.production))
+        return {};
+    if (!plan.subject.isEmpty())
+        return plan.subject;
+    return cluster.name.isEmpty() ? plan.target : cluster.name;
+}
+
+Result<Plan> makePlan(const Pipeline::Setup& setup, const Change& change) {
+    Context context(setup.cluster, setup.backends);
+    Plan plan = TRY(change->plan(context));
+    if (!plan.change)
+        plan.change = change;
+    if (plan.samsaCommand.isEmpty())
+        plan.samsaCommand = samsaLines(plan.change->commands(), plan.change, setup.cluster);
+    plan.typeToConfirm = confirmationFor(plan, setup.cluster);
+    return plan;
+}
+
+QString linesText(const QList<operations::PlanLine>& lines, bool after) {
+    QStringList texts;
+    for (const auto& line : lines)
+        if (const QString& value = after ? line.after : line.before; !value.isEmpty() && !line.isContent)
+            texts.append(u"%1: %2"_s.arg(line.what, value));
+    return texts.join(u'\n');
+}
+
+audit::AuditEntry entryFor(const Pipeline::Setup& setup, const Plan& plan) {
+    auto entry = audit::newEntry(setup.cluster.key, setup.cluster.name, plan.change->auditKind(), plan.target);
+    entry.before = linesText(plan.lines, false);
+    entry.after = linesText(plan.lines, true);
+    entry.command = plan.command;
+    entry.samsaCommand = plan.samsaCommand;
+    entry.undo = toText(plan.undo);
+    entry.undoText = plan.undoText;
+    entry.undoes = plan.undoes;
+    entry.continues = plan.settledUndo != nullptr;
+    entry.via = setup.via;
+    if (plan.change->type().needs.kafka)
+        entry.principal = principalOf(setup.cluster.config);
+    return entry;
+}
+
+/// Records that Samsa sent nothing. The refusal stands even if it cannot be recorded.
+std::unexpected<Error> refuse(const Pipeline::Setup& setup, const Plan& plan, const Error& reason) {
+    if (setup.audit != nullptr) {
+        auto entry = entryFor(setup, plan);
+        entry.endedMs = entry.startedMs;
+        entry.outcome = audit::Outcome::Refused;
+        entry.detail = reason.why;
+        entry.undo.clear();
+        setup.audit->record({entry}).waitForFinished();
+    }
+    return fail(reason.code, plan.title, reason.why, reason.kafkaCode);
+}
+
+bool hadNoAnswer(const Error& error) {
+    return error.code == ErrorCode::TimedOut || error.code == ErrorCode::Cancelled;
+}
+
+Applied verifyChange(const Pipeline::Setup& setup, const Plan& plan) {
+    Applied applied;
+    for (const auto pause : kSettlingPauses) {
+        std::this_thread::sleep_for(pause);
+        Context context(setup.cluster, setup.backends);
+        const auto verified = plan.change->verify(plan, context);
+        applied.verified = verified ? verified->text : verified.error().why;
+        applied.seen = verified && verified->seen;
+        if (applied.seen || (!verified && verified.error().code == ErrorCode::Cancelled))
+            break;
+    }
+    return applied;
+}
+
+/// Returns what the undo finds now, which is the state that the change left. Empty if the undo cannot be planned.
+QString stateAfter(const Pipeline::Setup& setup, const Plan& plan) {
+    if (plan.settledUndo)
+        return foundBy(*plan.settledUndo);
+    for (const auto pause : kSettlingPauses) {
+        std::this_thread::sleep_for(pause);
+        const auto undo = makePlan(setup, plan.undo);
+        if (undo)
+            return foundBy(*undo);
+        if (hadNoAnswer(undo.error()))
+            break;
+    }
+    return {};
+}
+
+} // namespace
+
+Result<Plan> Pipeline::plan(const Change& change) const {
+    if (!change)
+        return fail(ErrorCode::Invalid, {}, Text::tr("there is nothing to change"));
+    const auto alone = lockIfExclusive(m_setup, change);
+    return makePlan(m_setup, change);
+}
+
+Result<Plan> Pipeline::planUndo(const audit::AuditEntry& entry) const {
+    audit::AuditEntry current = entry;
+    if (m_setup.audit != nullptr) // Another process may have undone it since the caller read it.
+        current.undoneBy = m_setup.audit->entry(entry.id).result().value_or(entry).undoneBy;
+    TRY(checkUndoable(current));
+    const Change change = TRY(changeFromText(entry.undo, *m_setup.registry));
+    if (change->type().needs.cluster())
+        TRY(checkCluster(entry, m_setup.cluster.key));
+    Plan undo = TRY(plan(change));
+    undo.title = Text::tr("Undo \u201c%1\u201d: %2").arg(m_setup.registry->titleOfKind(entry.kind), undo.title);
+    if (const QString difference = changedSince(entry.leftBehind, undo); !difference.isEmpty())
+        return fail(ErrorCode::ChangedMeanwhile, undo.title, difference);
+    undo.undoes = entry.id;
+    undo.samsaCommand = samsaLines({{u"undo"_s, QString::number(entry.id)}}, change, m_setup.cluster);
+    return undo;
+}
+
+Result<Applied> Pipeline::apply(const Plan& plan) const {
+    if (!plan.change)
+        return fail(ErrorCode::Invalid, plan.title, Text::tr("there is nothing to change"));
+    if (m_setup.audit != nullptr) // What `samsa cluster` did earlier must come first in the log.
+        (void)takeCommandNotes(*m_setup.audit);
+    if (m_setup.locked)
+        return refuse(m_setup, plan, *m_setup.locked);
+    if (m_setup.audit == nullptr)
+        return fail(ErrorCode::Storage, plan.title, Text::tr("there is no audit log to write to"));
+    audit::AuditLog& log = *m_setup.audit;
+
+    const auto alone = lockIfExclusive(m_setup, plan.change);
+    const auto again = makePlan(m_setup, plan.change);
+    if (!again)
+        return refuse(m_setup, plan, again.error());
+    if (const QString difference = changedSincePlan(plan, *again); !difference.isEmpty())
+        return refuse(m_setup, plan, {ErrorCode::ChangedMeanwhile, {}, difference});
+
+    const auto row = log.intend(entryFor(m_setup, plan)).result();
+    if (!row && row.error().code == ErrorCode::ChangedMeanwhile)
+        return refuse(m_setup, plan, row.error());
+    if (!row)
+        return fail(ErrorCode::Storage, plan.title,
+                    Text::tr("the audit log cannot be written: %1").arg(row.error().why));
+
+    Context context(m_setup.cluster, m_setup.backends, false);
+    const auto report = plan.change->apply(client::ApprovedPlan(m_setup.cluster.key, *row), context);
+    if (!report) {
+        const Error& error = report.error();
+        // A request without an answer may have been carried out.
+        log.close(*row, hadNoAnswer(error) ? audit::Outcome::Unknown : audit::Outcome::Failed, {}, error.why)
+            .waitForFinished();
+        return fail(error.code, plan.title, error.why, error.kafkaCode);
+    }
+
+    Applied applied = verifyChange(m_setup, plan);
+    applied.auditRow = *row;
+    if (!report->isEmpty())
+        applied.verified = *report;
+    const QString detail =
+        applied.seen ? applied.verified : Text::tr("accepted, but not visible yet: %1").arg(applied.verified);
+    log.close(*row, audit::Outcome::Done, {}, detail).waitForFinished();
+    applied.verified = applied.verified.section(u'\n', 0, 0); // Further lines, such as links, are only for the log.
+    if (plan.undo)
+        log.noteLeftBehind(*row, stateAfter(m_setup, plan)).waitForFinished();
+    return applied;
+}
+
+Result<void> Pipeline::recordUnlock(const QString& duration) const {
+    if (m_setup.audit == nullptr)
+        return fail(ErrorCode::Storage, m_setup.cluster.name, Text::tr("there is no audit log to write to"));
+    auto entry = audit::newEntry(m_setup.cluster.key, m_setup.cluster.name, audit::kUnlockKind, m_setup.cluster.name);
+    entry.endedMs = entry.startedMs;
+    entry.outcome = audit::Outcome::Done;
+    entry.detail = Text::tr("unlocked %1").arg(duration);
+    entry.undoText = Text::tr("Unlocking changes nothing on the cluster, so there is nothing to undo.");
+    entry.via = m_setup.via;
+    entry.principal = principalOf(m_setup.cluster.config);
+    TRY(m_setup.audit->record({entry}).result());
+    return {};
+}
+
+void declarePipeline(operations::Registry& registry) {
+    registry.addKinds({{audit::kUnlockKind, Text::tr("Unlock")}});
+}
+
+} // namespace models::changes

@@ -1,0 +1,114 @@
+#include "models/changes/state_check.h"
+
+#include "models/changes/text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace models::changes {
+namespace {
+
+using namespace Qt::StringLiterals;
+using operations::Assumption;
+using operations::Plan;
+
+constexpr int kDifferencesShown = 3;
+
+QString joinedDifferences(QStringList differences) {
+    differences.removeDuplicates();
+    const auto more = static_cast<int>(differences.size()) - kDifferencesShown;
+    return differences.mid(0, kDifferencesShown).join(u"; ") +
+           (more > 0 ? Text::tr(" and %n more", nullptr, more) : QString());
+}
+
+bool stillHolds(const Assumption& assumed, const QString& value) {
+    if (!assumed.atMost)
+        return value == assumed.value;
+    bool isNumber = false;
+    const qint64 count = value.toLongLong(&isNumber);
+    return isNumber && count <= *assumed.atMost;
+}
+
+QString brokenAssumptions(const QList<Assumption>& assumed, const Plan& now) {
+    QHash<QString, QString> values;
+    for (const auto& assumption : now.assumptions)
+        values.insert(assumption.key, assumption.value);
+    QStringList broken;
+    for (const auto& assumption : assumed)
+        if (const auto value = values.constFind(assumption.key);
+            value != values.cend() && !stillHolds(assumption, *value))
+            broken.append(assumption.ifBroken.isEmpty() ? Text::tr("%1 has changed").arg(assumption.key)
+                                                        : assumption.ifBroken);
+    return joinedDifferences(broken);
+}
+
+QJsonObject valuesBefore(const Plan& plan) {
+    QVariantMap values;
+    for (const auto& line : plan.lines)
+        if (!line.isContent)
+            values.insert(line.what, line.before);
+    return QJsonObject::fromVariantMap(values);
+}
+
+/// `clause` gets the name, the value now and the expected value. A line that was not recorded says nothing.
+QString differingValues(const QJsonObject& expected, const Plan& now, const QString& clause) {
+    const auto shown = [](const QString& value) { return value.isEmpty() ? Text::tr("nothing") : value; };
+    const QJsonObject found = valuesBefore(now);
+    QStringList differences;
+    for (const auto& line : now.lines)
+        if (expected.contains(line.what) && expected[line.what] != found[line.what])
+            differences.append(
+                clause.arg(line.what, shown(found[line.what].toString()), shown(expected[line.what].toString())));
+    return joinedDifferences(differences);
+}
+
+} // namespace
+
+QString changedSincePlan(const Plan& shown, const Plan& now) {
+    if (const QString broken = brokenAssumptions(shown.assumptions, now); !broken.isEmpty())
+        return broken;
+    if (now.expectation != shown.expectation) {
+        const QString values =
+            differingValues(valuesBefore(shown), now, Text::tr("%1 is now %2, but was %3 when the plan was made"));
+        return values.isEmpty() ? Text::tr("%1 has changed since the plan was made").arg(shown.target) : values;
+    }
+    if (now.safety > shown.safety)
+        return now.safety == operations::Safety::Destructive ? Text::tr("it would now delete data")
+                                                             : Text::tr("it would now affect clients");
+    return {};
+}
+
+QString foundBy(const Plan& undo) {
+    QJsonObject json{{u"expectation"_s, undo.expectation}, {u"values"_s, valuesBefore(undo)}};
+    QJsonArray assumptions;
+    for (const auto& assumption : undo.assumptions) {
+        QJsonObject one{
+            {u"key"_s, assumption.key}, {u"value"_s, assumption.value}, {u"ifBroken"_s, assumption.ifBroken}};
+        if (assumption.atMost) // JSON numbers are exact only up to 2^53.
+            one.insert(u"atMost"_s, QString::number(*assumption.atMost));
+        assumptions.append(one);
+    }
+    if (!assumptions.isEmpty())
+        json.insert(u"assumptions"_s, assumptions);
+    return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
+}
+
+QString changedSince(const QString& found, const Plan& undo) {
+    const QJsonObject json = QJsonDocument::fromJson(found.toUtf8()).object();
+    QList<Assumption> assumed;
+    for (const QJsonValue one : json[u"assumptions"].toArray()) {
+        assumed.append({one[u"key"].toString(), one[u"value"].toString(), {}, one[u"ifBroken"].toString()});
+        if (one[u"atMost"].isString())
+            assumed.last().atMost = one[u"atMost"].toString().toLongLong();
+    }
+    if (const QString broken = brokenAssumptions(assumed, undo); !broken.isEmpty())
+        return broken;
+    if (json[u"expectation"] == QJsonValue(undo.expectation))
+        return {};
+    const QString values =
+        differingValues(json[u"values"].toObject(), undo, Text::tr("%1 is now %2, but the change set it to %3"));
+    return values.isEmpty() ? Text::tr("%1 has since been changed, or deleted and created again").arg(undo.target)
+                            : values;
+}
+
+} // namespace models::changes

@@ -1,0 +1,16 @@
+#pragma once
+// Compares the state that a plan relied on with what a later plan of the same change finds. Pure.
+
+#include "models/operations/change.h"
+
+namespace models::changes {
+
+/// Returns a clause that says what has changed since `shown` was planned, or an empty text if nothing has.
+QString changedSincePlan(const operations::Plan& shown, const operations::Plan& now);
+
+/// The state that the plan of an undo finds right after the change, as text for the audit log.
+QString foundBy(const operations::Plan& undo);
+/// Returns a clause that says what differs from `found`, or an empty text if the undo finds the same state now.
+QString changedSince(const QString& found, const operations::Plan& undo);
+
+} // namespace models::changes

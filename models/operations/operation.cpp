@@ -1,0 +1,140 @@
+#include "models/operations/operation.h"
+
+#include "models/operations/text.h"
+
+#include <QStringDecoder>
+#include <algorithm>
+
+namespace models::operations {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+/// Windows-1252 differs from Latin-1 only in the bytes 0x80 to 0x9f.
+QString fromWindows1252(const QByteArray& bytes) {
+    constexpr QStringView high = u"\u20ac\x81\u201a\u0192\u201e\u2026\u2020\u2021\u02c6\u2030\u0160\u2039\u0152\x8d"
+                                 u"\u017d\x8f\x90\u2018\u2019\u201c\u201d\u2022\u2013\u2014\u02dc\u2122\u0161\u203a"
+                                 u"\u0153\x9d\u017e\u0178";
+    QString text = QString::fromLatin1(bytes);
+    for (QChar& c : text)
+        if (c.unicode() >= 0x80 && c.unicode() < 0xa0)
+            c = high[c.unicode() - 0x80];
+    return text;
+}
+
+Result<void> checkValue(const Parameter& parameter, const QString& value) {
+    const auto wrong = [&parameter](const QString& why) { return fail(ErrorCode::Invalid, parameter.spelling(), why); };
+    if (parameter.type == Parameter::Type::Integer) {
+        bool isInt = false;
+        bool isLong = false;
+        (void)value.toInt(&isInt);
+        (void)value.toLongLong(&isLong);
+        if (!isInt)
+            return wrong(isLong ? Text::tr("%1 is out of range").arg(value)
+                                : Text::tr("\"%1\" is not a whole number").arg(value));
+    }
+    if (parameter.type == Parameter::Type::Flag && value != u"true" && value != u"false")
+        return wrong(Text::tr("\"%1\" is neither true nor false").arg(value));
+    if (!parameter.choices.isEmpty() && !parameter.choices.contains(value))
+        return wrong(Text::tr("\"%1\" is not one of %2").arg(value, parameter.choices.join(u", ")));
+    return {};
+}
+
+} // namespace
+
+QString Parameter::spelling() const {
+    return positional ? name.toUpper() : u"--"_s + name;
+}
+
+QStringList Arguments::texts(const QString& name) const {
+    QStringList all;
+    for (const auto& value : m_values.value(name))
+        all.append(QString::fromUtf8(value));
+    return all;
+}
+
+QString Arguments::fileText(const QString& name) const {
+    const QByteArray content = bytes(name);
+    auto encoding = QStringConverter::encodingForData(content);
+    // Text files start with an ASCII character, which has one zero byte in UTF-16.
+    if (!encoding && content.size() >= 2 && content.size() % 2 == 0 && (content[0] == 0) != (content[1] == 0))
+        encoding = content[0] == 0 ? QStringConverter::Utf16BE : QStringConverter::Utf16LE;
+    QStringDecoder decoder(encoding.value_or(QStringConverter::Utf8), QStringConverter::Flag::Stateless);
+    const QString text = decoder(content);
+    return encoding || !decoder.hasError() ? text : fromWindows1252(content);
+}
+
+int Arguments::integer(const QString& name, int otherwise) const {
+    bool ok = false;
+    const int value = text(name).toInt(&ok);
+    return ok ? value : otherwise;
+}
+
+QList<int> Arguments::integers(const QString& name) const {
+    QList<int> all;
+    for (const auto& value : texts(name))
+        all.append(value.toInt());
+    return all;
+}
+
+Result<Arguments> check(const Operation& operation, Arguments arguments) {
+    for (const auto& name : arguments.names())
+        if (std::ranges::find(operation.parameters, name, &Parameter::name) == operation.parameters.end())
+            return fail(ErrorCode::Invalid, u"--"_s + name, Text::tr("%1 has no such option").arg(operation.id));
+    for (const auto& parameter : operation.parameters) {
+        if (!arguments.has(parameter.name) && !parameter.defaultValue.isEmpty())
+            arguments.add(parameter.name, parameter.defaultValue);
+        const QStringList values = arguments.texts(parameter.name);
+        // An empty name is usually a shell variable that was not set, and must not come to mean "all".
+        const bool isEmptyName =
+            parameter.type == Parameter::Type::Text && parameter.positional && values.contains(QString());
+        if (parameter.required && (values.isEmpty() || isEmptyName))
+            return fail(ErrorCode::Invalid, parameter.spelling(), Text::tr("a value is required"));
+        if (values.size() > 1 && !parameter.repeated && parameter.type != Parameter::Type::Flag)
+            return fail(ErrorCode::Invalid, parameter.spelling(), Text::tr("only one value is allowed"));
+        for (const auto& value : values)
+            TRY(checkValue(parameter, value));
+    }
+    return arguments;
+}
+
+void Registry::add(Operation operation) {
+    m_operations.append(std::move(operation));
+}
+
+void Registry::addKinds(const QList<StoredKind>& kinds, Result<Change> (*read)(const QJsonObject&)) {
+    for (const auto& kind : kinds)
+        if (read != nullptr || !m_kinds->contains(kind.name))
+            m_kinds->insert(kind.name, {kind.title, read});
+}
+
+void Registry::addNestingKind(const StoredKind& kind, ReadNested read) {
+    m_kinds->insert(kind.name, {kind.title, nullptr, read});
+}
+
+const Operation* Registry::find(const QString& id) const {
+    const auto found = std::ranges::find(m_operations, id, &Operation::id);
+    return found == m_operations.end() ? nullptr : &*found;
+}
+
+Result<Change> Registry::changeFromJson(const QJsonObject& json) const {
+    const QString name = json[u"kind"].toString();
+    const Kind kind = m_kinds->value(name);
+    if (kind.readNested != nullptr)
+        return kind.readNested(json, *this);
+    if (kind.read == nullptr)
+        return fail(ErrorCode::Corrupt, {}, Text::tr("\"%1\" is not a known kind of change").arg(name));
+    return kind.read(json);
+}
+
+QString Registry::titleOfKind(const QString& name) const {
+    return m_kinds->value(name, {name}).title;
+}
+
+Registry Registry::kindsOnly() const {
+    Registry kinds;
+    kinds.m_kinds = m_kinds;
+    return kinds;
+}
+
+} // namespace models::operations

@@ -1,0 +1,222 @@
+// From a request to its outcome: the sign of work, the plan's dialog, Undo, and the generated form.
+#include "tests/support/counter_change.h"
+#include "tests/support/fake_page_context.h"
+#include "tests/support/test_registry.h"
+#include "ui/changes/change_form.h"
+#include "ui/changes/operation_form.h"
+#include "ui/changes/plan_progress.h"
+#include "ui/changes/plan_view.h"
+#include "ui/shell/error_text.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/button.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using models::operations::Parameter;
+using tests::SetCounter;
+using ui::widgets::PlanDialog;
+
+namespace {
+
+constexpr int kWaitMs = 20'000;
+
+class CounterPage : public ui::shell::Page {
+public:
+    using Page::Page;
+    void open(const ui::shell::Location&) override {}
+    [[nodiscard]] ui::shell::PageHeader header() const override { return {}; }
+    [[nodiscard]] ui::shell::Location location() const override { return {u"c-1"_s, u"counters"_s, {}, {}}; }
+};
+
+struct FlowStage : tests::CounterRig, tests::FakePageContext {
+    FlowStage() {
+        window.resize(1100, 800);
+        page->resize(window.size());
+        window.show();
+    }
+    void notify(const ui::shell::Notice& posted) override { notice = posted; }
+
+    template <class T>
+    [[nodiscard]] T* shown() const {
+        for (auto* each : window.findChildren<T*>())
+            if (each->isVisible())
+                return each;
+        return nullptr;
+    }
+    [[nodiscard]] QString text() const {
+        QStringList texts;
+        for (const auto* label : window.findChildren<QLabel*>())
+            if (label->isVisible())
+                texts.append(label->text());
+        return texts.join(u'|');
+    }
+    [[nodiscard]] ui::widgets::Button* button(const QString& title) const {
+        for (auto* each : window.findChildren<ui::widgets::Button*>())
+            if (each->isVisible() && each->text() == title)
+                return each;
+        return nullptr;
+    }
+
+    models::changes::ChangeService service{target(), audit.get()};
+    QWidget window;
+    CounterPage* page = new CounterPage(*this, &window);
+    ui::changes::ChangeFlow* flow = new ui::changes::ChangeFlow(&service, *this, page);
+    ui::shell::Notice notice;
+};
+
+} // namespace
+
+class ChangeFlowTest : public QObject {
+    Q_OBJECT
+private slots:
+    void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
+
+    void aLockedClusterShowsAPreviewThatCanBeUnlocked() {
+        FlowStage stage;
+        stage.locked = true;
+        stage.actions().add({.id = u"cluster.unlock"_s, .text = u"Unlock"_s, .run = [&stage] { stage.locked = false; }},
+                            &stage.window);
+        stage.flow->start(SetCounter{u"a"_s, 1}, false);
+        QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        const QString text = stage.text();
+        QVERIFY2(text.contains(u"This is a preview") && text.contains(u"The counters are the same."), qPrintable(text));
+        QVERIFY(text.contains(u"With the samsa command"));
+        QVERIFY(text.indexOf(u"With the samsa command") < text.indexOf(u"With Kafka's tools"));
+        QVERIFY(!stage.button(u"Set counter"_s)->isEnabled());
+        stage.button(u"Unlock\u2026"_s)->click();
+        QTRY_VERIFY_WITH_TIMEOUT(stage.button(u"Set counter"_s)->isEnabled(), kWaitMs);
+        QVERIFY(!stage.text().contains(u"preview"));
+        stage.button(u"Set counter"_s)->click();
+        QTRY_COMPARE_WITH_TIMEOUT(stage.notice.text, u"Changed a: value=1"_s, kWaitMs);
+        QCOMPARE(stage.lastEntry().via, u"window"_s);
+    }
+
+    void slowPlanningIsShownAndCanBeCancelled() {
+        FlowStage stage;
+        stage.counters->gated = true;
+        stage.flow->start(SetCounter{u"a"_s, 1}, false);
+        QTRY_VERIFY_WITH_TIMEOUT(stage.shown<ui::changes::PlanProgress>(), kWaitMs);
+        stage.button(u"Cancel"_s)->click();
+        QVERIFY(!stage.shown<ui::changes::PlanProgress>());
+        stage.counters->cancel();
+        stage.flow->start(SetCounter{u"b"_s, 1});
+        QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        QCOMPARE(stage.counters->writes, 0);
+    }
+
+    void aLatePlanDoesNotOpenOverSomethingElse_data() {
+        QTest::addColumn<bool>("leavesPage");
+        QTest::newRow("another page") << true;
+        QTest::newRow("another dialog") << false;
+    }
+    void aLatePlanDoesNotOpenOverSomethingElse() {
+        QFETCH(bool, leavesPage);
+        FlowStage stage;
+        stage.flow->start(SetCounter{u"a"_s, 1});
+        if (leavesPage)
+            stage.page->hide();
+        else
+            (new ui::widgets::Dialog(u"Another form"_s, {}, stage.page))->open();
+        QTRY_COMPARE_WITH_TIMEOUT(stage.notice.actionText, u"Show the plan"_s, kWaitMs);
+        QVERIFY(!stage.shown<PlanDialog>());
+        stage.notice.action();
+        QVERIFY(stage.shown<PlanDialog>());
+    }
+
+    void anOutdatedPlanIsReplaced() {
+        FlowStage stage;
+        stage.flow->start(SetCounter{u"a"_s, 1});
+        QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        stage.counters->values[u"a"_s] = 7;
+        stage.button(u"Set counter"_s)->click();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            stage.text().contains(u"because value is now 7, but was 0 when the plan was made. This is the new plan."),
+            kWaitMs);
+        QCOMPARE(stage.counters->writes, 0);
+        stage.button(u"Set counter"_s)->click();
+        QTRY_COMPARE_WITH_TIMEOUT(stage.notice.text, u"Changed a: value=1"_s, kWaitMs);
+    }
+
+    void theNoticesUndoChecksTheAuditEntry() {
+        FlowStage stage;
+        stage.flow->start(SetCounter{u"a"_s, 1}, false);
+        QTRY_COMPARE_WITH_TIMEOUT(stage.notice.actionText, u"Undo"_s, kWaitMs);
+        const auto undo = stage.notice.action;
+        stage.counters->generation = u"2"_s;
+        undo();
+        QTRY_COMPARE_WITH_TIMEOUT(stage.notice.text, u"Not undone: the counters were replaced."_s, kWaitMs);
+        stage.counters->generation = u"1"_s;
+        undo();
+        QTRY_VERIFY_WITH_TIMEOUT(stage.text().contains(u"Undo \u201cSet counter\u201d"), kWaitMs);
+        stage.button(u"Set counter"_s)->click();
+        QTRY_COMPARE_WITH_TIMEOUT(stage.notice.text, u"Changed a: value=0"_s, kWaitMs);
+        QCOMPARE(stage.entries().last().undoneBy, 2);
+    }
+
+    void aFormIsGeneratedFromTheParameters() {
+        FlowStage stage;
+        models::operations::Arguments received;
+        stage.CounterRig::registry.add(
+            {.id = u"counter set"_s,
+             .title = u"Set a counter"_s,
+             .parameters = {{.name = u"counter"_s, .help = u"Its name."_s, .positional = true, .required = true},
+                            {.name = u"new-value"_s, .type = Parameter::Type::Integer, .defaultValue = u"3"_s},
+                            {.name = u"brokers"_s, .type = Parameter::Type::Integer, .repeated = true},
+                            {.name = u"mode"_s, .choices = {u"fast"_s, u"slow"_s}},
+                            {.name = u"force"_s, .type = Parameter::Type::Flag},
+                            {.name = u"file"_s, .type = Parameter::Type::File}},
+             .change = [&received](const models::operations::Arguments& arguments,
+                                   auto&) -> models::Result<models::operations::Change> {
+                 received = arguments;
+                 return SetCounter{arguments.text(u"counter"_s), arguments.integer(u"new-value"_s)};
+             }});
+        ui::changes::openOperationForm(u"counter set"_s, FlowStage::Given{{"counter", "nope"}}, stage.flow, stage.page);
+        const auto* form = stage.shown<ui::changes::ChangeForm>();
+        QVERIFY(form && stage.text().contains(u"Its name.") && stage.button(u"Choose\u2026"_s));
+        const auto submitWith = [&](const QString& field, const QString& text) {
+            form->findChild<QLineEdit*>(field)->setText(text);
+            stage.button(u"Show the plan"_s)->click();
+        };
+        QFile file(stage.directory.filePath(u"moves.json"_s));
+        submitWith(u"file"_s, file.fileName());
+        QTRY_VERIFY_WITH_TIMEOUT(stage.text().contains(u"File: there is no file"), kWaitMs);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("{}") == 2 && file.flush());
+        submitWith(u"new-value"_s, u"x"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(stage.text().contains(u"New value: \"x\" is not a whole number"), kWaitMs);
+        submitWith(u"new-value"_s, {});
+        QTRY_VERIFY_WITH_TIMEOUT(stage.text().contains(u"Set nope: there is no such counter"), kWaitMs);
+        QVERIFY(!received.has(u"mode"_s) && !received.has(u"force"_s));
+        form->findChild<QLineEdit*>(u"brokers"_s)->setText(u"1, 3"_s);
+        form->findChild<QComboBox*>()->setCurrentText(u"slow"_s);
+        form->findChild<QCheckBox*>()->setChecked(true);
+        submitWith(u"counter"_s, u"a"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        QVERIFY(!stage.shown<ui::changes::ChangeForm>());
+        QCOMPARE(received.integer(u"new-value"_s), 3);
+        QCOMPARE(received.integers(u"brokers"_s), (QList<int>{1, 3}));
+        QCOMPARE(received.text(u"mode"_s), u"slow"_s);
+        QCOMPARE(received.bytes(u"file"_s), QByteArray("{}"));
+        QVERIFY(received.flag(u"force"_s));
+    }
+
+    void stockAdviceIsOnlyAddedWhereItFits() {
+        using models::ErrorCode;
+        using ui::shell::failureSentence;
+        QCOMPARE(failureSentence({ErrorCode::NotFound, u"cancel moves"_s, u"the moves have already finished"_s}),
+                 u"Cancel moves: the moves have already finished."_s);
+        QCOMPARE(failureSentence({ErrorCode::Invalid, u"orders"_s, u"nothing would change"_s}),
+                 u"orders: nothing would change."_s);
+        QVERIFY(failureSentence({ErrorCode::NotFound, u"read orders"_s, u"unknown topic"_s, 3})
+                    .endsWith(u"Refresh the list."));
+        QVERIFY(failureSentence({ErrorCode::TimedOut, u"localhost:37202"_s, u"no answer"_s})
+                    .startsWith(u"localhost:37202"));
+    }
+};
+
+SAMSA_TEST(ChangeFlowTest)
+#include "change_flow_test.moc"

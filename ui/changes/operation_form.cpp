@@ -1,0 +1,198 @@
+#include "ui/changes/operation_form.h"
+
+#include "models/base/task.h"
+#include "models/changes/change_service.h"
+#include "ui/changes/change_form.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/fields.h"
+#include "ui/widgets/label.h"
+
+#include <QCheckBox>
+#include <QFileDialog>
+#include <QPlainTextEdit>
+#include <QRegularExpression>
+#include <QVBoxLayout>
+
+namespace ui::changes {
+namespace {
+
+using models::operations::Arguments;
+using models::operations::Operation;
+using models::operations::Parameter;
+
+constexpr qint64 kFormFileBytesMax = 64'000'000;
+
+/// "Max moves" for "max-moves".
+QString fieldLabel(const Parameter& parameter) {
+    QString label = parameter.name;
+    label.replace(u'-', u' ');
+    return label.left(1).toUpper() + label.mid(1);
+}
+
+/// Replaces the paths of File parameters with the content of those files. It blocks.
+models::Result<Arguments> withFileContents(Arguments arguments, const QList<std::pair<Parameter, QString>>& paths) {
+    for (const auto& [parameter, path] : paths) {
+        const auto wrong = [name = parameter.spelling()](const QString& why) {
+            return models::fail(models::ErrorCode::Invalid, name, why);
+        };
+        QFile file(path);
+        if (!QFileInfo(path).isFile())
+            return wrong(ChangeForm::tr("there is no file %1").arg(path));
+        if (file.size() > kFormFileBytesMax)
+            return wrong(ChangeForm::tr("%1 is larger than %2").arg(path, models::format::bytes(kFormFileBytesMax)));
+        const QByteArray content = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+        if (file.error() != QFile::NoError)
+            return wrong(ChangeForm::tr("%1 cannot be read: %2").arg(path, file.errorString()));
+        arguments.addBytes(parameter.name, content);
+    }
+    return arguments;
+}
+
+class OperationForm : public ChangeForm {
+public:
+    OperationForm(const Operation& operation, const Arguments& initial, ChangeFlow* flow, QWidget* parent)
+        : ChangeForm(operation.title, operation.description, flow, parent)
+        , m_operation(operation)
+        , m_initial(initial) {
+        for (const auto& parameter : operation.parameters)
+            addParameter(parameter);
+        openWith([this] { submit(); });
+    }
+
+private:
+    struct Field {
+        Parameter parameter;
+        QWidget* editor = nullptr;
+        std::function<QStringList()> values = {}; ///< Empty if the user gave none.
+    };
+
+    void addParameter(const Parameter& parameter) {
+        auto* cell = new QWidget(this);
+        auto* column = new QVBoxLayout(cell);
+        column->setContentsMargins({});
+        column->setSpacing(2);
+        auto* row = new QHBoxLayout;
+        column->addLayout(row);
+        const Field field = makeField(parameter, cell);
+        field.editor->setObjectName(parameter.name);
+        field.editor->setAccessibleName(fieldLabel(parameter));
+        field.editor->setAccessibleDescription(parameter.help);
+        row->addWidget(field.editor, 1);
+        if (parameter.type == Parameter::Type::File) {
+            auto* choose = widgets::localAction(this, ChangeForm::tr("Choose\u2026"), [this, field] {
+                const QString path = QFileDialog::getOpenFileName(this, m_operation.title);
+                if (!path.isEmpty())
+                    qobject_cast<QLineEdit*>(field.editor)->setText(path);
+            });
+            row->addWidget(new widgets::Button(choose, theme::ButtonKind::Normal, cell));
+        }
+        auto* help = new widgets::PlainLabel(parameter.help, cell, theme::Face::Small, theme::Ink::Secondary);
+        help->setWordWrap(true);
+        column->addWidget(help);
+        addField(fieldLabel(parameter), cell);
+        m_fields.append(field);
+    }
+
+    [[nodiscard]] Field makeField(const Parameter& parameter, QWidget* parent) const {
+        const bool isFile = parameter.type == Parameter::Type::File;
+        const QStringList given = isFile ? QStringList() : m_initial.texts(parameter.name);
+        if (parameter.type == Parameter::Type::Flag) {
+            auto* box = new QCheckBox(parent);
+            box->setChecked(m_initial.flag(parameter.name));
+            return {parameter, box,
+                    [box] { return box->isChecked() ? QStringList{QStringLiteral("true")} : QStringList(); }};
+        }
+        if (!parameter.choices.isEmpty() && !parameter.repeated) {
+            auto* box = new QComboBox(parent);
+            if (!parameter.required && parameter.defaultValue.isEmpty())
+                box->addItem(ChangeForm::tr("not set"));
+            for (const auto& choice : parameter.choices)
+                box->addItem(choice, QStringList{choice});
+            box->setCurrentText(given.value(0, parameter.defaultValue));
+            return {parameter, box, [box] { return box->currentData().toStringList(); }};
+        }
+        // Numbers and the names of topics contain no commas or spaces, so several of them fit into one line.
+        const bool isList = parameter.repeated && (parameter.type == Parameter::Type::Integer ||
+                                                   parameter.completion == Parameter::Names::Topics);
+        if (parameter.repeated && !isList && parameter.type == Parameter::Type::Text) {
+            auto* edit = new QPlainTextEdit(given.join(u'\n'), parent);
+            edit->setPlaceholderText(ChangeForm::tr("One on each line"));
+            edit->setTabChangesFocus(true);
+            edit->setFixedHeight(5 * edit->fontMetrics().lineSpacing());
+            return {parameter, edit, [edit] {
+                        static const QRegularExpression lineBreak(QStringLiteral("\\s*\n\\s*"));
+                        return edit->toPlainText().trimmed().split(lineBreak, Qt::SkipEmptyParts);
+                    }};
+        }
+        auto* line = new QLineEdit(parent);
+        line->setMaxLength(std::numeric_limits<int>::max());
+        line->setText(given.join(u", "));
+        const bool isSecret = parameter.type == Parameter::Type::Secret;
+        line->setEchoMode(isSecret ? QLineEdit::Password : QLineEdit::Normal);
+        line->setPlaceholderText(isFile && m_initial.has(parameter.name) ? ChangeForm::tr("already loaded")
+                                 : !parameter.defaultValue.isEmpty()     ? parameter.defaultValue
+                                 : parameter.required                    ? QString()
+                                                                         : ChangeForm::tr("optional"));
+        return {parameter, line, [line, isList, isSecret] {
+                    static const QRegularExpression separator(QStringLiteral("[\\s,]+"));
+                    const QString text = isSecret ? line->text() : line->text().trimmed();
+                    return isList           ? text.split(separator, Qt::SkipEmptyParts)
+                           : text.isEmpty() ? QStringList()
+                                            : QStringList{text};
+                }};
+    }
+
+    void submit() {
+        Arguments arguments;
+        QList<std::pair<Parameter, QString>> paths;
+        for (const auto& field : std::as_const(m_fields)) {
+            const Parameter& parameter = field.parameter;
+            const bool isFile = parameter.type == Parameter::Type::File;
+            const QStringList values = field.values();
+            widgets::setFieldState(field.editor, widgets::FieldState::Neutral);
+            if (isFile && values.isEmpty() && m_initial.has(parameter.name))
+                arguments.addBytes(parameter.name, m_initial.bytes(parameter.name));
+            for (const auto& value : values)
+                isFile ? paths.append({parameter, value}) : arguments.add(parameter.name, value);
+        }
+        models::task::run(
+            this, [arguments, paths] { return withFileContents(arguments, paths); },
+            [this, owner = QPointer(flow())](const models::Result<Arguments>& complete) {
+                if (!complete)
+                    return refuse(complete.error());
+                if (owner)
+                    owner->startFrom(this, m_operation, *complete,
+                                     [this](const models::Error& error) { refuse(error); });
+            });
+    }
+
+    /// Errors name parameters as the command line spells them.
+    void refuse(models::Error error) {
+        for (const auto& field : std::as_const(m_fields)) {
+            if (error.what != field.parameter.spelling())
+                continue;
+            error.what = fieldLabel(field.parameter);
+            widgets::setFieldState(field.editor, widgets::FieldState::Invalid);
+            field.editor->setFocus(Qt::OtherFocusReason);
+        }
+        showProblem(error);
+    }
+
+    Operation m_operation;
+    Arguments m_initial;
+    QList<Field> m_fields;
+};
+
+} // namespace
+
+void openOperationForm(const QString& operationId, const Arguments& initial, ChangeFlow* flow, QWidget* parent) {
+    const auto* registry = flow->service()->target().registry;
+    const Operation* operation = registry != nullptr ? registry->find(operationId) : nullptr;
+    if (operation == nullptr || !operation->change) {
+        qCritical("no operation makes the change \"%s\"", qUtf8Printable(operationId));
+        return;
+    }
+    new OperationForm(*operation, initial, flow, parent);
+}
+
+} // namespace ui::changes
