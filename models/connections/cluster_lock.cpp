@@ -6,6 +6,7 @@
 #include <QHash>
 #include <QHostAddress>
 #include <QSet>
+#include <algorithm>
 #include <chrono>
 
 namespace models::connections {
@@ -46,28 +47,28 @@ private:
 
 } // namespace
 
-const ConnectionProfile* lockById(const QList<ConnectionProfile>& profiles, const QString& clusterId) {
-    for (const auto& profile : profiles)
-        if (profile.opensReadOnly() && !clusterId.isEmpty() && profile.clusterId == clusterId)
-            return &profile;
-    return nullptr;
-}
-
-const ConnectionProfile* lockOn(const QList<ConnectionProfile>& profiles, const ClusterIdentity& cluster) {
-    if (const auto* known = lockById(profiles, cluster.id))
-        return known;
+QList<ConnectionProfile> locksOn(const QList<ConnectionProfile>& profiles, const ClusterIdentity& cluster) {
     Places places;
-    QSet<QString> wanted;
-    for (const auto& profile : profiles) {
+    std::optional<QSet<QString>> wanted;
+    const auto protects = [&](const ConnectionProfile& profile) {
         if (!profile.opensReadOnly())
-            continue;
-        if (wanted.isEmpty())
+            return false;
+        if ((!cluster.connection.isEmpty() && profile.id == cluster.connection) ||
+            (!cluster.id.isEmpty() && profile.clusterId == cluster.id))
+            return true;
+        if (cluster.servers.isEmpty())
+            return false;
+        if (!wanted)
             wanted = places.of(cluster.servers, cluster.route);
-        if (places.of(profile.config.servers(), profile.config.properties.value(client::kRouteSetting))
-                .intersects(wanted))
-            return &profile;
-    }
-    return nullptr;
+        return places.of(profile.config.servers(), profile.config.properties.value(client::kRouteSetting))
+            .intersects(*wanted);
+    };
+    QList<ConnectionProfile> locks;
+    std::ranges::copy_if(profiles, std::back_inserter(locks), protects);
+    std::ranges::stable_sort(locks, std::greater(), [&cluster](const ConnectionProfile& profile) {
+        return std::pair(profile.access(), profile.id == cluster.connection);
+    });
+    return locks;
 }
 
 } // namespace models::connections

@@ -1,9 +1,8 @@
 #pragma once
-// Which connection that may not be written to stands for a cluster, however it was reached: by its id, or by the
-// addresses of its brokers where the connection was never open. `orders:9093` and `127.0.0.1:9092` may be one cluster.
+// Finds the saved connections that protect a cluster, however the cluster was reached. They are recognized by the
+// cluster's ID or by its brokers' addresses, so `orders:9093` and `127.0.0.1:9092` may be one cluster.
 
-#include "models/connections/connection_profile.h"
-#include "models/store/database.h"
+#include "models/connections/stored_connections.h"
 
 #include <QList>
 
@@ -14,15 +13,13 @@ struct ClusterIdentity {
     QString id;          ///< empty: not known
     QStringList servers; ///< host:port
     QString route{};     ///< samsa.proxy of the connection; empty: direct
+    QString connection{}; ///< The ID of the saved connection through which it was reached, if any.
+    bool operator==(const ClusterIdentity&) const = default;
 };
 
-/// The first of them that opens read-only and is this cluster; null: none. Looks host names up, for a few seconds at
-/// most: workers, or programs without a window.
-const ConnectionProfile* lockOn(const QList<ConnectionProfile>& profiles, const ClusterIdentity& cluster);
-/// The same by ids alone: waits for nobody.
-const ConnectionProfile* lockById(const QList<ConnectionProfile>& profiles, const QString& clusterId);
-
-/// All that are stored; blocks.
-Result<QList<ConnectionProfile>> storedProfiles(store::Database& database);
+/// The production and read-only connections to this cluster. Production ones come first, and the connection that was
+/// used comes first among its equals. If the identity has servers, this looks up host names and may block for a few
+/// seconds.
+QList<ConnectionProfile> locksOn(const QList<ConnectionProfile>& profiles, const ClusterIdentity& cluster);
 
 } // namespace models::connections

@@ -11,6 +11,9 @@ namespace models::connections {
 
 using secrets::SecretStorage;
 
+/// How well a connection protects its cluster, from the weakest to the strongest.
+enum class Access { Writable, ReadOnly, Production };
+
 /// Value. Secrets in `config` are in memory only: the store never sees their values, only their names.
 struct ConnectionProfile {
     QString id;   ///< made once, stable: "c-" and 8 letters
@@ -27,6 +30,9 @@ struct ConnectionProfile {
     QStringList secretNames; ///< of all secrets that belong to it, whether they are in memory now or not
 
     [[nodiscard]] bool opensReadOnly() const { return production || readOnly; }
+    [[nodiscard]] Access access() const {
+        return production ? Access::Production : readOnly ? Access::ReadOnly : Access::Writable;
+    }
     /// Names of secrets that it needs and that are not in memory: they have to be fetched before it can connect.
     [[nodiscard]] QStringList missingSecrets() const {
         QStringList missing;

@@ -19,6 +19,8 @@ public:
     void load();
     /// The first answer has come.
     [[nodiscard]] bool isLoaded() const { return m_loaded; }
+    /// Why the last load() failed.
+    [[nodiscard]] const std::optional<Error>& loadError() const { return m_loadError; }
     [[nodiscard]] const QList<ConnectionProfile>& profiles() const { return m_profiles; }
     [[nodiscard]] const ConnectionProfile* find(const QString& id) const;
 
@@ -48,6 +50,7 @@ private:
     QSet<QString> m_touched; ///< saved or removed while the answer to load() is awaited
     int m_loading = 0;
     bool m_loaded = false;
+    std::optional<Error> m_loadError;
 };
 
 } // namespace models::connections

@@ -1,9 +1,9 @@
 #include "models/connections/connection_test_runner.h"
 
+#include "models/base/task.h"
+
 #include <QCoreApplication>
 #include <QPointer>
-#include <pthread.h>
-#include <thread>
 
 namespace models::connections {
 
@@ -28,8 +28,7 @@ void ConnectionTestRunner::start(const client::ClientConfig& config, const wire:
                     tell(*self);
             }, Qt::QueuedConnection);
     };
-    std::thread([test = m_test, post] {
-        pthread_setname_np(pthread_self(), "connection-test");
+    task::startThread("connection-test", [test = m_test, post] {
         const auto outcome = test->run([&post](const wire::StepReport& report) {
             post([report](ConnectionTestRunner& runner) { emit runner.stepReported(report); });
         });
@@ -37,7 +36,7 @@ void ConnectionTestRunner::start(const client::ClientConfig& config, const wire:
             runner.m_test.reset();
             emit runner.finished(outcome);
         });
-    }).detach();
+    });
 }
 
 void ConnectionTestRunner::cancel() {

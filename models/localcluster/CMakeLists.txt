@@ -1,4 +1,6 @@
 samsa_qt_library(models_localcluster
-  SOURCES connected_programs.cpp demo_load.cpp demo_load.h local_cluster_service.cpp local_cluster_service.h
-  LINKS Qt6::Core Qt6::Network Qt6::Concurrent broker_base
-  PRIVATE_LINKS broker_cluster)
+  OPERATIONS broker_action.cpp configure_cluster.cpp delete_cluster.cpp
+  SOURCES connected_programs.cpp demo_load.cpp demo_load.h engine_types.cpp local_cluster.cpp local_cluster_service.cpp
+          local_cluster_service.h local_control.cpp
+  LINKS models_base models_client models_operations Qt6::Core Qt6::Network broker_base
+  PRIVATE_LINKS broker_cluster models_changes models_wire)

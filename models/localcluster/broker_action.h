@@ -4,12 +4,17 @@
 
 namespace models::localcluster {
 
-/// Of a broker on this machine; carried out by models/localcluster through LocalBrokerControl.
+/// Kills, pauses, resumes or starts one broker of a local cluster.
 struct BrokerAction {
+    /// The audit log stores these as numbers, so their order never changes.
     enum class Kind { Kill, Pause, Resume, Restart, Start } kind = Kind::Kill;
-    QString cluster; ///< name of the local cluster
+    QString cluster; ///< The name of the local cluster.
     int broker = -1;
     SAMSA_CHANGE(BrokerAction);
+    [[nodiscard]] QString auditKind() const;
 };
+
+/// The plan for a broker whose state is known. `state` is untranslated, as `samsa cluster status` prints it: "running".
+operations::Plan planBrokerAction(const BrokerAction& action, const QString& state);
 
 } // namespace models::localcluster

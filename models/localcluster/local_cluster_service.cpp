@@ -1,44 +1,24 @@
 #include "models/localcluster/local_cluster_service.h"
 
-#include "embedded-broker/cluster/cluster.h"
-#include "models/localcluster/connected_programs.h"
+#include "models/base/task.h"
+#include "models/localcluster/engine_types.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileSystemWatcher>
-#include <QFutureWatcher>
 #include <QPointer>
 #include <QSet>
 #include <QSocketNotifier>
 #include <QTimer>
-#include <QtConcurrent>
 #include <algorithm>
 #include <map>
 #include <vector>
 
 namespace models::localcluster {
 
-namespace door = broker::cluster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QString text(const std::string& value) { return QString::fromStdString(value); }
-QDateTime moment(broker::WallMs ms) { return ms > 0 ? QDateTime::fromMSecsSinceEpoch(ms) : QDateTime(); }
-
-NodeState stateOf(door::NodeState state) {
-    switch (state) {
-    case door::NodeState::Stopped: return NodeState::Stopped;
-    case door::NodeState::Starting: return NodeState::Starting;
-    case door::NodeState::Running: return NodeState::Running;
-    case door::NodeState::Paused: return NodeState::Paused;
-    case door::NodeState::Stopping: return NodeState::Stopping;
-    case door::NodeState::Killed: return NodeState::Killed;
-    case door::NodeState::Crashed: return NodeState::Crashed;
-    }
-    return NodeState::Stopped;
-}
 
 LocalClusterEvent::Kind kindOf(door::EventKind kind) {
     switch (kind) {
@@ -58,155 +38,7 @@ LocalClusterEvent::Kind kindOf(door::EventKind kind) {
     return LocalClusterEvent::NodeDied;
 }
 
-LocalCluster clusterOf(const door::ClusterStatus& status) {
-    LocalCluster cluster;
-    cluster.name = text(status.name);
-    cluster.bootstrapServers = text(status.bootstrapServers);
-    cluster.dataDirectory = text(status.dataDirectory);
-    cluster.engine = text(std::string(door::toString(status.engine)));
-    cluster.up = status.up();
-    cluster.leased = status.leased;
-    cluster.secure = status.secure;
-    for (const auto& node : status.nodes) {
-        cluster.nodes.append({node.id, node.pid, node.port, stateOf(node.state), node.controller, text(node.logDirectory), text(node.logFile),
-                              moment(node.sinceMs), text(node.lastExit)});
-        for (const auto& directory : node.logDirectories)
-            cluster.nodes.last().logDirectories.append(text(directory));
-    }
-    for (std::size_t i = 1; i < status.listeners.size(); ++i)
-        cluster.elsewhere.append(
-            {text(status.listeners[i].name), text(status.listeners[i].bootstrapServers), status.listeners[i].port});
-    if (status.registry)
-        cluster.registry = LocalRegistry{text(status.registry->url), stateOf(status.registry->state),
-                                         text(status.registry->lastExit), text(status.registry->logFile)};
-    return cluster;
-}
-
-// The supervisor has its own deadlines; these are for one that does not answer at all.
-constexpr auto kStartTimeout = broker::seconds(400);
-constexpr auto kStopTimeout = broker::seconds(60);
-
-/// The engine speaks to the command line; in the window there are fields.
-QString forWindow(const std::string& message) {
-    QString sentence = text(message);
-    static const std::pair<QString, const char*> wordings[] = {
-        {u"Create it with --secure, or pass --listen-without-password if this is intended"_s,
-         QT_TRANSLATE_NOOP("LocalCluster", "Create a secure cluster, or explicitly allow access without a password.")},
-        {u"; choose another with --port, or omit --port to use a free one"_s,
-         QT_TRANSLATE_NOOP("LocalCluster", "; choose another port, or leave it empty to use a free one")},
-        {u"use --advertise to specify how"_s, QT_TRANSLATE_NOOP("LocalCluster", "specify after the address how")},
-        {u"--listen takes"_s, QT_TRANSLATE_NOOP("LocalCluster", "a line takes")},
-        {u"--advertise takes"_s, QT_TRANSLATE_NOOP("LocalCluster", "the address must be followed by")},
-        {u"--listen: "_s, ""}};
-    for (const auto& [option, words] : wordings)
-        sentence.replace(option, *words == '\0' ? QString() : QCoreApplication::translate("LocalCluster", words));
-    if (!sentence.isEmpty())
-        sentence[0] = sentence[0].toUpper();
-    return sentence;
-}
-
-door::ClusterSpec specOf(const StartOptions& options) {
-    door::ClusterSpec spec;
-    spec.name = options.name.toStdString();
-    spec.brokers = options.brokers;
-    spec.firstPort = options.firstPort;
-    spec.logDirectories = options.logDirectories;
-    spec.racks = options.racks;
-    spec.lease = options.lease;
-    spec.secure = options.secure;
-    spec.onlySettings = options.onlySettings;
-    spec.withoutPassword = options.withoutPassword;
-    spec.registry = options.registry;
-    for (const auto& [key, value] : options.settings)
-        spec.settings.emplace_back(key.toStdString(), value.toStdString());
-    if (!options.kafkaHome.isEmpty()) {
-        spec.engine = door::Engine::Apache;
-        spec.kafkaHome = options.kafkaHome.toStdString();
-    }
-    if (options.listen) {
-        spec.listen.emplace();
-        for (const auto& [address, advertise] : *options.listen)
-            spec.listen->push_back({address.toStdString(), advertise.toStdString()});
-    }
-    return spec;
-}
-
-/// Whether it ran. Waits until everything of it is gone.
-broker::Result<bool> stopAndWait(const std::string& name) {
-    auto client = door::ClusterClient::connect(name);
-    if (!client && client.error().code == broker::ErrorCode::Unavailable)
-        return false;
-    if (!client)
-        return std::unexpected(client.error());
-    if (auto stopped = client->call({.action = door::Action::Stop}, kStopTimeout);
-        !stopped && stopped.error().code != broker::ErrorCode::Unavailable)
-        return std::unexpected(stopped.error());
-    TRY(client->waitForEnd(kStopTimeout));
-    return true;
-}
-
 } // namespace
-
-std::optional<LocalAccess> accessOf(const QString& cluster) {
-    const auto access = door::clusterAccess(cluster.toStdString());
-    if (!access)
-        return std::nullopt;
-    LocalAccess found{text(access->passwordFile), {}};
-    for (std::size_t i = 0; i < access->users.size(); ++i)
-        found.users.append({text(access->users[i].name), text(access->users[i].password), text(access->javaSettings[i]),
-                            text(access->librdkafkaSettings[i])});
-    return found;
-}
-
-QString superUserSettings(const QString& cluster) {
-    const auto access = door::clusterAccess(cluster.toStdString());
-    return access && !access->librdkafkaSettings.empty() ? text(access->librdkafkaSettings.front()) : QString();
-}
-
-QList<std::pair<QString, QString>> registrySettings(const LocalCluster& cluster) {
-    if (!cluster.registry)
-        return {};
-    QList<std::pair<QString, QString>> settings{{u"schema.registry.url"_s, cluster.registry->url}};
-    const auto access = cluster.secure
-                            ? door::clusterAccess(cluster.name.toStdString())
-                            : broker::Result<door::ClusterAccess>(broker::fail(broker::ErrorCode::Unsupported, ""));
-    if (access && !access->users.empty()) {
-        settings.append(
-            {u"basic.auth.user.info"_s, text(access->users.front().name + ':' + access->users.front().password)});
-        settings.append({u"schema.registry.ssl.ca.location"_s, text(access->caFile)});
-    }
-    return settings;
-}
-
-QList<std::pair<QString, QString>> registrySettingsAt(const QStringList& servers) {
-    for (const auto& name : door::clusterNames()) {
-        const auto status = door::recordedStatus(name);
-        if (!status || !status->registry)
-            continue;
-        const auto cluster = clusterOf(*status);
-        const QStringList own = cluster.bootstrapServers.split(u',');
-        for (const auto& server : servers)
-            if (own.contains(server) || own.contains(QString(server).replace(u"127.0.0.1:"_s, u"localhost:"_s)))
-                return registrySettings(cluster);
-    }
-    return {};
-}
-
-bool LocalCluster::serving() const {
-    return !nodes.isEmpty() && std::ranges::all_of(nodes, [](const LocalNode& node) { return node.state == NodeState::Running; });
-}
-
-QStringList LocalCluster::connectedPrograms() const {
-    QSet<quint16> ports;
-    QSet<qint64> own;
-    for (qsizetype i = 0; i < nodes.size(); ++i) {
-        ports.insert(nodes[i].port);
-        own.insert(nodes[i].pid);
-        for (const auto& address : elsewhere)
-            ports.insert(static_cast<quint16>(address.port + i));
-    }
-    return localcluster::connectedPrograms(ports, own);
-}
 
 class LocalClusterService::Private {
 public:
@@ -382,40 +214,16 @@ public:
 
     /// Blocking work on files and supervisors, on another thread.
     void elsewhere(std::function<broker::Result<void>()> work, std::function<void(Outcome)> done) {
-        QtConcurrent::run([work = std::move(work)]() -> Outcome {
-            const auto result = work();
-            return result ? Outcome() : Outcome(forWindow(result.error().message));
-        }).then(q, [this, done = std::move(done)](const Outcome& outcome) {
-            look();
-            if (done)
-                done(outcome);
-        });
-    }
-
-    /// What can be done only to a cluster that is down. One that ran is started again, whatever came of it.
-    void whileDown(const QString& name, std::function<broker::Result<void>()> work, Done done) {
-        auto ran = std::make_shared<bool>(false);
-        const auto* now = cluster(name);
-        const bool leased = now != nullptr && now->leased;
-        elsewhere(
-            [name = name.toStdString(), work = std::move(work), ran]() -> broker::Result<void> {
-                const auto stopped = TRY(stopAndWait(name));
-                *ran = stopped;
-                return work();
+        task::run(
+            q,
+            [work = std::move(work)]() -> Outcome {
+                const auto result = work();
+                return result ? Outcome() : Outcome(forWindow(result.error().message));
             },
-            [this, name, ran, leased, done = std::move(done)](const Outcome& outcome) {
-                if (!*ran) {
-                    if (done)
-                        done(outcome);
-                    return;
-                }
-                StartOptions again;
-                again.name = name;
-                again.lease = leased;
-                q->start(again, [outcome, done](const Outcome& started) {
-                    if (done)
-                        done(outcome ? outcome : started);
-                });
+            [this, done = std::move(done)](const Outcome& outcome) {
+                look();
+                if (done)
+                    done(outcome);
             });
     }
 
@@ -455,10 +263,10 @@ void LocalClusterService::start(const StartOptions& options, Done done) {
     // Choosing ports, writing the directory and starting a process are a few milliseconds, and a lock that another
     // command may hold: not for the interface thread.
     using Started = std::shared_ptr<broker::Result<door::ClusterClient>>;
-    QtConcurrent::run(
-        [spec] { return std::make_shared<broker::Result<door::ClusterClient>>(door::ClusterClient::start(spec)); })
-        .then(this, [this, name = options.name, lease = options.lease,
-                     done = std::move(done)](const Started& started) mutable {
+    task::run(
+        this,
+        [spec] { return std::make_shared<broker::Result<door::ClusterClient>>(door::ClusterClient::start(spec)); },
+        [this, name = options.name, lease = options.lease, done = std::move(done)](const Started& started) mutable {
             if (!*started) {
                 if (done)
                     done(forWindow(started->error().message));
@@ -514,64 +322,11 @@ QStringList LocalClusterService::stopWithUs() const {
 
 void LocalClusterService::optionsOf(const QString& cluster,
                                     std::function<void(const StartOptions&, const Outcome&)> deliver) {
-    using Read = std::shared_ptr<broker::Result<door::ClusterSpec>>;
-    QtConcurrent::run([name = cluster.toStdString()] {
-        return std::make_shared<broker::Result<door::ClusterSpec>>(door::clusterSpec(name));
-    }).then(this, [deliver = std::move(deliver)](const Read& read) {
-        if (!*read) {
-            deliver({}, forWindow(read->error().message));
-            return;
-        }
-        const auto& spec = **read;
-        StartOptions options;
-        options.name = text(spec.name);
-        options.brokers = spec.brokers;
-        options.firstPort = spec.firstPort;
-        options.secure = spec.secure;
-        options.kafkaHome = text(spec.kafkaHome);
-        options.onlySettings = true;
-        for (const auto& [key, value] : spec.settings)
-            options.settings.append({text(key), text(value)});
-        options.listen.emplace();
-        for (const auto& each : *spec.listen)
-            options.listen->append({text(each.address), text(each.advertise)});
-        deliver(options, {});
-    });
-}
-
-void LocalClusterService::change(const StartOptions& options, Done done) {
-    auto spec = specOf(options);
-    spec.engine.reset(); // these stay as they are
-    spec.brokers.reset();
-    spec.firstPort.reset();
-    spec.secure = false;
-    // What cannot be is refused before anything is stopped for it.
-    auto runs = std::make_shared<bool>(false);
-    d->elsewhere(
-        [spec, runs]() -> broker::Result<void> {
-            const auto changed = door::changeCluster(spec);
-            *runs = !changed && changed.error().code == broker::ErrorCode::Busy;
-            return *runs ? broker::Result<void>() : changed;
-        },
-        [this, spec, runs, name = options.name, done = std::move(done)](const Outcome& outcome) {
-            if (*runs)
-                d->whileDown(name, [spec] { return door::changeCluster(spec); }, done);
-            else if (done)
-                done(outcome);
+    task::run(
+        this, [cluster] { return startOptionsOf(cluster); },
+        [deliver = std::move(deliver)](const Result<StartOptions>& options) {
+            deliver(options.value_or(StartOptions()), options ? Outcome() : Outcome(options.error().why));
         });
-}
-
-void LocalClusterService::reset(const QString& cluster, Done done) {
-    d->whileDown(cluster, [name = cluster.toStdString()] { return door::resetCluster(name); }, std::move(done));
-}
-
-void LocalClusterService::remove(const QString& cluster, Done done) {
-    d->elsewhere(
-        [name = cluster.toStdString()]() -> broker::Result<void> {
-            TRY(stopAndWait(name));
-            return door::removeCluster(name);
-        },
-        std::move(done));
 }
 
 void LocalClusterService::restartAll(const QString& cluster, Done done) {

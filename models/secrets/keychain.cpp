@@ -1,5 +1,7 @@
 #include "models/secrets/keychain.h"
 
+#include "models/store/state_paths.h"
+
 #include <QCoreApplication>
 #include <QDBusConnection>
 #include <QDBusConnectionInterface>
@@ -85,6 +87,12 @@ std::unique_ptr<Keychain> systemKeychain(const QString& service) {
     if (!hasSecretService())
         return nullptr;
     return std::make_unique<SystemKeychain>(service);
+}
+
+std::unique_ptr<Keychain> userKeychain() {
+    return systemKeychain(qEnvironmentVariableIsEmpty("SAMSA_HOME")
+                              ? QStringLiteral("samsa")
+                              : QStringLiteral("samsa ") + store::stateDirectory());
 }
 
 } // namespace models::secrets

@@ -22,5 +22,8 @@ public:
 
 /// Null where this session has none. `service` names the program's part of it. Asks the session bus who is there: some milliseconds.
 std::unique_ptr<Keychain> systemKeychain(const QString& service);
+/// The part of the system's keychain that belongs to the user's profile. A profile that SAMSA_HOME moved
+/// has a part of its own.
+std::unique_ptr<Keychain> userKeychain();
 
 } // namespace models::secrets

@@ -1,6 +1,5 @@
 #include "models/secrets/secret_service.h"
 
-#include <QCoreApplication>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -50,16 +49,10 @@ SecretService::~SecretService() { m_pool.waitForDone(); }
 
 template <class T>
 void SecretService::work(std::function<Result<T>()> job, std::function<void(Result<T>)> deliver) {
-    const QPointer<SecretService> self(this);
-    m_pool.start([self, job = std::move(job), deliver = std::move(deliver)] {
-        auto result = job();
+    // The destructor waits for the pool, and an answer that is still queued is then dropped.
+    m_pool.start([this, job = std::move(job), deliver = std::move(deliver)] {
         QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [self, deliver, result = std::move(result)]() mutable {
-                if (self)
-                    deliver(std::move(result));
-            },
-            Qt::QueuedConnection);
+            this, [deliver, result = job()]() mutable { deliver(std::move(result)); }, Qt::QueuedConnection);
     });
 }
 

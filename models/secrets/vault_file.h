@@ -46,6 +46,7 @@ private:
     KdfCost m_cost;
 };
 
+inline constexpr int kMasterPasswordLengthMin = 8;
 inline constexpr int kSaltBytes = 16;
 QByteArray randomBytes(int count);
 

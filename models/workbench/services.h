@@ -1,11 +1,11 @@
 #pragma once
-// Everything the window is made of that has no pixels, put together once. Interface thread; outlives the window.
+// Everything that the window is made of apart from its widgets, put together once. Use it on the interface thread. It
+// outlives the window.
 
 #include "models/alerts/saved_webhook.h"
 #include "models/audit/audit_log.h"
 #include "models/base/job.h"
 #include "models/changes/change_service.h"
-#include "models/changes/local_brokers.h"
 #include "models/connections/connection_store.h"
 #include "models/groups/alert_service.h"
 #include "models/localcluster/demo_load.h"
@@ -15,82 +15,101 @@
 #include "models/replay/selection.h"
 #include "models/secrets/secret_service.h"
 #include "models/session/cluster_session.h"
+#include "models/workbench/cluster_backends.h"
+#include "models/workbench/local_settings.h"
 
 #include <QHash>
 #include <QObject>
 #include <QSet>
 #include <memory>
 
-namespace app::desktop {
+namespace models::workbench {
 
 class Services : public QObject {
     Q_OBJECT
 public:
-    /// Opens the database; where that fails the window works without history and connections, and says so (databaseProblem).
-    /// `keychain`: the desktop's; null = there is none (tests bring their own).
+    /// If the database cannot be opened, the window works without connections and changes; databaseProblem says why.
+    /// `keychain` is null if the desktop has none.
     explicit Services(std::unique_ptr<models::secrets::Keychain> keychain = nullptr, QObject* parent = nullptr);
     ~Services() override;
 
-    /// The session of a cluster that is known: "local:NAME" or a connection's id. Made when first asked for; null = no such cluster.
+    // A key is "local:NAME" or a connection's ID. These return null if there is no such cluster.
+    /// The session is created by the first call.
     models::session::ClusterSession* session(const QString& key);
-    /// The one way to change that cluster; null = no such cluster. One per session.
+    /// The one way to change that cluster.
     models::changes::ChangeService* changes(const QString& key);
-    /// Its alerts; null = no such cluster. One per session.
     models::groups::AlertService* alerts(const QString& key);
-    /// Where its alerts are posted; null = no such cluster.
+    /// Where the cluster's alerts are posted.
     models::alerts::SavedWebhook* webhook(const QString& key);
-    /// Those that are connected now, by name.
+
+    /// For changes that need no cluster, such as removing a connection. Their audit entries have an empty cluster key.
+    models::changes::ChangeService* profileChanges();
+    /// The sessions that are connected now, by name.
     [[nodiscard]] QList<models::session::ClusterSession*> connected() const;
-    /// Connects when it is not; a local cluster only while it serves. Secrets that are kept elsewhere are fetched first; when they cannot be had
-    /// (a locked vault), the session says so.
+    /// Connects an idle session, after fetching its secrets. If they cannot be fetched, the session's state says so. A
+    /// local cluster is connected only while it is running.
     void connectTo(const QString& key);
-    /// Those that could not connect for want of a secret try again.
+    /// Connects the sessions again that lacked a secret.
     void retryLocked();
-    /// After its connection was edited: connects anew with what it says now.
+    /// Gives the session the settings of its edited connection, and ends an unlock. It does not connect.
+    void update(const QString& key, const models::connections::ConnectionProfile& profile);
+    /// The same, and then connects again.
     void reconnect(const QString& key, const models::connections::ConnectionProfile& profile);
-    /// Its connection is removed; pages of it must be gone.
+    /// Deletes the session, alerts and history of a cluster that was removed. Its pages must be closed first.
     void forget(const QString& key);
-    [[nodiscard]] static QString localKey(const QString& name) { return QStringLiteral("local:") + name; }
-    /// Empty when `key` is not of a local cluster.
-    [[nodiscard]] static QString localName(const QString& key) { return key.startsWith(QStringLiteral("local:")) ? key.mid(6) : QString(); }
+    [[nodiscard]] static QString localKey(const QString& name) { return workbench::localKey(name); }
+    /// Empty if `key` is not that of a local cluster.
+    [[nodiscard]] static QString localName(const QString& key) { return workbench::localName(key); }
 
     models::JobRunner jobs;
     models::localcluster::LocalClusterService local;
     models::localcluster::DemoLoad demo;
-    std::shared_ptr<models::store::Database> database; ///< null when it could not be opened
+    std::shared_ptr<models::store::Database> database; ///< Null if it could not be opened.
     std::unique_ptr<models::connections::ConnectionStore> connections;
     std::unique_ptr<models::secrets::SecretService> secrets;
     std::unique_ptr<models::audit::AuditLog> audit;
-    models::messages::CompareClipboard comparing; ///< a message that waits for another one, of any cluster
-    models::replay::SelectionStore selections;    ///< from the page that lists messages to the page that sends them
+    models::messages::CompareClipboard comparing; ///< A message of any cluster that waits to be compared.
+    models::replay::SelectionStore selections;    ///< Passes selected messages to the page that sends them.
     QString databaseProblem;
-    std::shared_ptr<models::metrics::History> history; ///< null until it is open, in the background
+    std::shared_ptr<models::metrics::History> history; ///< Null until it has been opened in the background.
     QString historyProblem;
 
 signals:
-    void clustersChanged(); ///< what the sidebar says: list, names, states, counts
+    void clustersChanged(); ///< Something that the sidebar shows has changed.
     void sessionCreated(models::session::ClusterSession* session);
-    void historyFailed(const QString& why); ///< nothing that is measured is kept
+    /// The connection of a session is no longer saved. The receiver closes its pages and calls forget().
+    void connectionRemoved(const QString& key);
+    void historyFailed(const QString& why); ///< Measurements are not being saved.
     void alertReported(const QString& key, const models::alerts::Event& event);
-    void alertsBlocked(const QString& key, const QString& problem); ///< they cannot be checked or delivered
+    void alertsBlocked(const QString& key, const QString& problem);   ///< Alerts cannot be checked or delivered.
+    void alertsUnblocked(const QString& key, const QString& problem); ///< That problem has ended.
     void alertStoreFailed(const QString& problem);
-    void throttleStuck(const QString& key, const QString& why); ///< the moves have ended, but it could not be removed
+    void throttleStuck(const QString& key, const QString& why); ///< The moves have ended, but their throttle remains.
 
 private:
+    // services.cpp
     void openHistory();
-    void followLocal();
-    void connectSecure(const QString& key, const models::localcluster::LocalCluster& cluster);
-    void
-    followRegistry(const models::localcluster::LocalCluster& cluster); ///< switched on or off while it is connected
-    void fetchAndConnect(const models::connections::ConnectionProfile& profile);
-    void follow(models::session::ClusterSession* session);
+    void makeProfile();
+    [[nodiscard]] QString commandNameOf(const QString& key) const;
+    // services_alerts.cpp
     void startAlerts(models::session::ClusterSession* session);
-    void noteIdentity(models::session::ClusterSession* session);
-    std::unique_ptr<models::changes::LocalBrokers> m_localBrokers;
+    // services_commands.cpp
+    void followCommands();
+    // services_connections.cpp
+    void connectSaved(const models::connections::ConnectionProfile& profile);
+    void followConnections();
+    // services_local.cpp
+    void connectLocal(const models::localcluster::LocalCluster& cluster);
+    void followLocal();
+    void followRegistry(const models::localcluster::LocalCluster& cluster);
+    void addLocalEvent(const models::localcluster::LocalClusterEvent& event);
+
+    Profile m_profile;
     QHash<QString, models::session::ClusterSession*> m_sessions;
     QHash<QString, models::changes::ChangeService*> m_changes;
+    models::changes::ChangeService* m_profileChanges = nullptr;
     QHash<QString, models::groups::AlertService*> m_alerts;
-    QSet<QString> m_fetching; ///< keys whose secrets are asked for
+    QSet<QString> m_fetching; ///< The keys whose secrets or settings are being read.
 };
 
-} // namespace app::desktop
+} // namespace models::workbench

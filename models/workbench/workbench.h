@@ -4,15 +4,17 @@
 // resolves them by the same functions.
 
 #include "models/changes/pipeline.h"
+#include "models/secrets/keychain.h"
 
 namespace models::workbench {
 
 /// How the user named a cluster.
 struct ClusterAddress {
-    QString name = {};         ///< -c: a saved connection (its name or ID) or a local cluster.
+    QString name = {};         ///< -c: a saved connection (its name or ID) or a local cluster (NAME or local:NAME).
     QString servers = {};      ///< -b
-    QString settingsFile = {}; ///< -F
+    QString settingsFile = {}; ///< -F. With the name of a local cluster, it replaces that cluster's login.
     QString registryUrl = {};  ///< --registry; it replaces the one in the settings.
+    QList<std::pair<QString, QString>> properties = {}; ///< Client settings that replace all others.
     [[nodiscard]] bool isEmpty() const { return name.isEmpty() && servers.isEmpty() && settingsFile.isEmpty(); }
 };
 
@@ -27,6 +29,7 @@ class Cluster {
 public:
     virtual ~Cluster() = default;
 
+    /// What other saved connections say about the cluster, such as that it is production, is known after lock().
     [[nodiscard]] virtual operations::ClusterInfo info() const = 0;
     /// Sentences that the user must see, such as that the settings turn off certificate checks.
     [[nodiscard]] virtual QStringList warnings() const = 0;
@@ -37,12 +40,14 @@ public:
         return context().backend<T>();
     }
 
-    /// Looks at the saved connections as they are now, and may ask the cluster for its ID. Empty if nothing protects it.
+    /// Looks at the saved connections as they are now, and may ask the cluster for its ID. Empty if nothing protects
+    /// it.
     virtual Result<std::optional<Lock>> lock() = 0;
     /// Allows changes through this object, and records that in the audit log. ReadOnly if the cluster is locked by a
     /// connection with another name. It does nothing if the cluster is not locked.
     virtual Result<void> unlock(const QString& connection) = 0;
-    /// Opens the audit log and checks the lock. Get a new pipeline for each plan and for each application.
+    /// Opens the audit log and checks the lock. Get a new pipeline for each plan and for each application. If the
+    /// lock cannot be checked, the pipeline plans but does not apply.
     virtual Result<changes::Pipeline> pipeline() = 0;
 
     /// Ends what the back ends are waiting for. The cluster cannot be used afterwards.
@@ -56,6 +61,10 @@ public:
         QString via; ///< "command line" or "MCP", for the audit log.
         /// Called when secrets are in the vault. If it is null, such connections fail with Locked.
         std::function<Result<QByteArray>()> vaultPassword = {};
+        /// If this is false, the keychain is not used, because it may ask the user to unlock it.
+        bool interactive = true;
+        /// Replaces the user's keychain, for tests.
+        std::function<std::unique_ptr<secrets::Keychain>()> keychain = {};
     };
     explicit Workbench(Options options);
     ~Workbench();

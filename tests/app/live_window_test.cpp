@@ -1,7 +1,7 @@
 // The whole window on a real local broker: selections, the audit page, disk notices and closing.
-#include "app/desktop/page_commands.h"
 #include "models/changes/change_service.h"
 #include "models/localcluster/broker_action.h"
+#include "models/localcluster/delete_cluster.h"
 #include "models/replay/produce_message.h"
 #include "models/topics/create_topic.h"
 #include "tests/support/cluster_home.h"
@@ -118,18 +118,6 @@ private slots:
         fromOverview(u"delete topic"_s).value(0).run();
         QCOMPARE(m_desk->main().place().kind, u"topics"_s);
         QVERIFY(!m_desk->dialog());
-
-        // Each is a command of the page that it names.
-        m_desk->main().go({m_key, u"overview"_s, {}, {}});
-        ui::shell::PageRegistry pages;
-        app::desktop::registerPages(pages, *m_desk->services);
-        for (const auto& item : app::desktop::commandsOfOtherPages(m_desk->main(), pages)) {
-            const auto kind =
-                std::ranges::find(pages.entries(), item.note, [](const auto& page) { return page.title; })->kind;
-            m_desk->main().go({m_key, kind, {}, {}});
-            QVERIFY2(std::ranges::count(m_desk->window->actions().actionsIn(kind), item.text, &QAction::text) == 1,
-                     qPrintable(item.text));
-        }
     }
 
     void aKilledImportIsOffered_data() {
@@ -214,6 +202,17 @@ private slots:
                 cluster()->events()->events(),
                 [](const auto& event) { return event.detail.contains(u"recovery-point-offset-checkpoint"); }),
             kWaitMs);
+    }
+
+    void deletingTheDataNamesAllThatIsLost() {
+        QTRY_VERIFY_WITH_TIMEOUT(m_desk->services->local.cluster(u"live"_s)->serving() &&
+                                     cluster()->state() == session::SessionState::Connected,
+                                 kWaitMs);
+        const auto planned = plan(models::localcluster::DeleteCluster{u"live"_s, true});
+        QVERIFY(planned);
+        QCOMPARE(planned->typeToConfirm, u"live"_s);
+        for (const auto& word : {u"messages: up to"_s, u"users"_s, u"ACLs"_s, u"schemas"_s})
+            QVERIFY2(planned->losses.join(u' ').contains(word), qPrintable(word));
     }
 
     void closingAsksWhileAProgramIsConnected() {

@@ -5,6 +5,7 @@
 #include "tests/support/test_registry.h"
 #include "tests/ui/connections/desk.h"
 #include "ui/connections/connection_dialog.h"
+#include "ui/widgets/plan_dialog.h"
 
 #include <QLabel>
 #include <QSpinBox>
@@ -77,6 +78,23 @@ private slots:
         QVERIFY(broker::cluster::removeCluster("mine"));
         QTRY_VERIFY_WITH_TIMEOUT(!desk.services->local.cluster(u"mine"_s), kWaitTimeoutMs);
         QTRY_VERIFY(session->state() == session::SessionState::Idle);
+    }
+
+    void deletingAClusterIsAChange() {
+        ClusterHome home;
+        Desk desk(home.path());
+        startByForm(desk, u"mine"_s);
+        desk.services->local.stop(u"mine"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!desk.services->local.cluster(u"mine"_s)->up, kWaitTimeoutMs);
+        desk.main().go({u"local:mine"_s, u"overview"_s, {}, {}});
+        desk.action("local.delete")->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(qobject_cast<ui::widgets::PlanDialog*>(desk.dialog()), kWaitTimeoutMs);
+        emit qobject_cast<ui::widgets::PlanDialog*>(desk.dialog())->approved();
+        QTRY_COMPARE_WITH_TIMEOUT(desk.main().place().kind, u"welcome"_s, kWaitTimeoutMs);
+        QVERIFY(broker::cluster::clusterNames().empty());
+        const auto entry = desk.services->audit->newest(u"local:mine"_s, 1).result().value().value(0);
+        QCOMPARE(entry.kind, u"DeleteCluster"_s);
+        QVERIFY(entry.outcome == audit::Outcome::Done);
     }
 
     /// A keychain that is locked gives nothing to move to the vault.

@@ -61,7 +61,10 @@ ConnectionDialog::ConnectionDialog(const ConnectionProfile& profile, SecretServi
     m_paste = addChoice(tr("Paste"), theme::ButtonKind::Quiet, [this] { m_fields->paste(QApplication::clipboard()->text()); });
     m_paste->setToolTip(tr("Fill in the form from the clipboard"));
     if (!profile.id.isEmpty())
-        addChoice(tr("Remove…"), theme::ButtonKind::Quiet, [this] { confirmRemove(); });
+        addChoice(tr("Remove…"), theme::ButtonKind::Quiet, [this] {
+            dismiss();
+            emit removed(m_profile.id);
+        });
     if (secrets != nullptr && profile.place == SecretStorage::Vault && !profile.missingSecrets().isEmpty())
         m_unlock = addChoice(tr("Unlock the vault…"), theme::ButtonKind::Normal, [this] { withSecrets(true, [this] { refresh(); }); });
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
@@ -157,20 +160,6 @@ void ConnectionDialog::save(bool connect) {
         emit saved(m_fields->profile(), connect);
         dismiss();
     });
-}
-
-void ConnectionDialog::confirmRemove() {
-    auto* dialog = new Dialog(
-        tr("Remove the connection %1?").arg(m_profile.name),
-        tr("This deletes the connection's settings and passwords from Samsa. The cluster itself is not changed."),
-        this);
-    dialog->addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
-    dialog->addChoice(tr("Remove"), theme::ButtonKind::Danger, [this, dialog] {
-        dialog->dismiss();
-        emit removed(m_profile.id);
-        dismiss();
-    });
-    dialog->open();
 }
 
 void ConnectionDialog::arrange() {

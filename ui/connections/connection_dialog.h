@@ -32,7 +32,6 @@ protected:
 private:
     void refresh();
     void save(bool connect);
-    void confirmRemove();
     /// Fetches what the profile has elsewhere, unlocking the vault when it is needed; `then` runs when it is there.
     void withSecrets(bool vaultNeeded, std::function<void()> then);
     void fetch(std::function<void()> then);

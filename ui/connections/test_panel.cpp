@@ -1,7 +1,7 @@
 #include "ui/connections/test_panel.h"
 
 #include "models/client/route_settings.h"
-#include "ui/connections/step_description.h"
+#include "models/connections/step_description.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
@@ -17,6 +17,9 @@
 namespace ui::connections {
 
 using namespace models::wire;
+using models::connections::certificateText;
+using models::connections::describeStep;
+using models::connections::ticketText;
 
 namespace {
 

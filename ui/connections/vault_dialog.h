@@ -11,7 +11,7 @@ namespace ui::connections {
 class VaultDialog : public widgets::Dialog {
     Q_OBJECT
 public:
-    static constexpr int kLengthMin = 8;
+    static constexpr int kLengthMin = models::secrets::kMasterPasswordLengthMin;
     /// Makes the vault where there is none, unlocks it when it is locked, changes its password when it is open. `why` says who needs it: "payments keeps its password in the vault."
     VaultDialog(models::secrets::SecretService* secrets, const QString& why, QWidget* near);
 

@@ -153,10 +153,10 @@ private slots:
         local.config.bootstrapServers = u"localhost:9092,Kafka-1.far:9092"_qs;
         local.config.set(u"samsa.proxy"_qs, u"ssh://bastion"_qs);
         const QList<ConnectionProfile> profiles{local};
-        QVERIFY(lockOn(profiles, {{}, {u"127.0.0.1:9092"_qs}, u"ssh://bastion"_qs}) != nullptr);
-        QVERIFY(lockOn(profiles, {{}, {u"127.0.0.1:9092"_qs}, u"ssh://other"_qs}) == nullptr);
-        QVERIFY(lockOn(profiles, {{}, {u"localhost:9092"_qs}}) == nullptr);
-        QVERIFY(lockOn(profiles, {{}, {u"kafka-1.far:9092"_qs}, u"socks5://proxy:1080"_qs}) != nullptr);
+        QVERIFY(!locksOn(profiles, {{}, {u"127.0.0.1:9092"_qs}, u"ssh://bastion"_qs}).isEmpty());
+        QVERIFY(locksOn(profiles, {{}, {u"127.0.0.1:9092"_qs}, u"ssh://other"_qs}).isEmpty());
+        QVERIFY(locksOn(profiles, {{}, {u"localhost:9092"_qs}}).isEmpty());
+        QVERIFY(!locksOn(profiles, {{}, {u"kafka-1.far:9092"_qs}, u"socks5://proxy:1080"_qs}).isEmpty());
     }
 
     void aLockHoldsHoweverTheClusterIsCalled() {
@@ -169,9 +169,7 @@ private slots:
         store.save(profileOf(u"test"_qs));
         const auto stored = [&] { return storedProfiles(*database).value(); };
         const auto lockOf = [&](const QString& clusterId, const QStringList& servers) {
-            const auto profiles = stored();
-            const auto* lock = lockOn(profiles, {clusterId, servers});
-            return lock == nullptr ? QString() : lock->name;
+            return locksOn(stored(), {clusterId, servers}).value(0).name;
         };
         // It was never connected: its addresses tell, however they are written.
         QCOMPARE(lockOf(u"abc"_qs, {u"127.0.0.1:19092"_qs}), u"payments"_qs);
@@ -181,7 +179,7 @@ private slots:
         store.noteCluster(id, u"abc"_qs);
         QCOMPARE(lockOf(u"abc"_qs, {u"127.0.0.1:19093"_qs}), u"payments"_qs);
         QCOMPARE(lockOf(u"def"_qs, {u"127.0.0.1:19093"_qs}), QString());
-        QVERIFY(lockById(stored(), {}) == nullptr);
+        QVERIFY(locksOn(stored(), {}).isEmpty());
     }
 
     /// A database that a careless Samsa wrote: the value goes from every file, and lives on in memory to be kept in its right place.

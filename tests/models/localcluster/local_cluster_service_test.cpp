@@ -1,5 +1,9 @@
 #include "models/localcluster/local_cluster_service.h"
 
+#include "models/changes/change_service.h"
+#include "models/localcluster/configure_cluster.h"
+#include "models/localcluster/delete_cluster.h"
+#include "models/localcluster/local_control.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/test_registry.h"
 
@@ -28,6 +32,42 @@ struct Answer {
             outcome = one;
         };
     }
+};
+
+/// Applies changes to the cluster "c" as the window does.
+class WindowChanges : public QObject {
+public:
+    WindowChanges(LocalClusterService& service, const ClusterHome& home)
+        : audit(models::store::Database::open(home.path() + u"/samsa.db"_s).value()) {
+        const auto backends = std::make_shared<models::operations::Backends>();
+        backends->provide<LocalControl>([control = controlThrough(&service)] { return control; });
+        m_changes.emplace(
+            models::changes::Target{
+                .info =
+                    [] { return models::operations::ClusterInfo{.key = u"local:c"_s, .name = u"c"_s, .local = true}; },
+                .locked = [] { return std::optional<models::Error>(); },
+                .connected = [] { return false; },
+                .backends = [backends] { return backends; },
+                .applied = {},
+                .registry = &m_registry},
+            &audit);
+    }
+
+    void apply(const models::operations::Change& change, const Done& done) {
+        m_changes->plan(change, this, [this, done](const models::Result<models::operations::Plan>& plan) {
+            if (!plan)
+                return done(plan.error().why);
+            m_changes->apply(*plan, this, [done](const models::Result<models::changes::Applied>& applied) {
+                done(!applied ? Outcome(applied.error().why) : applied->seen ? Outcome() : Outcome(applied->verified));
+            });
+        });
+    }
+
+    models::audit::AuditLog audit;
+
+private:
+    models::operations::Registry m_registry;
+    std::optional<models::changes::ChangeService> m_changes;
 };
 
 StartOptions options(const QString& name, int brokers) {
@@ -233,17 +273,22 @@ private slots:
         auto bad = wanted;
         bad.listen = {{u"no address"_s, {}}};
         Answer refused;
-        service.change(bad, refused.done());
+        WindowChanges changes(service, home);
+        changes.apply(ConfigureCluster{bad.name, bad.settings, *bad.listen}, refused.done());
         QTRY_VERIFY_WITH_TIMEOUT(refused.came, 30'000);
         QVERIFY(refused.outcome);
         QVERIFY2(!refused.outcome->contains(u"--"_s), qPrintable(*refused.outcome)); // there are no options in a window
         QCOMPARE(service.cluster(u"c"_s)->nodes[0].pid, pid);
 
-        wanted.settings = {{u"num.partitions"_s, u"5"_s}};
+        wanted.settings = {{u"num.partitions"_s, u"5"_s}, {u"ssl.keystore.password"_s, u"planted"_s}};
         wanted.listen = {{u"127.0.0.2"_s, u"host.docker.internal"_s}};
         Answer changed;
-        service.change(wanted, changed.done());
+        changes.apply(ConfigureCluster{wanted.name, wanted.settings, *wanted.listen}, changed.done());
         VERIFY_DONE(changed);
+        const auto entry = changes.audit.newest({}, 1).result().value().value(0);
+        QCOMPARE(entry.kind, u"ConfigureCluster"_s);
+        QVERIFY2(entry.after.contains(u"num.partitions: 5"_s), qPrintable(entry.after));
+        QVERIFY(!(entry.after + entry.command).contains(u"planted"_s));
         QTRY_VERIFY(service.cluster(u"c"_s)->serving());
         QVERIFY(service.cluster(u"c"_s)->nodes[0].pid != pid);
         QVERIFY(service.cluster(u"c"_s)->leased); // as before
@@ -270,12 +315,13 @@ private slots:
         VERIFY_DONE(restarted);
         QTRY_VERIFY(service.cluster(u"c"_s)->serving() && pids()[0] != before[0] && pids()[1] != before[1]);
         Answer reset;
-        service.reset(u"c"_s, reset.done());
+        WindowChanges changes(service, home);
+        changes.apply(DeleteCluster{u"c"_s, true}, reset.done());
         VERIFY_DONE(reset);
         QTRY_VERIFY(service.cluster(u"c"_s)->serving());
         QVERIFY(QString::fromStdString(broker::cluster::clusterStatus("c")->clusterId) != id);
         Answer removed;
-        service.remove(u"c"_s, removed.done());
+        changes.apply(DeleteCluster{u"c"_s}, removed.done());
         VERIFY_DONE(removed);
         QTRY_VERIFY(!service.cluster(u"c"_s));
         QVERIFY(!QFileInfo::exists(home.path() + u"/clusters/c"_s));

@@ -1,5 +1,7 @@
 // Connections as a user makes them: the dialog, the vault, production clusters locked and unlocked.
 #include "models/changes/change_service.h"
+#include "models/connections/stored_connections.h"
+#include "models/store/state_paths.h"
 #include "models/topics/delete_topic.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
@@ -7,6 +9,7 @@
 #include "tests/ui/connections/desk.h"
 #include "ui/connections/connection_dialog.h"
 #include "ui/connections/test_panel.h"
+#include "ui/widgets/plan_dialog.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -54,7 +57,7 @@ private slots:
         session::SessionFiller::show(*session, {}, {}, {}, 1);
         desk.main().go({key, u"topics"_qs, {}, {}});
         auto* create = desk.action("topics.create");
-        QVERIFY(create && !create->isEnabled());
+        QVERIFY(create && create->isEnabled()); // Its plan can be previewed.
         QVERIFY(shows(&desk.main(), u"payments is a production cluster and read-only"_qs));
         QVERIFY(!desk.action("cluster.lock")->isEnabled());
 
@@ -81,16 +84,94 @@ private slots:
         QTest::keyClick(name, Qt::Key_Return);
         QTRY_VERIFY(!session->isReadOnly());
         QVERIFY(session->unlockedUntilMs() > QDateTime::currentMSecsSinceEpoch() + 4 * 60'000);
-        QTRY_VERIFY(create->isEnabled());
         QVERIFY(shows(&desk.main(), u"is unlocked until"_qs));
-        QVERIFY(!changes->refusal().has_value());
+        QVERIFY(!changes->locked().has_value());
+        QTRY_VERIFY(std::ranges::any_of(desk.services->audit->newest(key, 5).result().value(), [](const auto& entry) {
+            return (entry.after + entry.detail + entry.target).contains(u"for 5 minutes"_qs);
+        }));
         QVERIFY(!desk.action("cluster.unlock")->isEnabled());
 
         desk.action("cluster.lock")->trigger();
         QVERIFY(session->isReadOnly());
-        QTRY_VERIFY(!create->isEnabled());
         QVERIFY(shows(&desk.main(), u"payments is a production cluster and read-only"_qs));
-        QVERIFY(changes->refusal()->code == ErrorCode::ReadOnly);
+        QVERIFY(changes->locked()->code == ErrorCode::ReadOnly);
+    }
+
+    void aSecondConnectionToProductionIsProduction_data() {
+        QTest::addColumn<QString>("servers");
+        QTest::addColumn<QString>("clusterId");
+        QTest::newRow("by its ID") << u"127.0.0.1:2"_qs << u"abc"_qs;
+        QTest::newRow("by its address") << u"localhost:1"_qs << QString();
+    }
+    void aSecondConnectionToProductionIsProduction() {
+        QFETCH(QString, servers);
+        QFETCH(QString, clusterId);
+        Desk desk(m_home->path());
+        desk.services->connections->noteCluster(saveProduction(desk), u"abc"_qs);
+        connections::ConnectionProfile second;
+        second.name = u"second"_qs;
+        second.config.bootstrapServers = servers;
+        second.clusterId = clusterId;
+        second.id = desk.services->connections->save(second);
+        auto* changes = desk.services->changes(second.id);
+        QVERIFY(changes->locked()); // It is never open while Samsa finds out.
+        QTRY_VERIFY_WITH_TIMEOUT(changes->target().info().production, 30'000);
+        desk.main().go({second.id, u"topics"_qs, {}, {}});
+        QVERIFY(shows(&desk.main(), u"second is a production cluster and read-only"_qs));
+        desk.services->reconnect(second.id, second); // Editing it does not lift the lock.
+        QVERIFY(changes->locked() && changes->target().info().production);
+    }
+
+    void givingUpALockNeedsTheNameAndIsRecorded_data() {
+        QTest::addColumn<QString>("kind");
+        QTest::newRow("removed") << u"RemoveConnection"_qs;
+        QTest::newRow("unmarked") << u"SetConnectionAccess"_qs;
+    }
+    void givingUpALockNeedsTheNameAndIsRecorded() {
+        QFETCH(QString, kind);
+        Desk desk(m_home->path());
+        const QString key = saveProduction(desk);
+        desk.main().go({key, u"topics"_qs, {}, {}});
+        desk.action("connection.edit")->trigger();
+        auto* form = qobject_cast<ui::connections::ConnectionDialog*>(desk.dialog());
+        QVERIFY(form);
+        const bool removes = kind == u"RemoveConnection";
+        if (removes) {
+            Desk::button(form, u"Remove…"_qs)->click();
+        } else {
+            auto unmarked = *desk.services->connections->find(key);
+            unmarked.production = false;
+            emit form->saved(unmarked, false);
+            form->dismiss();
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(qobject_cast<ui::widgets::PlanDialog*>(desk.dialog()), 30'000);
+        QVERIFY(desk.services->connections->find(key)->production && desk.services->session(key)->isReadOnly());
+        auto* confirm = Desk::button(desk.dialog(), removes ? u"Remove"_qs : u"Change access"_qs);
+        QVERIFY(confirm && !confirm->isEnabled());
+        QTest::keyClicks(desk.dialog()->findChild<QLineEdit*>(), u"payments"_qs);
+        confirm->click();
+        if (removes)
+            QTRY_COMPARE_WITH_TIMEOUT(desk.main().place().kind, u"welcome"_qs, 30'000);
+        else
+            QTRY_VERIFY_WITH_TIMEOUT(!desk.services->session(key)->isProtected(), 30'000);
+        QCOMPARE(desk.services->audit->newest({}, 1).result().value().value(0).kind, kind);
+    }
+
+    void theWindowFollowsWhatACommandSaves() {
+        Desk desk(m_home->path());
+        const auto database = store::Database::open(store::databasePath()).value();
+        connections::ConnectionProfile profile;
+        profile.id = u"c-commands"_qs;
+        profile.name = u"added"_qs;
+        profile.config.bootstrapServers = u"127.0.0.1:1"_qs;
+        QVERIFY(connections::storeProfile(*database, profile).result());
+        QTRY_VERIFY_WITH_TIMEOUT(desk.services->session(profile.id), 30'000);
+        desk.main().go({profile.id, u"topics"_qs, {}, {}});
+        QVERIFY(connections::storeAccess(*database, profile.id, connections::Access::Production).result());
+        QTRY_VERIFY_WITH_TIMEOUT(shows(&desk.main(), u"added is a production cluster"_qs), 30'000);
+        QVERIFY(connections::deleteProfile(*database, profile.id).result());
+        QTRY_COMPARE_WITH_TIMEOUT(desk.main().place().kind, u"welcome"_qs, 30'000);
+        QVERIFY(!desk.services->session(profile.id));
     }
 
     void itLocksItselfAgain() {

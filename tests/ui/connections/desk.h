@@ -1,8 +1,8 @@
 #pragma once
 // The real window on an empty profile of its own, with a keychain in memory or none.
 
-#include "app/desktop/services.h"
 #include "app/desktop/window.h"
+#include "models/workbench/services.h"
 #include "tests/support/fake_keychain.h"
 #include "ui/shell/window_state.h"
 #include "ui/theme/style.h"
@@ -20,7 +20,8 @@ class Desk {
 public:
     explicit Desk(const QString& home, QMap<QString, QString>* keychain = nullptr) {
         qputenv("SAMSA_HOME", home.toLocal8Bit());
-        services = std::make_unique<app::desktop::Services>(keychain ? std::make_unique<FakeKeychain>(keychain) : nullptr);
+        services = std::make_unique<models::workbench::Services>(keychain ? std::make_unique<FakeKeychain>(keychain)
+                                                                          : nullptr);
         // The answer may be there already; nothing is told a second time.
         QSignalSpy loaded(services->connections.get(), &models::connections::ConnectionStore::loaded);
         state = std::make_unique<ui::shell::WindowState>(home + QStringLiteral("/window.json"));
@@ -60,7 +61,7 @@ public:
         return nullptr;
     }
 
-    std::unique_ptr<app::desktop::Services> services;
+    std::unique_ptr<models::workbench::Services> services;
     std::unique_ptr<ui::shell::WindowState> state;
     std::unique_ptr<ui::theme::Appearance> appearance;
     std::unique_ptr<app::desktop::Window> window;

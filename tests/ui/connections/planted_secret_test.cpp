@@ -2,12 +2,12 @@
 #include "models/audit/audit_log.h"
 #include "models/changes/change_service.h"
 #include "models/connections/connection_test_runner.h"
+#include "models/connections/step_description.h"
 #include "models/replay/produce_message.h"
 #include "tests/support/heard.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/wire_broker.h"
 #include "tests/ui/connections/desk.h"
-#include "ui/connections/step_description.h"
 
 #include <QDirIterator>
 #include <fcntl.h>
@@ -131,12 +131,17 @@ private slots:
             QSignalSpy finished(&runner, &connections::ConnectionTestRunner::finished);
             runner.start(profile.config);
             QVERIFY(tests::heard(finished, 60'000));
-            std::fprintf(stderr, "%s", qPrintable(ui::connections::ticketText(finished[0][0].value<wire::TestOutcome>().steps, profile.config.bootstrapServers, u"login"_qs)));
+            std::fprintf(stderr, "%s",
+                         qPrintable(models::connections::ticketText(finished[0][0].value<wire::TestOutcome>().steps,
+                                                                    profile.config.bootstrapServers, u"login"_qs)));
 
             // A plan, and what the audit trail has of it.
             auto* changes = desk.services->changes(key);
             std::optional<Result<models::operations::Plan>> plan;
-            changes->plan(models::replay::ProduceMessage{u"orders"_qs, -1, QByteArray("k"), QByteArray("v"), {}, client::kUnknown}, this, [&](const Result<models::operations::Plan>& made) { plan = made; });
+            changes->plan(
+                models::replay::ProduceMessage{
+                    u"orders"_qs, -1, QByteArray("k"), QByteArray("v"), {}, client::kUnknown},
+                this, [&](const Result<models::operations::Plan>& made) { plan = made; });
             QTRY_VERIFY_WITH_TIMEOUT(plan.has_value(), 60'000);
             if (*plan)
                 std::fprintf(stderr, "%s\n", qPrintable((*plan)->command));

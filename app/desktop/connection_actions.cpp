@@ -1,5 +1,8 @@
-#include "app/desktop/connection_desk.h"
+#include "app/desktop/connection_actions.h"
 
+#include "models/connections/remove_connection.h"
+#include "models/connections/set_connection_access.h"
+#include "ui/changes/change_flow.h"
 #include "ui/connections/connection_dialog.h"
 #include "ui/connections/unlock_dialog.h"
 #include "ui/connections/vault_dialog.h"
@@ -14,14 +17,19 @@ using connections::ConnectionProfile;
 using connections::SecretStorage;
 using secrets::VaultState;
 using ui::theme::Tone;
+using workbench::Services;
 
-ConnectionDesk::ConnectionDesk(Services& services, ui::shell::MainWindow& main, const ui::shell::PageRegistry& pages)
-    : m_services(services), m_main(main), m_pages(pages) {
+ConnectionActions::ConnectionActions(Services& services, ui::shell::MainWindow& main,
+                                     const ui::shell::PageRegistry& pages)
+    : m_services(services)
+    , m_main(main)
+    , m_pages(pages) {
     makeActions();
     m_main.setClusterBanner([this](const QString& key) { return banner(key); });
-    connect(&m_main, &ui::shell::MainWindow::currentLocationChanged, this, &ConnectionDesk::refresh);
-    connect(&m_services, &Services::clustersChanged, this, &ConnectionDesk::refresh);
-    connect(&m_services, &Services::sessionCreated, this, &ConnectionDesk::follow);
+    connect(&m_main, &ui::shell::MainWindow::currentLocationChanged, this, &ConnectionActions::refresh);
+    connect(&m_services, &Services::clustersChanged, this, &ConnectionActions::refresh);
+    connect(&m_services, &Services::sessionCreated, this, &ConnectionActions::follow);
+    connect(&m_services, &Services::connectionRemoved, this, &ConnectionActions::closeRemoved);
     connect(m_services.connections.get(), &connections::ConnectionStore::failed, this, [this](const Error& error) {
         m_main.notify({tr("Could not save the connections: %1").arg(error.why), Tone::Bad});
     });
@@ -44,11 +52,14 @@ ConnectionDesk::ConnectionDesk(Services& services, ui::shell::MainWindow& main, 
     refresh();
 }
 
-void ConnectionDesk::makeActions() {
+void ConnectionActions::makeActions() {
     auto& actions = m_main.actions();
     const auto add = [&](ui::shell::ActionSpec spec) { return actions.add(std::move(spec), &m_main); };
-    m_edit = add({.id = QStringLiteral("connection.edit"), .text = tr("Edit this connection…"), .key = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_E), .menu = QStringLiteral("file"),
-        .run = [this] { edit(here()); }});
+    m_edit = add({.id = QStringLiteral("connection.edit"),
+                  .text = tr("Edit this connection…"),
+                  .key = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_E),
+                  .menu = QStringLiteral("file"),
+                  .run = [this] { edit(here()); }});
     m_unlock = add({.id = QStringLiteral("cluster.unlock"),
                     .text = tr("Unlock temporarily…"),
                     .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_U),
@@ -77,12 +88,17 @@ void ConnectionDesk::makeActions() {
                        .menu = QStringLiteral("file"),
                        .explanation = tr("Open connections stay open"),
                        .run = [this] { m_services.secrets->lockVault(); }});
-    m_changeVault = add({.id = QStringLiteral("vault.password"), .text = tr("Change the master password…"), .menu = QStringLiteral("file"), .run = [this] { changeVaultPassword(); }});
+    m_changeVault = add({.id = QStringLiteral("vault.password"),
+                         .text = tr("Change the master password…"),
+                         .menu = QStringLiteral("file"),
+                         .run = [this] { changeVaultPassword(); }});
 }
 
-session::ClusterSession* ConnectionDesk::sessionHere() { return here().isEmpty() ? nullptr : m_services.session(here()); }
+session::ClusterSession* ConnectionActions::sessionHere() {
+    return here().isEmpty() ? nullptr : m_services.session(here());
+}
 
-void ConnectionDesk::refresh() {
+void ConnectionActions::refresh() {
     auto* session = sessionHere();
     const bool remote = session && m_services.connections->find(here());
     m_edit->setRefusal(remote ? QString() : tr("Only for connections to other clusters"));
@@ -93,7 +109,9 @@ void ConnectionDesk::refresh() {
                                     : tr("Only production and read-only clusters are locked"));
     m_lock->setRefusal(unlocked ? QString() : tr("It is locked"));
     const auto vault = m_services.secrets->vault();
-    m_openVault->setRefusal(vault == VaultState::Locked || vault == VaultState::Broken ? QString() : vault == VaultState::None ? tr("There is no vault") : tr("It is unlocked"));
+    m_openVault->setRefusal(vault == VaultState::Locked || vault == VaultState::Broken ? QString()
+                            : vault == VaultState::None                                ? tr("There is no vault")
+                                                                                       : tr("It is unlocked"));
     m_lockVault->setRefusal(vault == VaultState::Open ? QString() : tr("It is locked"));
     m_changeVault->setRefusal(vault == VaultState::Open   ? QString()
                               : vault == VaultState::None ? tr("There is no vault")
@@ -101,9 +119,11 @@ void ConnectionDesk::refresh() {
     m_main.refreshBanner();
 }
 
-void ConnectionDesk::follow(session::ClusterSession* session) { connect(session, &session::ClusterSession::readOnlyChanged, this, &ConnectionDesk::refresh); }
+void ConnectionActions::follow(session::ClusterSession* session) {
+    connect(session, &session::ClusterSession::readOnlyChanged, this, &ConnectionActions::refresh);
+}
 
-std::pair<ui::shell::Pill, QAction*> ConnectionDesk::banner(const QString& key) {
+std::pair<ui::shell::Pill, QAction*> ConnectionActions::banner(const QString& key) {
     auto* session = key.isEmpty() ? nullptr : m_services.session(key);
     if (!session)
         return {};
@@ -122,36 +142,41 @@ std::pair<ui::shell::Pill, QAction*> ConnectionDesk::banner(const QString& key) 
                             : tr("%1 is read-only.").arg(session->name()),
                  Tone::Neutral},
                 m_unlock};
-    const QString until = QLocale().toString(QDateTime::fromMSecsSinceEpoch(session->unlockedUntilMs()).time(), QStringLiteral("HH:mm"));
+    const QString until =
+        QLocale().toString(QDateTime::fromMSecsSinceEpoch(session->unlockedUntilMs()).time(), QStringLiteral("HH:mm"));
     return {{production ? tr("Production cluster %2 is unlocked until %1.").arg(until, session->name())
                         : tr("%2 is unlocked until %1.").arg(until, session->name()),
              Tone::Bad},
             m_lock};
 }
 
-void ConnectionDesk::unlock(const QString& key) {
+void ConnectionActions::unlock(const QString& key) {
     auto* session = m_services.session(key);
     if (!session || !session->isProtected() || !session->isReadOnly())
         return;
     auto* dialog = new ui::connections::UnlockDialog(session->name(), session->config().production, &m_main);
-    connect(dialog, &ui::connections::UnlockDialog::agreed, session, [session](std::chrono::minutes duration) { session->unlockFor(duration); });
+    connect(dialog, &ui::connections::UnlockDialog::agreed, session,
+            [session, service = m_services.changes(key)](std::chrono::minutes duration) {
+                service->recordUnlock(tr("for %1 minutes").arg(duration.count()));
+                session->unlockFor(duration);
+            });
     connect(dialog, &ui::connections::UnlockDialog::logWanted, this,
             [this, key] { m_main.go({key, QStringLiteral("audit"), {}, {}}); });
     dialog->open();
 }
 
-void ConnectionDesk::lock(const QString& key) {
+void ConnectionActions::lock(const QString& key) {
     if (auto* session = m_services.session(key))
         session->setReadOnly(true);
 }
 
-void ConnectionDesk::openVault() {
+void ConnectionActions::openVault() {
     auto* dialog = new ui::connections::VaultDialog(
         m_services.secrets.get(), tr("Samsa then connects to the clusters whose passwords are in the vault."), &m_main);
     dialog->open();
 }
 
-void ConnectionDesk::changeVaultPassword() {
+void ConnectionActions::changeVaultPassword() {
     if (m_services.secrets->vault() != VaultState::Open)
         return;
     auto* dialog =
@@ -161,18 +186,26 @@ void ConnectionDesk::changeVaultPassword() {
     dialog->open();
 }
 
-void ConnectionDesk::edit(const QString& key) {
+void ConnectionActions::edit(const QString& key) {
     const auto* known = m_services.connections->find(key);
     if (!key.isEmpty() && !known)
         return;
-    auto* dialog = new ui::connections::ConnectionDialog(known ? *known : ConnectionProfile{}, m_services.secrets.get(), &m_main);
-    connect(dialog, &ui::connections::ConnectionDialog::saved, this, &ConnectionDesk::save);
-    connect(dialog, &ui::connections::ConnectionDialog::removed, this, &ConnectionDesk::remove);
+    auto* dialog =
+        new ui::connections::ConnectionDialog(known ? *known : ConnectionProfile{}, m_services.secrets.get(), &m_main);
+    connect(dialog, &ui::connections::ConnectionDialog::saved, this, &ConnectionActions::save);
+    connect(dialog, &ui::connections::ConnectionDialog::removed, this, &ConnectionActions::remove);
     dialog->open();
 }
 
-void ConnectionDesk::save(ConnectionProfile profile, bool connect) {
+void ConnectionActions::save(ConnectionProfile profile, bool connect) {
     const auto* before = m_services.connections->find(profile.id);
+    // Weakening the lock is a change of its own, which asks for the name and goes into the audit log.
+    const auto wanted = profile.access();
+    const bool weakens = before != nullptr && wanted < before->access();
+    if (weakens) {
+        profile.production = before->production;
+        profile.readOnly = before->readOnly;
+    }
     if (before && !profile.missingSecrets().isEmpty() && profile.place != SecretStorage::Session)
         profile.place =
             before->place; // what could not be fetched from there cannot be moved, and must not be forgotten
@@ -180,54 +213,64 @@ void ConnectionDesk::save(ConnectionProfile profile, bool connect) {
         m_services.secrets->forget(before->place, before->id);
     profile.id = m_services.connections->save(profile);
     keepSecrets(profile);
-    if (connect || (m_services.session(profile.id) && m_services.session(profile.id)->state() != session::SessionState::Idle))
+    if (connect ||
+        (m_services.session(profile.id) && m_services.session(profile.id)->state() != session::SessionState::Idle))
         m_services.reconnect(profile.id, profile);
-    else if (auto* session = m_services.session(profile.id)) {
-        session->setClientConfig(profile.config);
-        session->setIdentity(profile.name, profile.production);
-        session->setReadOnly(profile.opensReadOnly());
-    }
+    else
+        m_services.update(profile.id, profile);
     emit changed();
     refresh();
     if (connect)
         m_main.go({profile.id, m_pages.entries().first().kind, {}, {}});
     m_main.notify({tr("Saved %1").arg(profile.name), Tone::Good});
+    if (weakens)
+        flow().start(connections::SetConnectionAccess{.id = profile.id, .access = wanted, .confirmed = true});
 }
 
-void ConnectionDesk::keepSecrets(const ConnectionProfile& profile) {
+void ConnectionActions::keepSecrets(const ConnectionProfile& profile) {
     // What was not fetched is still where it was: writing now would lose it.
     if (profile.secretNames.isEmpty() || !profile.missingSecrets().isEmpty() || profile.place == SecretStorage::Session)
         return;
-    m_services.secrets->keep(profile.place, profile.id, profile.config.secrets, this, [this, profile](const Result<void>& kept) {
-        if (kept)
-            return;
-        auto forSession = profile;
-        forSession.place = SecretStorage::Session;
-        m_services.connections->save(forSession);
-        m_main.notify(
-            {profile.place == SecretStorage::Keychain
-                 ? tr("Could not save the passwords for %1 in the keychain: %2. They will be forgotten when Samsa "
-                      "closes.")
-                       .arg(profile.name, kept.error().why)
-                 : tr("Could not save the passwords for %1 in the vault: %2. They will be forgotten when Samsa closes.")
-                       .arg(profile.name, kept.error().why),
-             Tone::Bad, tr("Edit…"), [this, id = profile.id] { edit(id); }});
-    });
+    m_services.secrets->keep(
+        profile.place, profile.id, profile.config.secrets, this, [this, profile](const Result<void>& kept) {
+            if (kept)
+                return;
+            auto forSession = profile;
+            forSession.place = SecretStorage::Session;
+            m_services.connections->save(forSession);
+            m_main.notify(
+                {profile.place == SecretStorage::Keychain
+                     ? tr("Could not save the passwords for %1 in the keychain: %2. They will be forgotten when Samsa "
+                          "closes.")
+                           .arg(profile.name, kept.error().why)
+                     : tr("Could not save the passwords for %1 in the vault: %2. They will be forgotten when Samsa "
+                          "closes.")
+                           .arg(profile.name, kept.error().why),
+                 Tone::Bad, tr("Edit…"), [this, id = profile.id] { edit(id); }});
+        });
 }
 
-void ConnectionDesk::remove(const QString& key) {
-    if (const auto* profile = m_services.connections->find(key); profile && !profile->secretNames.isEmpty())
-        m_services.secrets->forget(profile->place, key);
+ui::changes::ChangeFlow& ConnectionActions::flow() {
+    if (m_flow == nullptr)
+        m_flow = new ui::changes::ChangeFlow(m_services.profileChanges(), m_main, &m_main);
+    return *m_flow;
+}
+
+void ConnectionActions::remove(const QString& key) {
+    // The plan of a protected connection asks for its name.
+    flow().start(connections::RemoveConnection{.id = key, .confirmed = true});
+}
+
+void ConnectionActions::closeRemoved(const QString& key) {
     const bool shown = m_main.place().cluster == key;
     m_main.closePages(key);
     m_services.forget(key);
-    m_services.connections->remove(key);
     emit changed();
     if (shown || !m_main.page())
         m_main.go({{}, QStringLiteral("welcome"), {}, {}});
 }
 
-void ConnectionDesk::fillMenu(QMenu* menu, const QString& key) {
+void ConnectionActions::fillMenu(QMenu* menu, const QString& key) {
     auto* session = m_services.session(key);
     menu->addAction(tr("Edit the connection…"), this, [this, key] { edit(key); });
     if (session && session->isProtected())

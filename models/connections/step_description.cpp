@@ -1,9 +1,9 @@
-#include "ui/connections/step_description.h"
+#include "models/connections/step_description.h"
 
 #include <QCoreApplication>
 #include <QLocale>
 
-namespace ui::connections {
+namespace models::connections {
 
 using namespace models::wire;
 
@@ -22,7 +22,7 @@ QString millis(qint64 micros) {
 }
 
 /// "broker 2, kafka-2:9092" or "kafka-2:9092".
-QString nameOf(const TestEndpoint& place) {
+QString endpointName(const TestEndpoint& place) {
     return place.broker < 0 ? place.name().left(300)
                             : Words::tr("Broker %1, %2").arg(place.broker).arg(place.name().left(300));
 }
@@ -93,10 +93,10 @@ QString goodLines(const StepReport& report) {
 
 QString certificateSeen(const TestEndpoint& place, const QDateTime& now) {
     if (place.chain.isEmpty())
-        return nameOf(place);
+        return endpointName(place);
     const auto& own = place.chain.first();
     const QString who = Words::tr("%1 presents the certificate %2, issued by %3.")
-                            .arg(nameOf(place), own.subject.left(200), own.issuer.left(200));
+                            .arg(endpointName(place), own.subject.left(200), own.issuer.left(200));
     switch (place.finding) {
     case Finding::CertificateExpired:
         // It may be one of the chain: the first that is over is the one.
@@ -272,9 +272,10 @@ StepDescription failureOf(const StepReport& report, const QDateTime& now) {
             ++more;
             continue;
         }
-        QString text = place.chain.isEmpty() || place.at != TestStep::Tls
-                           ? nameOf(place) + (place.detail.isEmpty() ? QString() : QStringLiteral(": ") + place.detail)
-                           : certificateSeen(place, now);
+        QString text =
+            place.chain.isEmpty() || place.at != TestStep::Tls
+                ? endpointName(place) + (place.detail.isEmpty() ? QString() : QStringLiteral(": ") + place.detail)
+                : certificateSeen(place, now);
         if (report.step == TestStep::Addresses && place.finding != report.finding)
             text += QStringLiteral(" (%1)").arg(faultOf(place.finding).title);
         lines.append(text);
@@ -331,7 +332,7 @@ StepDescription describeStep(const StepReport& report, const QString& login, con
         QStringList foreign;
         for (const auto& place : report.places)
             if (place.foreign)
-                foreign.append(nameOf(place));
+                foreign.append(endpointName(place));
         if (!foreign.isEmpty()) {
             words.seen +=
                 QLatin1Char('\n') +
@@ -346,7 +347,7 @@ StepDescription describeStep(const StepReport& report, const QString& login, con
     if (const auto* fault = firstFault(report); fault != nullptr && report.state == StepState::Warned) {
         const auto text = faultOf(fault->finding);
         words.seen += (words.seen.isEmpty() ? QString() : QStringLiteral("\n")) +
-                      (fault->chain.isEmpty() ? QStringLiteral("%1: %2").arg(nameOf(*fault), text.title)
+                      (fault->chain.isEmpty() ? QStringLiteral("%1: %2").arg(endpointName(*fault), text.title)
                                               : certificateSeen(*fault, now));
         words.next = Words::tr("The test continues with the others. %1").arg(text.next);
     }
@@ -387,4 +388,4 @@ QString ticketText(const QList<StepReport>& steps, const QString& servers, const
     return lines.join(QLatin1Char('\n')) + QLatin1Char('\n');
 }
 
-} // namespace ui::connections
+} // namespace models::connections

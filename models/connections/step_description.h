@@ -5,7 +5,7 @@
 
 #include <QString>
 
-namespace ui::connections {
+namespace models::connections {
 
 struct StepDescription {
     QString title; ///< "Ports answer", or what is wrong: "TLS: the server's certificate has expired"
@@ -23,4 +23,4 @@ QString certificateText(const models::wire::PeerCertificate& certificate);
 /// All steps as text for whoever runs the cluster. No secret is in it.
 QString ticketText(const QList<models::wire::StepReport>& steps, const QString& servers, const QString& login);
 
-} // namespace ui::connections
+} // namespace models::connections

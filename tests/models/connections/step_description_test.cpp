@@ -1,5 +1,5 @@
 // What a test says: every finding has words and a next step, and the facts of the case stand in them.
-#include "ui/connections/step_description.h"
+#include "models/connections/step_description.h"
 
 #include "tests/support/test_registry.h"
 
@@ -7,7 +7,7 @@
 #include <QTest>
 
 using namespace models::wire;
-using namespace ui::connections;
+using namespace models::connections;
 using namespace Qt::StringLiterals;
 
 class TestWordsTest : public QObject {

@@ -1,18 +1,16 @@
-#include "app/desktop/cluster_desk.h"
+#include "app/desktop/local_cluster_actions.h"
 
 #include "app/cli/output.h"
-#include "embedded-broker/base/user_name.h"
 #include "embedded-broker/cluster/path_values.h"
-#include "models/base/format.h"
+#include "models/base/task.h"
+#include "models/localcluster/configure_cluster.h"
+#include "models/localcluster/delete_cluster.h"
+#include "ui/changes/change_flow.h"
 #include "ui/localcluster/close_dialog.h"
 #include "ui/localcluster/start_cluster_dialog.h"
 #include "ui/localcluster/users_dialog.h"
-#include "ui/widgets/plan_dialog.h"
 
-#include <QCoreApplication>
-#include <QDateTime>
 #include <QFile>
-#include <QThreadPool>
 
 namespace app::desktop {
 
@@ -24,6 +22,7 @@ using localcluster::StartOptions;
 using ui::localcluster::StartClusterDialog;
 using ui::shell::Safety;
 using ui::theme::Tone;
+using workbench::Services;
 
 namespace {
 
@@ -31,25 +30,25 @@ const auto kWindow = u"window"_s;
 const auto kOnClose = u"runningClusters"_s; ///< "keep", "stop"; nothing: ask
 
 QString whileUp(const LocalCluster& cluster) {
-    return cluster.up ? QString() : ClusterDesk::tr("The cluster is down");
+    return cluster.up ? QString() : LocalClusterActions::tr("The cluster is down");
 }
 QString whileDown(const LocalCluster& cluster) {
-    return cluster.up ? ClusterDesk::tr("It is already running") : QString();
+    return cluster.up ? LocalClusterActions::tr("It is already running") : QString();
 }
 QString whileLeased(const LocalCluster& cluster) {
     if (!cluster.up)
         return whileUp(cluster);
-    return cluster.leased ? QString() : ClusterDesk::tr("It is already set to keep running");
+    return cluster.leased ? QString() : LocalClusterActions::tr("It is already set to keep running");
 }
 QString whileSecure(const LocalCluster& cluster) {
-    return cluster.secure ? QString() : ClusterDesk::tr("Only secure clusters have users");
+    return cluster.secure ? QString() : LocalClusterActions::tr("Only secure clusters have users");
 }
 
 QString withoutRegistry(const LocalCluster& cluster) {
-    return cluster.registry ? ClusterDesk::tr("It already has one: %1").arg(cluster.registry->url) : QString();
+    return cluster.registry ? LocalClusterActions::tr("It already has one: %1").arg(cluster.registry->url) : QString();
 }
 QString withRegistry(const LocalCluster& cluster) {
-    return cluster.registry ? QString() : ClusterDesk::tr("It has no schema registry");
+    return cluster.registry ? QString() : LocalClusterActions::tr("It has no schema registry");
 }
 
 /// What the first start of a broker writes is gone: the engine begins anew on no other disk.
@@ -59,45 +58,20 @@ bool lostItsDisk(const localcluster::LocalNode& node) {
            (node.controller && !QFile::exists(node.logDirectory + u"/__cluster_metadata-0"_s));
 }
 
-/// Reads files or asks a supervisor, and is back with a text.
-void textFrom(QObject* context, std::function<Result<QString>()> read,
-              std::function<void(const Result<QString>&)> deliver) {
-    QThreadPool::globalInstance()->start(
-        [receiver = QPointer<QObject>(context), read = std::move(read), deliver = std::move(deliver)] {
-            QMetaObject::invokeMethod(
-                QCoreApplication::instance(),
-                [receiver, deliver, text = read()] {
-                    if (receiver)
-                        deliver(text);
-                },
-                Qt::QueuedConnection);
-        });
-}
-
-QString settingsText(const StartOptions& options) {
-    QStringList lines;
-    for (const auto& [name, value] : options.settings)
-        lines.append(u"%1: %2"_s.arg(name, value));
-    for (const auto& listener : options.listen.value_or(QList<localcluster::Listener>()))
-        lines.append(u"listener: %1 %2"_s.arg(listener.address, listener.advertise).trimmed());
-    return lines.join(u'\n');
-}
-
 } // namespace
 
-ClusterDesk::ClusterDesk(Services& services, ui::shell::MainWindow& main, ui::shell::WindowState& state)
+LocalClusterActions::LocalClusterActions(Services& services, ui::shell::MainWindow& main, ui::shell::WindowState& state)
     : m_services(services)
     , m_main(main)
     , m_state(state) {
     makeCommands();
-    connect(&m_main, &ui::shell::MainWindow::currentLocationChanged, this, &ClusterDesk::refresh);
-    connect(&m_services, &Services::clustersChanged, this, &ClusterDesk::refresh);
-    m_main.setCloseGuard([this] { return mayClose(); });
+    connect(&m_main, &ui::shell::MainWindow::currentLocationChanged, this, &LocalClusterActions::refresh);
+    connect(&m_services, &Services::clustersChanged, this, &LocalClusterActions::refresh);
     refresh();
 }
 
-void ClusterDesk::makeCommands() {
-    using D = ClusterDesk;
+void LocalClusterActions::makeCommands() {
+    using D = LocalClusterActions;
     m_commands = {
         {"local.start", tr("Start the cluster"), Safety::Harmless, tr("Start its brokers with their existing data"),
          whileDown, &D::start},
@@ -161,11 +135,11 @@ void ClusterDesk::makeCommands() {
                              &m_main);
 }
 
-std::optional<LocalCluster> ClusterDesk::here() const {
+std::optional<LocalCluster> LocalClusterActions::here() const {
     return m_services.local.cluster(Services::localName(m_main.place().cluster));
 }
 
-void ClusterDesk::refresh() {
+void LocalClusterActions::refresh() {
     const auto cluster = here();
     for (const auto& command : m_commands)
         if (command.id)
@@ -176,7 +150,7 @@ void ClusterDesk::refresh() {
                                                                                       : QString());
 }
 
-void ClusterDesk::fillMenu(QMenu* menu, const QString& name) {
+void LocalClusterActions::fillMenu(QMenu* menu, const QString& name) {
     const auto cluster = m_services.local.cluster(name);
     if (!cluster)
         return;
@@ -187,7 +161,7 @@ void ClusterDesk::fillMenu(QMenu* menu, const QString& name) {
             continue;
         }
         const QString refusal = command.refusal ? command.refusal(*cluster) : QString();
-        if (command.run == &ClusterDesk::copyProperties) {
+        if (command.run == &LocalClusterActions::copyProperties) {
             menu->addAction(tr("Copy address"), this,
                             [this, cluster] { m_main.copy(cluster->bootstrapServers, tr("the address")); });
             for (const auto& elsewhere : cluster->elsewhere)
@@ -198,9 +172,9 @@ void ClusterDesk::fillMenu(QMenu* menu, const QString& name) {
                                 [this, url = cluster->registry->url] { m_main.copy(url, tr("the address")); });
         }
         if (!refusal.isEmpty() &&
-            (command.run == &ClusterDesk::start || command.run == &ClusterDesk::stop ||
-             command.run == &ClusterDesk::showUsers || command.run == &ClusterDesk::startRegistry ||
-             command.run == &ClusterDesk::stopRegistry))
+            (command.run == &LocalClusterActions::start || command.run == &LocalClusterActions::stop ||
+             command.run == &LocalClusterActions::showUsers || command.run == &LocalClusterActions::startRegistry ||
+             command.run == &LocalClusterActions::stopRegistry))
             continue; // the other one of the two is there
         auto* action = menu->addAction(command.text, this, [this, name, run = command.run] {
             if (const auto now = m_services.local.cluster(name))
@@ -211,13 +185,14 @@ void ClusterDesk::fillMenu(QMenu* menu, const QString& name) {
     }
     for (const auto& node : cluster->nodes)
         if (cluster->up && cluster->engine == u"samsa" && node.pid == 0 && lostItsDisk(node))
-            menu->addAction(
-                    tr("Start broker %1 on an empty disk").arg(node.id), this,
-                    [this, cluster, id = node.id] { m_services.local.replaceDisk(cluster->name, id, told(*cluster)); })
+            menu->addAction(tr("Start broker %1 on an empty disk").arg(node.id), this,
+                            [this, cluster, id = node.id] {
+                                m_services.local.replaceDisk(cluster->name, id, reportResult(*cluster));
+                            })
                 ->setToolTip(tr("Only for a broker that lost its disk: its data is restored from the others"));
 }
 
-localcluster::Done ClusterDesk::told(const LocalCluster& cluster, const QString& success) {
+localcluster::Done LocalClusterActions::reportResult(const LocalCluster& cluster, const QString& success) {
     return [this, key = Services::localKey(cluster.name), success](const Outcome& problem) {
         if (problem)
             m_main.notify({*problem, Tone::Bad, {}, {}, key});
@@ -226,7 +201,7 @@ localcluster::Done ClusterDesk::told(const LocalCluster& cluster, const QString&
     };
 }
 
-void ClusterDesk::promptForNewCluster() {
+void LocalClusterActions::promptForNewCluster() {
     QSet<QString> taken;
     for (const auto& cluster : m_services.local.clusters())
         taken.insert(cluster.name);
@@ -245,82 +220,96 @@ void ClusterDesk::promptForNewCluster() {
     dialog->open();
 }
 
-void ClusterDesk::start(const LocalCluster& cluster) {
+void LocalClusterActions::start(const LocalCluster& cluster) {
     StartOptions options;
     options.name = cluster.name;
-    m_services.local.start(options, told(cluster, tr("%1 is running").arg(cluster.name)));
+    m_services.local.start(options, reportResult(cluster, tr("%1 is running").arg(cluster.name)));
 }
 
-void ClusterDesk::stop(const LocalCluster& cluster) {
-    m_services.local.stop(cluster.name, told(cluster, tr("%1 is stopped; its data is kept").arg(cluster.name)));
+void LocalClusterActions::stop(const LocalCluster& cluster) {
+    m_services.local.stop(cluster.name, reportResult(cluster, tr("%1 is stopped; its data is kept").arg(cluster.name)));
 }
 
-void ClusterDesk::keep(const LocalCluster& cluster) {
-    m_services.local.keepRunning(cluster.name,
-                                 told(cluster, tr("%1 will keep running after Samsa closes").arg(cluster.name)));
+void LocalClusterActions::keep(const LocalCluster& cluster) {
+    m_services.local.keepRunning(
+        cluster.name, reportResult(cluster, tr("%1 will keep running after Samsa closes").arg(cluster.name)));
 }
 
-void ClusterDesk::addBroker(const LocalCluster& cluster) {
-    m_services.local.addNode(cluster.name, told(cluster, tr("Added a broker to %1").arg(cluster.name)));
+void LocalClusterActions::addBroker(const LocalCluster& cluster) {
+    m_services.local.addNode(cluster.name, reportResult(cluster, tr("Added a broker to %1").arg(cluster.name)));
 }
 
-void ClusterDesk::startRegistry(const LocalCluster& cluster) {
+void LocalClusterActions::startRegistry(const LocalCluster& cluster) {
     m_services.local.setRegistry(
         cluster.name, true,
-        told(cluster,
-             cluster.up
-                 ? tr("%1 now has a schema registry. Its connection is already set up to use it.").arg(cluster.name)
-                 : tr("%1 will start with a schema registry next time").arg(cluster.name)));
+        reportResult(
+            cluster,
+            cluster.up
+                ? tr("%1 now has a schema registry. Its connection is already set up to use it.").arg(cluster.name)
+                : tr("%1 will start with a schema registry next time").arg(cluster.name)));
 }
 
-void ClusterDesk::stopRegistry(const LocalCluster& cluster) {
+void LocalClusterActions::stopRegistry(const LocalCluster& cluster) {
     m_services.local.setRegistry(
         cluster.name, false,
-        told(cluster,
-             tr("Removed the schema registry from %1. Its schemas are kept in the topic _schemas.").arg(cluster.name)));
+        reportResult(
+            cluster,
+            tr("Removed the schema registry from %1. Its schemas are kept in the topic _schemas.").arg(cluster.name)));
 }
 
-void ClusterDesk::restart(const LocalCluster& cluster) {
-    m_services.local.restartAll(cluster.name, told(cluster, tr("Restarted all brokers of %1").arg(cluster.name)));
+void LocalClusterActions::restart(const LocalCluster& cluster) {
+    m_services.local.restartAll(cluster.name,
+                                reportResult(cluster, tr("Restarted all brokers of %1").arg(cluster.name)));
 }
 
-void ClusterDesk::upgrade(const LocalCluster& cluster) {
+void LocalClusterActions::upgrade(const LocalCluster& cluster) {
     m_services.local.upgrade(cluster.name, [this, cluster](const QStringList& raised, const Outcome& problem) {
-        told(cluster, raised.isEmpty() ? tr("Every feature is already at its highest level")
-                                       : tr("Raised %1").arg(raised.join(u", "_s)))(problem);
+        reportResult(cluster, raised.isEmpty() ? tr("Every feature is already at its highest level")
+                                               : tr("Raised %1").arg(raised.join(u", "_s)))(problem);
     });
 }
 
-void ClusterDesk::changeSettings(const LocalCluster& cluster) {
+void LocalClusterActions::changeSettings(const LocalCluster& cluster) {
     m_services.local.optionsOf(cluster.name, [this, cluster](const StartOptions& now, const Outcome& problem) {
         if (problem) {
-            told(cluster)(problem);
+            reportResult(cluster)(problem);
             return;
         }
         auto* dialog = new StartClusterDialog(now, cluster.up, &m_main);
         connect(dialog, &StartClusterDialog::requested, this,
-                [this, cluster, now, shown = QPointer(dialog)](const StartOptions& wanted) {
-                    audit::AuditEntry entry;
-                    entry.kind = u"ConfigureCluster"_s;
-                    entry.clusterName = cluster.name;
-                    entry.before = settingsText(now);
-                    entry.after = settingsText(wanted);
-                    entry.undoText = tr("Change it back in the cluster's settings.");
-                    recorded(
-                        entry, [this, wanted](const Done& done) { m_services.local.change(wanted, done); },
-                        [this, cluster, shown](const Outcome& outcome) {
-                            if (shown)
-                                shown->finish(outcome);
-                            if (!shown || !outcome)
-                                told(cluster, tr("Updated the settings of %1").arg(cluster.name))(outcome);
-                        });
+                [this, cluster, shown = QPointer(dialog)](const StartOptions& wanted) {
+                    applySettings(wanted, [this, cluster, shown](const Outcome& outcome) {
+                        if (shown)
+                            shown->finish(outcome);
+                        if (!shown || !outcome)
+                            reportResult(cluster, tr("Updated the settings of %1").arg(cluster.name))(outcome);
+                    });
                 });
         dialog->open();
     });
 }
 
-void ClusterDesk::copyProperties(const LocalCluster& cluster) {
-    textFrom(
+void LocalClusterActions::applySettings(const StartOptions& wanted, const Done& done) {
+    const QPointer<changes::ChangeService> service(m_services.changes(Services::localKey(wanted.name)));
+    if (!service) {
+        done(tr("The cluster no longer exists."));
+        return;
+    }
+    const localcluster::ConfigureCluster change{
+        wanted.name, wanted.settings, wanted.listen.value_or(QList<localcluster::Listener>()), wanted.withoutPassword};
+    service->plan(change, this, [this, service, done](const Result<operations::Plan>& plan) {
+        if (!plan || !service) {
+            done(plan ? tr("The cluster no longer exists.") : plan.error().why);
+            return;
+        }
+        service->apply(*plan, this, [done](const Result<changes::Applied>& applied) {
+            done(applied ? Outcome() : Outcome(applied.error().why));
+        });
+    });
+}
+
+void LocalClusterActions::copyProperties(const LocalCluster& cluster) {
+    task::run(
         this,
         [cluster]() -> Result<QString> {
             QString servers = u"bootstrap.servers=%1\n"_s.arg(cluster.bootstrapServers);
@@ -347,12 +336,12 @@ void ClusterDesk::copyProperties(const LocalCluster& cluster) {
                 m_main.copy(*text, cluster.secure ? tr("client.properties, with the admin password")
                                                   : tr("client.properties"));
             else
-                told(cluster)(text.error().why);
+                reportResult(cluster)(text.error().why);
         });
 }
 
-void ClusterDesk::copyEnvironment(const LocalCluster& cluster) {
-    textFrom(
+void LocalClusterActions::copyEnvironment(const LocalCluster& cluster) {
+    task::run(
         this,
         [cluster]() -> Result<QString> {
             const auto status = broker::cluster::clusterStatus(cluster.name.toStdString());
@@ -368,120 +357,54 @@ void ClusterDesk::copyEnvironment(const LocalCluster& cluster) {
             if (text)
                 m_main.copy(*text, tr("the environment variables"));
             else
-                told(cluster)(text.error().why);
+                reportResult(cluster)(text.error().why);
         });
 }
 
-void ClusterDesk::showUsers(const LocalCluster& cluster) {
-    auto found = std::make_shared<std::optional<localcluster::LocalAccess>>();
-    textFrom(
-        this,
-        [cluster, found]() -> Result<QString> {
-            *found = localcluster::accessOf(cluster.name);
-            return *found ? Result<QString>(QString())
-                          : fail(ErrorCode::NotFound, cluster.name, tr("the users of this cluster cannot be read"));
-        },
-        [this, cluster, found](const Result<QString>& read) {
-            if (!read) {
-                told(cluster)(read.error().why);
+void LocalClusterActions::showUsers(const LocalCluster& cluster) {
+    task::run(
+        this, [cluster] { return localcluster::accessOf(cluster.name); },
+        [this, cluster](const std::optional<localcluster::LocalAccess>& access) {
+            if (!access) {
+                reportResult(cluster)(tr("the users of this cluster cannot be read"));
                 return;
             }
-            auto* dialog = new ui::localcluster::UsersDialog(cluster.name, **found, &m_main);
+            auto* dialog = new ui::localcluster::UsersDialog(cluster.name, *access, &m_main);
             connect(dialog, &ui::localcluster::UsersDialog::copyWanted, this,
                     [this](const QString& text, const QString& what) { m_main.copy(text, what); });
             dialog->open();
         });
 }
 
-void ClusterDesk::reset(const LocalCluster& cluster) {
-    planLoss(cluster, false);
-}
-void ClusterDesk::remove(const LocalCluster& cluster) {
-    planLoss(cluster, true);
+void LocalClusterActions::reset(const LocalCluster& cluster) {
+    confirmDelete(cluster, true);
 }
 
-void ClusterDesk::planLoss(const LocalCluster& cluster, bool whole) {
+void LocalClusterActions::remove(const LocalCluster& cluster) {
+    confirmDelete(cluster, false);
+}
+
+void LocalClusterActions::confirmDelete(const LocalCluster& cluster, bool dataOnly) {
     const QString key = Services::localKey(cluster.name);
-    ui::widgets::PlanText plan;
-    plan.title = whole ? tr("Delete the cluster %1").arg(cluster.name) : tr("Delete the data of %1").arg(cluster.name);
-    plan.target = tr("this machine");
-    plan.lines.append({whole ? tr("cluster") : tr("data"), cluster.dataDirectory, {}});
-    const auto* session = m_services.session(key);
-    const bool known = session && session->topics() && session->topics()->messages >= 0;
-    plan.consequences.append(known ? tr("%n topic(s) will be permanently deleted (messages: up to %1).", nullptr,
-                                        static_cast<int>(session->topics()->topics.size()))
-                                         .arg(format::count(session->topics()->messages))
-                                   : tr("All its topics and messages will be permanently deleted."));
-    if (!whole)
-        plan.consequences.append(tr("Its name, ports and settings are kept."));
-    if (const auto programs = cluster.up ? cluster.connectedPrograms() : QStringList(); !programs.isEmpty())
-        plan.warnings.append(tr("Connected now: %1.").arg(programs.join(u", "_s)));
-    plan.command =
-        whole ? u"samsa cluster down %1 --delete"_s.arg(cluster.name) : u"samsa cluster reset %1"_s.arg(cluster.name);
-    plan.undo = tr("Cannot be undone.");
-    plan.typeToConfirm = cluster.name;
-    plan.doText = tr("Delete");
-    plan.destructive = true;
-    plan.showLog = [this, key] { m_main.go({key, u"audit"_s, {}, {}}); };
-    auto* dialog = new ui::widgets::PlanDialog(plan, &m_main);
-    connect(dialog, &ui::widgets::PlanDialog::approved, this,
-            [this, cluster, whole, key, plan, shown = QPointer(dialog)] {
-                shown->setBusy(tr("Deleting…"));
-                audit::AuditEntry entry;
-                entry.kind = whole ? u"DeleteCluster"_s : u"ResetCluster"_s;
-                entry.clusterName = cluster.name;
-                entry.before = u"%1: %2"_s.arg(plan.lines.first().what, cluster.dataDirectory);
-                entry.command = plan.command;
-                entry.undoText = plan.undo;
-                const auto act = [this, whole, name = cluster.name](const Done& done) {
-                    whole ? m_services.local.remove(name, done) : m_services.local.reset(name, done);
-                };
-                recorded(entry, act, [this, cluster, whole, key, shown](const Outcome& problem) {
-                    if (problem && shown) {
-                        shown->setFailed(*problem);
-                        return;
-                    }
-                    if (shown)
-                        shown->dismiss();
-                    if (!problem && whole) {
-                        const bool here = m_main.place().cluster == key;
-                        m_main.closePages(key);
-                        m_services.forget(key);
-                        if (here)
-                            m_main.go({{}, u"welcome"_s, {}, {}});
-                    }
-                    const QString success =
-                        whole ? tr("Deleted %1").arg(cluster.name) : tr("%1 is empty").arg(cluster.name);
-                    m_main.notify({problem.value_or(success), problem ? Tone::Bad : Tone::Good});
-                });
-            });
-    dialog->open();
-}
-
-void ClusterDesk::recorded(audit::AuditEntry entry, std::function<void(Done)> act, Done done) {
-    if (!m_services.audit) {
-        done(tr("there is no audit log to write to"));
+    auto* service = m_services.changes(key);
+    if (service == nullptr)
         return;
+    if (!m_flows.contains(key)) {
+        m_flows.insert(key, new ui::changes::ChangeFlow(service, m_main, &m_main));
+        connect(service, &QObject::destroyed, this, [this, key] { delete m_flows.take(key); });
     }
-    entry.startedMs = QDateTime::currentMSecsSinceEpoch();
-    entry.clusterKey = Services::localKey(entry.clusterName);
-    entry.target = entry.clusterName;
-    entry.actor = QString::fromStdString(broker::userName());
-    m_services.audit->intend(entry).then(
-        this, [this, act = std::move(act), done = std::move(done)](const Result<qint64>& row) {
-            if (!row) { // without a trace nothing is changed
-                done(tr("the audit log cannot be written: %1").arg(row.error().why));
-                return;
-            }
-            act([this, id = *row, done](const Outcome& problem) {
-                m_services.audit->close(id, problem ? audit::Outcome::Failed : audit::Outcome::Done, {},
-                                        problem.value_or(QString()));
-                done(problem);
-            });
-        });
+    m_flows[key]->start(localcluster::DeleteCluster{cluster.name, dataOnly}, true, [this, key, dataOnly] {
+        // The pages still show what was deleted.
+        const auto place = m_main.place();
+        m_main.closePages(key);
+        if (!dataOnly)
+            m_services.forget(key);
+        if (place.cluster == key)
+            m_main.go(dataOnly ? place : ui::shell::Location{{}, u"welcome"_s, {}, {}});
+    });
 }
 
-bool ClusterDesk::mayClose() {
+bool LocalClusterActions::mayClose() {
     QStringList used, programs;
     for (const auto& name : m_services.local.stopWithUs()) {
         const auto cluster = m_services.local.cluster(name);
@@ -511,7 +434,7 @@ bool ClusterDesk::mayClose() {
     return false;
 }
 
-void ClusterDesk::keepAndClose(const QStringList& names) {
+void LocalClusterActions::keepAndClose(const QStringList& names) {
     auto left = std::make_shared<qsizetype>(names.size());
     for (const auto& name : names)
         m_services.local.keepRunning(name, [this, name, left](const Outcome& problem) {

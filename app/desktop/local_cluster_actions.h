@@ -1,19 +1,24 @@
 #pragma once
-// Everything about clusters of this machine that the window asks for: making, starting, changing and deleting them,
-// their clients' settings, and whether they go on when the window closes. What `samsa cluster` can do is here, too.
-// Interface thread; made by Window, which it must not outlive.
+// The window's commands for local clusters: creating, starting, changing and deleting them, copying their clients'
+// settings, and deciding whether they keep running when the window closes. Use it on the interface thread. It must not
+// outlive the Window that creates it.
 
-#include "app/desktop/services.h"
+#include "models/workbench/services.h"
 #include "ui/shell/main_window.h"
 
 #include <QMenu>
 
+namespace ui::changes {
+class ChangeFlow;
+}
+
 namespace app::desktop {
 
-class ClusterDesk : public QObject {
+class LocalClusterActions : public QObject {
     Q_OBJECT
 public:
-    ClusterDesk(Services& services, ui::shell::MainWindow& main, ui::shell::WindowState& state);
+    LocalClusterActions(models::workbench::Services& services, ui::shell::MainWindow& main,
+                        ui::shell::WindowState& state);
 
     void promptForNewCluster();
     void fillMenu(QMenu* menu, const QString& name);
@@ -35,7 +40,7 @@ private:
         ui::shell::Safety safety = ui::shell::Safety::Harmless;
         QString explanation;
         QString (*refusal)(const LocalCluster& cluster) = nullptr;
-        void (ClusterDesk::*run)(const LocalCluster& cluster) = nullptr;
+        void (LocalClusterActions::*run)(const LocalCluster& cluster) = nullptr;
     };
     void makeCommands();
     void refresh();
@@ -53,20 +58,21 @@ private:
     void showUsers(const LocalCluster& cluster);
     void reset(const LocalCluster& cluster);
     void remove(const LocalCluster& cluster);
-    void planLoss(const LocalCluster& cluster, bool whole);
-    /// Notes it in the audit log, does it, notes what came of it.
-    void recorded(models::audit::AuditEntry entry, std::function<void(Done)> act, Done done);
+    void confirmDelete(const LocalCluster& cluster, bool dataOnly);
+    /// Applies the settings of the form, which has already said what will happen.
+    void applySettings(const models::localcluster::StartOptions& wanted, const Done& done);
     void keepAndClose(const QStringList& names);
-    [[nodiscard]] Done told(const LocalCluster& cluster, const QString& success = {});
+    [[nodiscard]] Done reportResult(const LocalCluster& cluster, const QString& success = {});
     [[nodiscard]] std::optional<LocalCluster> here() const;
 
-    Services& m_services;
+    models::workbench::Services& m_services;
     ui::shell::MainWindow& m_main;
     ui::shell::WindowState& m_state;
     QList<Command> m_commands;
     QHash<QString, ui::shell::Action*> m_actions;
     ui::shell::Action* m_refreshAction = nullptr;
     QPointer<QWidget> m_question;
+    QHash<QString, ui::changes::ChangeFlow*> m_flows; ///< By the key of their cluster.
 };
 
 } // namespace app::desktop

@@ -1,19 +1,24 @@
 #pragma once
-// Everything about connections that the window asks for: adding, editing, removing them, the vault, and locking and unlocking protected clusters.
-// Interface thread; made by Window, which it must not outlive.
+// The window's commands for connections: adding, editing and removing them, using the vault, and locking and unlocking
+// protected clusters. Use it on the interface thread. It must not outlive the Window that creates it.
 
-#include "app/desktop/services.h"
+#include "models/workbench/services.h"
 #include "ui/shell/main_window.h"
 
 #include <QMenu>
 
+namespace ui::changes {
+class ChangeFlow;
+}
+
 namespace app::desktop {
 
-class ConnectionDesk : public QObject {
+class ConnectionActions : public QObject {
     Q_OBJECT
 public:
-    ConnectionDesk(Services& services, ui::shell::MainWindow& main, const ui::shell::PageRegistry& pages);
-    ~ConnectionDesk() override { m_main.setClusterBanner({}); }
+    ConnectionActions(models::workbench::Services& services, ui::shell::MainWindow& main,
+                      const ui::shell::PageRegistry& pages);
+    ~ConnectionActions() override { m_main.setClusterBanner({}); }
 
     void edit(const QString& key); ///< empty = a new one
     void unlock(const QString& key);
@@ -34,12 +39,15 @@ private:
     void save(models::connections::ConnectionProfile profile, bool connect);
     void keepSecrets(const models::connections::ConnectionProfile& profile);
     void remove(const QString& key);
+    void closeRemoved(const QString& key);
+    ui::changes::ChangeFlow& flow();
     [[nodiscard]] QString here() const { return m_main.place().cluster; }
     [[nodiscard]] models::session::ClusterSession* sessionHere();
 
-    Services& m_services;
+    models::workbench::Services& m_services;
     ui::shell::MainWindow& m_main;
     const ui::shell::PageRegistry& m_pages;
+    ui::changes::ChangeFlow* m_flow = nullptr;
     ui::shell::Action* m_edit;
     ui::shell::Action* m_unlock;
     ui::shell::Action* m_lock;

@@ -1,0 +1,128 @@
+#include "models/connections/remove_connection.h"
+
+#include "models/connections/add_connection.h"
+#include "models/connections/connection_operations.h"
+#include "models/connections/connection_settings.h"
+#include "models/connections/stored_connections.h"
+#include "models/connections/text.h"
+#include "models/secrets/secret_client.h"
+
+#include <QJsonDocument>
+
+namespace models::connections {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool hasSavedSecrets(const ConnectionProfile& profile) {
+    return !profile.secretNames.isEmpty() && profile.place != SecretStorage::Session;
+}
+
+Result<operations::Change> connectionToRemove(const operations::Arguments& arguments,
+                                              const operations::Context& context) {
+    const auto profiles = TRY(savedConnections(context));
+    const auto profile = TRY(findConnection(profiles, arguments.text(u"name"_s)));
+    const bool confirmed = TRY(isConfirmed(arguments, profile));
+    return operations::Change(RemoveConnection{profile.id, commandNameOf(profiles, profile), confirmed});
+}
+
+} // namespace
+
+operations::ChangeType RemoveConnection::type() {
+    return {.kinds = {{u"RemoveConnection"_s, Text::tr("Remove connection")}}, .needs = {}};
+}
+
+Result<RemoveConnection> RemoveConnection::fromJson(const QJsonObject& json) {
+    const RemoveConnection read{json[u"id"].toString(), json[u"name"].toString()};
+    if (read.id.isEmpty())
+        return fail(ErrorCode::Corrupt, u"RemoveConnection"_s, Text::tr("the stored change is incomplete"));
+    return read;
+}
+
+QJsonObject RemoveConnection::toJson() const {
+    return {{u"kind"_s, u"RemoveConnection"_s}, {u"id"_s, id}, {u"name"_s, name}};
+}
+
+QList<QStringList> RemoveConnection::commands() const {
+    QStringList words{u"connection"_s, u"remove"_s, name};
+    if (confirmed)
+        words << u"--confirm"_s << name;
+    return {words};
+}
+
+Result<operations::Plan> RemoveConnection::plan(operations::Context& context) const {
+    const auto profiles = TRY(savedConnections(context));
+    const auto profile = TRY(findConnection(profiles, id));
+    if (profile.opensReadOnly() && !confirmed)
+        return std::unexpected(confirmationNeeded(profile));
+
+    operations::Plan plan;
+    plan.change = RemoveConnection{id, commandNameOf(profiles, profile), profile.opensReadOnly()};
+    plan.title = Text::tr("Remove the connection %1").arg(profile.name);
+    plan.action = Text::tr("Remove");
+    plan.doneText = Text::tr("Removed the connection %1").arg(profile.name);
+    plan.target = plan.subject = profile.name;
+    plan.lines = planLinesOf(profile, true);
+    plan.consequences = {Text::tr("The cluster itself is not changed."),
+                         Text::tr("An open window also forgets the connection's alert rules and chart history.")};
+    if (hasSavedSecrets(profile))
+        plan.losses.append(Text::tr("Its passwords and keys %1 are deleted.").arg(placeText(profile.place)));
+    if (profile.opensReadOnly())
+        plan.losses.append(Text::tr("It is marked %1. Without it, this lock no longer protects the cluster.")
+                               .arg(accessText(profile.access())));
+    if (!plan.losses.isEmpty())
+        plan.safety = operations::Safety::Destructive;
+
+    auto edited = profile;
+    edited.clusterId.clear(); // Samsa learns this by itself, so it is not an edit.
+    plan.expectation = operations::fingerprint(
+        {u"connection"_s, QString::fromUtf8(QJsonDocument(profileToJson(edited)).toJson(QJsonDocument::Compact))});
+
+    if (std::ranges::any_of(profile.config.properties,
+                            [](const QString& value) { return withoutUrlPassword(value) != value; })) {
+        plan.undoText = Text::tr("Cannot be undone, because an address in its settings contains a password.");
+        return plan;
+    }
+    auto restored = profile;
+    restored.place = SecretStorage::Session;
+    plan.undo = AddConnection{restored, true};
+    plan.undoText = hasSavedSecrets(profile)
+                        ? Text::tr("Add the connection again. Its passwords and keys must then be entered again.")
+                        : Text::tr("Add the connection again.");
+    return plan;
+}
+
+Result<QString> RemoveConnection::apply(const client::ApprovedPlan&, operations::Context& context) const {
+    const auto profiles = TRY(savedConnections(context));
+    const auto profile = TRY(findConnection(profiles, id));
+    auto* database = TRY(context.backend<store::Database>());
+    auto* secrets = hasSavedSecrets(profile) ? TRY(context.backend<secrets::SecretClient>()) : nullptr;
+    TRY(deleteProfile(*database, id).result());
+    if (secrets == nullptr)
+        return QString();
+    const auto forgotten = secrets->forget(profile.place, id);
+    return forgotten
+               ? QString()
+               : Text::tr("its secrets are still %1, because %2").arg(placeText(profile.place), forgotten.error().why);
+}
+
+Result<operations::Verified> RemoveConnection::verify(const operations::Plan&, operations::Context& context) const {
+    const auto profiles = TRY(savedConnections(context));
+    const bool gone = connectionsNamed(profiles, id).isEmpty();
+    return operations::Verified{gone ? Text::tr("it is no longer saved") : Text::tr("it is still saved"), gone};
+}
+
+void declareRemoveConnection(operations::Registry& registry) {
+    registry.addChange<RemoveConnection>();
+    registry.add({.id = u"connection remove"_s,
+                  .title = Text::tr("Remove a saved connection"),
+                  .description = Text::tr("Its saved passwords and keys are deleted. The cluster is not changed."),
+                  .parameters = {connectionParameter(), confirmParameter()},
+                  .needs = {},
+                  .examples = {{u"staging"_s}, {u"prod"_s, u"--confirm"_s, u"prod"_s}},
+                  .change = connectionToRemove,
+                  .forAssistants = false});
+}
+
+} // namespace models::connections

@@ -1,0 +1,94 @@
+// `connection test`: the steps of the form's test, as a table.
+
+#include "models/client/tls_warning.h"
+#include "models/connections/connection_form.h"
+#include "models/connections/connection_operations.h"
+#include "models/connections/connection_settings.h"
+#include "models/connections/step_description.h"
+#include "models/connections/stored_connections.h"
+#include "models/connections/text.h"
+#include "models/secrets/secret_client.h"
+
+namespace models::connections {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// In the order of wire::TestStep.
+constexpr const char* kStepIds[] = {"route", "names", "ports", "tls", "versions", "login", "addresses"};
+static_assert(std::size(kStepIds) == wire::kTestSteps);
+
+PlainCell resultCell(wire::StepState state) {
+    const auto cell = [](const char* name, CellState look) {
+        return PlainCell{.text = Text::tr(name), .state = look, .json = QLatin1String(name)};
+    };
+    switch (state) {
+    case wire::StepState::Good:
+        return cell(QT_TRANSLATE_NOOP("Connections", "passed"), CellState::Normal);
+    case wire::StepState::Warned:
+        return cell(QT_TRANSLATE_NOOP("Connections", "warning"), CellState::Warning);
+    case wire::StepState::Failed:
+        return cell(QT_TRANSLATE_NOOP("Connections", "failed"), CellState::Error);
+    case wire::StepState::NotNeeded:
+        return cell(QT_TRANSLATE_NOOP("Connections", "not needed"), CellState::Quiet);
+    case wire::StepState::Waiting:
+    case wire::StepState::Running:
+    case wire::StepState::Stopped:
+        break;
+    }
+    return cell(QT_TRANSLATE_NOOP("Connections", "not tried"), CellState::Quiet);
+}
+
+Result<operations::Answer> testConnection(const operations::Arguments& arguments, const operations::Context& context) {
+    const auto profiles = TRY(savedConnections(context));
+    const auto profile = TRY(findConnection(profiles, arguments.text(u"name"_s)));
+    const auto fetch = [&]() -> Result<NamedSecrets> {
+        auto* secrets = TRY(context.backend<secrets::SecretClient>());
+        return secrets->fetch(profile.place, profile.id);
+    };
+    const auto config = TRY(resolveConfig(profile, fetch));
+    const auto outcome = wire::ConnectionTest(config).run();
+
+    operations::Answer answer;
+    answer.ok = outcome.good;
+    const auto form = formOf(config);
+    PlainTable steps{
+        {{u"step"_s, Text::tr("Step")}, {u"result"_s, Text::tr("Result")}, {u"detail"_s, Text::tr("Detail")}}};
+    for (const auto& report : outcome.steps) {
+        const auto words = describeStep(report, usesSasl(form.protocol) ? nameOf(form.mechanism) : QString());
+        const QString id = QLatin1String(kStepIds[static_cast<int>(report.step)]);
+        steps.rows.append({id,
+                           {{.text = words.title, .json = id},
+                            resultCell(report.state),
+                            {QString(words.seen).replace(u'\n', u"; "_s)}}});
+        if (!words.next.isEmpty())
+            answer.notes.append(words.next);
+    }
+    answer.sections.append({.id = u"steps"_s, .title = Text::tr("Steps"), .table = steps});
+    if (const auto warning = client::tlsWarning(config, profile.name))
+        answer.notes.append(*warning);
+
+    if (!outcome.clusterId.isEmpty() && outcome.clusterId != profile.clusterId) {
+        auto* database = TRY(context.backend<store::Database>());
+        if (const auto stored = storeClusterId(*database, profile.id, outcome.clusterId).result(); !stored)
+            answer.notes.append(Text::tr("The cluster's ID could not be saved: %1").arg(stored.error().why));
+    }
+    return answer;
+}
+
+} // namespace
+
+void declareTestConnection(operations::Registry& registry) {
+    registry.add({.id = u"connection test"_s,
+                  .title = Text::tr("Test a saved connection"),
+                  .description = Text::tr("Tries the route, names, ports, TLS, the login and every broker, and names "
+                                          "the step that fails."),
+                  .parameters = {connectionParameter()},
+                  .needs = {},
+                  .examples = {{u"staging"_s}},
+                  .query = testConnection,
+                  .forAssistants = false});
+}
+
+} // namespace models::connections

@@ -1,0 +1,63 @@
+#include "models/workbench/all_operations.h"
+
+// CMake generates these from the OPERATIONS of each folder.
+namespace models::changes {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::audit {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::topics {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::replay {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::search {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::compaction {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::groups {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::access {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::registry {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::maintenance {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::connections {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::localcluster {
+void registerOperations(operations::Registry& registry);
+}
+
+namespace models::workbench {
+
+const operations::Registry& allOperations() {
+    static const operations::Registry all = [] {
+        operations::Registry made;
+        topics::registerOperations(made);
+        replay::registerOperations(made);
+        search::registerOperations(made);
+        compaction::registerOperations(made);
+        groups::registerOperations(made);
+        access::registerOperations(made);
+        registry::registerOperations(made);
+        maintenance::registerOperations(made);
+        connections::registerOperations(made);
+        localcluster::registerOperations(made);
+        audit::registerOperations(made);
+        changes::registerOperations(made);
+        return made;
+    }();
+    return all;
+}
+
+} // namespace models::workbench

@@ -1,0 +1,42 @@
+#include "models/workbench/cluster_backends.h"
+
+#include "models/audit/audit_log.h"
+#include "models/client/cluster_handle.h"
+#include "models/compaction/survey_estimator.h"
+#include "models/localcluster/local_control.h"
+#include "models/registry/subject_client.h"
+#include "models/secrets/secret_client.h"
+#include "models/session/observer.h"
+#include "models/wire/admin_client.h"
+
+namespace models::workbench {
+
+void provideKafka(operations::Backends& backends, const Result<std::shared_ptr<client::ClusterHandle>>& handle) {
+    backends.provide<client::ClusterHandle>([handle] { return handle; });
+    backends.provide<wire::AdminClient>([handle]() -> Result<std::shared_ptr<wire::AdminClient>> {
+        const auto open = TRY(handle);
+        return std::make_shared<wire::AdminClient>(open->config(), open);
+    });
+    backends.provide<session::Observer>([handle]() -> Result<std::shared_ptr<session::Observer>> {
+        const auto open = TRY(handle);
+        return std::make_shared<session::Observer>(open->config());
+    });
+    if (handle)
+        compaction::provideEstimator(backends, (*handle)->config());
+}
+
+void provideServices(operations::Backends& backends, const Result<client::ClientConfig>& config) {
+    backends.provide<registry::SubjectClient>([config]() -> Result<std::shared_ptr<registry::SubjectClient>> {
+        const auto settings = TRY(config);
+        return std::make_shared<registry::SubjectClient>(settings);
+    });
+}
+
+void provideProfile(operations::Backends& backends, const Profile& profile) {
+    backends.provide<store::Database>(profile.database);
+    backends.provide<audit::AuditLog>(profile.audit);
+    backends.provide<secrets::SecretClient>(profile.secrets);
+    backends.provide<localcluster::LocalControl>([control = profile.localControl] { return control; });
+}
+
+} // namespace models::workbench

@@ -1,0 +1,194 @@
+#include "models/workbench/open_cluster.h"
+
+#include "models/client/cluster_handle.h"
+#include "models/client/route_settings.h"
+#include "models/connections/cluster_lock.h"
+#include "models/operations/shell_text.h"
+#include "models/wire/admin_client.h"
+#include "models/workbench/all_operations.h"
+#include "models/workbench/text.h"
+
+namespace models::workbench {
+namespace {
+
+using connections::Access;
+using connections::ConnectionProfile;
+
+/// Whether an address that the user typed is this connection's cluster. It looks up no host names.
+bool leadsTo(const ConnectionProfile& profile, const connections::ClusterIdentity& cluster) {
+    if (!profile.clusterId.isEmpty() && !cluster.id.isEmpty())
+        return profile.clusterId == cluster.id;
+    return profile.config.properties.value(client::kRouteSetting) == cluster.route &&
+           std::ranges::any_of(profile.config.servers(), [&cluster](const QString& server) {
+               return cluster.servers.contains(server, Qt::CaseInsensitive);
+           });
+}
+
+Error lockedBy(const ConnectionProfile& profile) {
+    const QString why =
+        profile.production
+            ? Text::tr("this is '%1', which is marked production: nothing was changed. To change it anyway, add "
+                       "--unlock %2")
+            : Text::tr("this is '%1', which is marked read-only: nothing was changed. To change it anyway, add "
+                       "--unlock %2");
+    return {ErrorCode::ReadOnly, {}, why.arg(profile.name, operations::shellQuoted(profile.name)), 0};
+}
+
+class OpenCluster final : public Cluster {
+public:
+    OpenCluster(ResolvedCluster resolved, std::shared_ptr<UserProfile> profile)
+        : m_resolved(std::move(resolved))
+        , m_profile(std::move(profile))
+        , m_info(m_resolved.info) {
+        provideProfile(*m_backends, m_profile->backends());
+        if (m_info.key.isEmpty())
+            return;
+        m_handle = client::ClusterHandle::onDemand(m_info.config);
+        provideKafka(*m_backends, m_handle);
+        provideServices(*m_backends, m_info.config);
+    }
+
+    [[nodiscard]] operations::ClusterInfo info() const override {
+        const std::lock_guard guard(m_mutex);
+        return m_info;
+    }
+    [[nodiscard]] QStringList warnings() const override { return m_resolved.warnings; }
+    [[nodiscard]] operations::Context context() override { return {info(), m_backends}; }
+
+    Result<std::optional<Lock>> lock() override {
+        const auto locks = TRY(currentLocks());
+        if (locks.isEmpty())
+            return std::nullopt;
+        return Lock{locks.first().name, locks.first().production};
+    }
+
+    Result<void> unlock(const QString& connection) override {
+        const auto locks = TRY(currentLocks());
+        if (locks.isEmpty())
+            return {};
+        const auto named = std::ranges::find_if(locks, [&connection](const ConnectionProfile& profile) {
+            return profile.name == connection || profile.id == connection;
+        });
+        if (named == locks.end())
+            return std::unexpected(lockedBy(locks.first()));
+        const auto recorder = TRY(pipelineWith(std::nullopt));
+        TRY(recorder.recordUnlock(Text::tr("for one command")));
+        const std::lock_guard guard(m_mutex);
+        m_unlocked = {named->id, named->access()};
+        return {};
+    }
+
+    Result<changes::Pipeline> pipeline() override {
+        const auto locks = currentLocks();
+        if (!locks)
+            return pipelineWith(locks.error());
+        return pipelineWith(locks->isEmpty() || isUnlocked(*locks) ? std::nullopt
+                                                                   : std::optional(lockedBy(locks->first())));
+    }
+
+    void cancel() override {
+        m_backends->cancel();
+        if (m_handle)
+            m_handle->close();
+    }
+
+private:
+    /// An unlock does not cover a connection that was marked as production afterwards.
+    bool isUnlocked(const QList<ConnectionProfile>& locks) const {
+        const std::lock_guard guard(m_mutex);
+        return m_unlocked && std::ranges::any_of(locks, [this](const ConnectionProfile& profile) {
+                   return profile.id == m_unlocked->first && profile.access() <= m_unlocked->second;
+               });
+    }
+
+    Result<changes::Pipeline> pipelineWith(const std::optional<Error>& locked) {
+        const auto log = TRY(m_profile->auditLog());
+        return changes::Pipeline({.cluster = info(),
+                                  .backends = m_backends,
+                                  .registry = &allOperations(),
+                                  .audit = log.get(),
+                                  .locked = locked,
+                                  .via = m_profile->via(),
+                                  .exclusive = m_exclusive});
+    }
+
+    /// Adds the cluster's ID and the addresses of all its brokers.
+    Result<void> askCluster(connections::ClusterIdentity& identity) {
+        auto* admin = TRY(m_backends->get<wire::AdminClient>());
+        const auto metadata = TRY(admin->metadata());
+        if (!metadata.clusterId.isEmpty())
+            identity.id = metadata.clusterId;
+        for (const auto& node : metadata.brokers)
+            identity.servers.append(QStringLiteral("%1:%2").arg(node.host).arg(node.port));
+        return {};
+    }
+
+    /// The strongest of the connections that protect the cluster. Any of their names unlocks it.
+    Result<QList<ConnectionProfile>> currentLocks() {
+        if (m_resolved.info.key.isEmpty())
+            return QList<ConnectionProfile>();
+        const auto saved = m_profile->savedConnections();
+        if (!saved)
+            return fail(saved.error().code, {},
+                        Text::tr("cannot read the saved connections to check whether this cluster is locked: %1")
+                            .arg(saved.error().toString()));
+        const auto found = std::ranges::find(*saved, m_resolved.connection, &ConnectionProfile::id);
+        const auto own = found == saved->end() ? ConnectionProfile() : *found;
+        const auto& config = m_resolved.info.config;
+        connections::ClusterIdentity identity{own.id.isEmpty() ? m_resolved.localClusterId : own.clusterId,
+                                              config.servers(), config.properties.value(client::kRouteSetting), own.id};
+
+        const auto hasStrongerThan = [&saved](Access access) {
+            return std::ranges::any_of(*saved, [access](const auto& profile) { return profile.access() > access; });
+        };
+        const bool unnamed = m_resolved.connection.isEmpty() && !m_resolved.info.local;
+        const bool needsId = hasStrongerThan(own.access()) || (own.opensReadOnly() && own.clusterId.isEmpty()) ||
+                             (unnamed && !saved->isEmpty());
+        const auto asked = needsId && m_resolved.localClusterId.isEmpty() ? askCluster(identity) : Result<void>();
+        if (!own.id.isEmpty() && identity.id != own.clusterId) {
+            const auto database = TRY(m_profile->database());
+            TRY(connections::storeClusterId(*database, own.id, identity.id).result());
+        }
+
+        auto locks = connections::locksOn(*saved, identity);
+        const auto access = locks.isEmpty() ? Access::Writable : locks.first().access();
+        locks.removeIf([access](const ConnectionProfile& profile) { return profile.access() < access; });
+
+        auto now = m_resolved.info;
+        now.production = access == Access::Production;
+        if (unnamed) {
+            const auto same = std::ranges::find_if(*saved, [&](const auto& one) { return leadsTo(one, identity); });
+            if (const auto* known = !locks.isEmpty() ? &locks.first() : same != saved->end() ? &*same : nullptr) {
+                now.key = known->id;
+                now.name = known->name;
+            }
+        }
+        {
+            const std::lock_guard guard(m_mutex);
+            m_info = now;
+        }
+        if (!asked && identity.id.isEmpty() && hasStrongerThan(access))
+            return fail(asked.error().code, {},
+                        Text::tr("cannot check whether this cluster is locked, because it does not answer: %1")
+                            .arg(asked.error().why));
+        return locks;
+    }
+
+    const ResolvedCluster m_resolved;
+    const std::shared_ptr<UserProfile> m_profile;
+    const std::shared_ptr<operations::Backends> m_backends = std::make_shared<operations::Backends>();
+    const std::shared_ptr<std::mutex> m_exclusive = std::make_shared<std::mutex>();
+    std::shared_ptr<client::ClusterHandle> m_handle;
+
+    mutable std::mutex m_mutex; ///< Guards the members below.
+    operations::ClusterInfo m_info;
+    std::optional<std::pair<QString, Access>> m_unlocked; ///< The connection's ID, and its access at that time.
+};
+
+} // namespace
+
+std::shared_ptr<Cluster> openCluster(ResolvedCluster resolved, std::shared_ptr<UserProfile> profile) {
+    return std::make_shared<OpenCluster>(std::move(resolved), std::move(profile));
+}
+
+} // namespace models::workbench

@@ -1,0 +1,68 @@
+#include "models/workbench/user_profile.h"
+
+#include "models/changes/command_notes.h"
+#include "models/connections/stored_connections.h"
+#include "models/localcluster/local_control.h"
+#include "models/secrets/secret_client.h"
+#include "models/store/state_paths.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <cerrno>
+#include <unistd.h>
+
+namespace models::workbench {
+
+QString commandNotesPath() {
+    return store::stateDirectory() + QStringLiteral("/audit.notes");
+}
+
+Result<std::shared_ptr<store::Database>> UserProfile::database() {
+    const std::lock_guard lock(m_mutex);
+    if (!m_database)
+        m_database = TRY(store::Database::open(store::databasePath()));
+    return m_database;
+}
+
+Result<std::shared_ptr<audit::AuditLog>> UserProfile::auditLog() {
+    const auto open = TRY(database());
+    // Notes that cannot be moved now stay in their file, and the next call tries again.
+    if (QFileInfo(commandNotesPath()).size() > 0)
+        (void)changes::takeCommandNotes(*open, commandNotesPath());
+    const std::lock_guard lock(m_mutex);
+    if (!m_audit) {
+        m_audit = std::make_shared<audit::AuditLog>(open);
+        m_audit->moveToThread(QCoreApplication::instance()->thread()); // The calling worker may end.
+    }
+    return m_audit;
+}
+
+std::shared_ptr<secrets::SecretClient> UserProfile::secretClient() {
+    const std::lock_guard lock(m_mutex);
+    if (!m_secrets) {
+        secrets::SecretClient::MakeKeychain keychain;
+        if (m_options.interactive)
+            keychain = m_options.keychain ? m_options.keychain : secrets::userKeychain;
+        m_secrets = std::make_shared<secrets::SecretClient>(
+            keychain, store::stateDirectory() + QStringLiteral("/vault"), m_options.vaultPassword);
+    }
+    return m_secrets;
+}
+
+Result<QList<connections::ConnectionProfile>> UserProfile::savedConnections() {
+    // Only a file that is known to be missing means that nothing was saved.
+    if (::access(QFile::encodeName(store::databasePath()).constData(), F_OK) != 0 && errno == ENOENT)
+        return QList<connections::ConnectionProfile>();
+    const auto open = TRY(database());
+    return connections::storedProfiles(*open);
+}
+
+Profile UserProfile::backends() {
+    const auto self = shared_from_this();
+    return {.database = [self] { return self->database(); },
+            .audit = [self] { return self->auditLog(); },
+            .secrets = [self] { return self->secretClient(); },
+            .localControl = std::make_shared<localcluster::LocalControl>()};
+}
+
+} // namespace models::workbench
