@@ -1,16 +1,16 @@
 #include "app/desktop/interrupted_replays.h"
 
 #include "models/base/format.h"
+#include "models/base/task.h"
 #include "models/replay/edits.h"
 #include "models/replay/facts.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_messages.h"
+#include "models/replay/resume.h"
+#include "ui/changes/plan_view.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/plan_dialog.h"
-
-#include <QCoreApplication>
-#include <QThreadPool>
 
 namespace app::desktop {
 
@@ -18,25 +18,9 @@ using namespace models;
 using namespace Qt::StringLiterals;
 using replay::ReplayState;
 using ui::theme::Tone;
+using workbench::Services;
 
 namespace {
-
-/// ReplayStore waits for the database, so it is asked elsewhere.
-template <class T>
-void elsewhere(QObject* context, const std::shared_ptr<store::Database>& database,
-               std::function<T(replay::ReplayStore&)> work, std::function<void(const T&)> deliver) {
-    QThreadPool::globalInstance()->start(
-        [receiver = QPointer<QObject>(context), database, work = std::move(work), deliver = std::move(deliver)] {
-            replay::ReplayStore store(database);
-            QMetaObject::invokeMethod(
-                QCoreApplication::instance(),
-                [receiver, deliver, answer = work(store)] {
-                    if (receiver)
-                        deliver(answer);
-                },
-                Qt::QueuedConnection);
-        });
-}
 
 bool isFile(const replay::StoredReplay& replay) {
     return replay.sourceServers.startsWith(u'/');
@@ -67,8 +51,8 @@ InterruptedReplays::InterruptedReplays(Services& services, ui::shell::MainWindow
 
 void InterruptedReplays::look() {
     using Found = Result<QList<Stored>>;
-    elsewhere<Found>(
-        this, m_services.database, [](replay::ReplayStore& store) { return replay::interrupted(store); },
+    task::run(
+        this, [store = replay::ReplayStore(m_services.database)]() mutable { return replay::interrupted(store); },
         [this](const Found& found) {
             if (!found)
                 return;
@@ -99,15 +83,16 @@ QList<ui::shell::Task> InterruptedReplays::tasks() const {
     auto* self = const_cast<InterruptedReplays*>(this); // what is chosen later changes it
     QList<ui::shell::Task> all;
     for (const auto& running : m_running) {
-        const auto& control = running.desk->control;
+        const auto& control = running.progress->control;
         ui::shell::Task task{running.title,
                              control.paused() ? tr("paused") : tr("running"),
                              Tone::Info,
-                             [desk = running.desk] { return progressText(desk->control); },
+                             [progress = running.progress] { return progressText(progress->control); },
                              {}};
-        task.choices.append({control.paused() ? tr("Continue") : tr("Pause"),
-                             [desk = running.desk] { desk->control.setPaused(!desk->control.paused()); }});
-        task.choices.append({tr("Stop"), [desk = running.desk] { desk->control.stop(); }});
+        task.choices.append({control.paused() ? tr("Continue") : tr("Pause"), [progress = running.progress] {
+                                 progress->control.setPaused(!progress->control.paused());
+                             }});
+        task.choices.append({tr("Stop"), [progress = running.progress] { progress->control.stop(); }});
         all.append(task);
     }
     for (const auto& replay : m_interrupted) {
@@ -177,59 +162,50 @@ void InterruptedReplays::proceed(const Stored& replay, bool anew) {
     auto* source = m_services.session(keys.last());
     if (!service || !source)
         return;
-    replay::Order order;
-    // A new one gets a name before it is planned: the same request would go on with the old one.
-    order.id = anew ? replay::newReplayId() : replay.id;
+    replay::Order order = replay::orderToResume(replay);
+    if (anew) // Without an ID of its own, the same request would continue the old replay.
+        order.id = replay::newReplayId();
     order.target = m_services.session(keys.first())->config().client;
-    order.source = isFile(replay) ? client::ClientConfig() : source->config().client;
-    order.file = isFile(replay) ? replay.sourceServers : QString();
-    order.reading = replay::readingOf(replay).value_or(replay::ImportOptions());
-    order.sourceTopic = replay.sourceTopic;
-    order.targetTopic = replay.targetTopic;
-    order.placement = replay.keepPartition ? replay::Placement::Keep : replay::Placement::ByKey;
-    order.withoutTransactions = !replay.transactional;
-    order.ranges = isFile(replay) ? QList<replay::Range>() : replay.ranges;
-    order.edits = replay.edits;
-    order.chosen = true;
-    auto desk = std::make_shared<replay::ReplayContext>(m_services.database);
-    service->plan(models::replay::ReplayMessages{order, desk}, this,
-                  [this, service = QPointer(service), desk,
+    operations::ClusterInfo sourceCluster;
+    if (!isFile(replay)) {
+        order.source = source->config().client;
+        if (const auto* sourceService = m_services.changes(keys.last()))
+            sourceCluster = sourceService->target().info();
+    }
+    auto progress = std::make_shared<replay::ReplayContext>(m_services.database);
+    service->plan(models::replay::ReplayMessages{order, progress, sourceCluster}, this,
+                  [this, service = QPointer(service), progress,
                    old = anew ? replay.id : QString()](const Result<models::operations::Plan>& plan) {
                       if (!plan) {
                           m_main.notify({ui::shell::failureSentence(plan.error()), Tone::Bad});
                           return;
                       }
-                      ui::widgets::PlanText text;
-                      text.title = plan->title;
-                      text.target = service ? service->clusterName() : plan->target;
-                      for (const auto& line : plan->lines)
-                          text.lines.append({line.what, line.before, line.after});
-                      text.consequences = plan->consequences;
-                      text.warnings = plan->warnings;
-                      text.undo = plan->undoText;
-                      text.typeToConfirm = plan->typeToConfirm;
-                      text.doText = old.isEmpty() ? tr("Continue") : tr("Start over");
-                      auto* dialog = new ui::widgets::PlanDialog(text, &m_main);
+                      if (!service)
+                          return;
+                      auto shown = *plan;
+                      shown.action = old.isEmpty() ? tr("Continue") : tr("Start over");
+                      auto* dialog = ui::changes::openPlan(shown, service, m_main, &m_main);
                       connect(dialog, &ui::widgets::PlanDialog::approved, this,
-                              [this, service, plan = *plan, desk, old, dialog] {
+                              [this, service, plan = *plan, progress, old, dialog] {
                                   dialog->dismiss();
                                   if (!old.isEmpty())
                                       forget(old);
                                   if (service)
-                                      begin(service, plan, desk);
+                                      begin(service, plan, progress);
                               });
-                      dialog->open();
                   });
 }
 
 void InterruptedReplays::begin(changes::ChangeService* service, const models::operations::Plan& plan,
-                               std::shared_ptr<replay::ReplayContext> desk) {
-    m_running.append({plan.title, desk});
+                               std::shared_ptr<replay::ReplayContext> progress) {
+    m_running.append({plan.title, progress});
     m_main.notify({tr("Started: %1. See Running tasks for progress.").arg(plan.title), Tone::Info});
-    service->apply(plan, this, [this, plan, desk](const Result<changes::Applied>& outcome) {
-        m_running.removeIf([&desk](const Running& running) { return running.desk == desk; });
+    service->apply(plan, this, [this, plan, progress](const Result<changes::Applied>& outcome) {
+        m_running.removeIf([&progress](const Running& running) { return running.progress == progress; });
         if (outcome)
-            m_main.notify({tr("%1: %2").arg(plan.title, outcome->verified), Tone::Good});
+            m_main.notify({tr("%1: %2").arg(progress->report && progress->report->finished ? plan.doneText : plan.title,
+                                            outcome->verified),
+                           Tone::Good});
         else
             m_main.notify({tr("%1 Nothing is lost: you can continue from Running tasks.")
                                .arg(ui::shell::whatFailed(outcome.error())),
@@ -240,8 +216,8 @@ void InterruptedReplays::begin(changes::ChangeService* service, const models::op
 
 void InterruptedReplays::forget(const QString& id) {
     using Done = Result<void>;
-    elsewhere<Done>(
-        this, m_services.database, [id](replay::ReplayStore& store) { return replay::forget(store, id); },
+    task::run(
+        this, [store = replay::ReplayStore(m_services.database), id]() mutable { return replay::forget(store, id); },
         [this](const Done& done) {
             if (!done)
                 m_main.notify({ui::shell::failureSentence(done.error()), Tone::Bad});

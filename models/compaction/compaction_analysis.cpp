@@ -1,8 +1,8 @@
 #include "models/compaction/compaction_analysis.h"
 
-#include <QCoreApplication>
+#include "models/base/task.h"
+
 #include <QDateTime>
-#include <QThreadPool>
 
 namespace models::compaction {
 
@@ -82,25 +82,23 @@ void CompactionAnalysis::updateEstimate() {
     if (!m_survey || m_estimating)
         return;
     m_estimating = true;
-    QThreadPool::globalInstance()->start(
-        [self = QPointer(this), survey = m_survey, inForce = m_inForce, wanted = m_wanted, number = m_asked] {
+    task::run(
+        this,
+        [survey = m_survey, inForce = m_inForce, wanted = m_wanted] {
             const qint64 now = QDateTime::currentMSecsSinceEpoch();
-            auto asWanted = models::compaction::forecast(survey->partitions, inForce, wanted, now);
-            auto asItIs =
-                inForce == wanted ? asWanted : models::compaction::forecast(survey->partitions, inForce, inForce, now);
-            QMetaObject::invokeMethod(
-                QCoreApplication::instance(),
-                [self, asWanted = std::move(asWanted), asItIs = std::move(asItIs), number] {
-                    if (!self)
-                        return;
-                    self->m_estimating = false;
-                    if (number != self->m_asked)
-                        return self->updateEstimate(); // asked again meanwhile
-                    self->m_forecast = asWanted;
-                    self->m_asItIs = asItIs;
-                    emit self->forecastChanged();
-                },
-                Qt::QueuedConnection);
+            const auto asWanted = models::compaction::forecast(survey->partitions, inForce, wanted, now);
+            return std::pair(asWanted, inForce == wanted
+                                           ? asWanted
+                                           : models::compaction::forecast(survey->partitions, inForce, inForce, now));
+        },
+        [this, number = m_asked](const std::pair<TopicForecast, TopicForecast>& forecasts) {
+            m_estimating = false;
+            if (number != m_asked) { // The question has changed meanwhile.
+                updateEstimate();
+                return;
+            }
+            std::tie(m_forecast, m_asItIs) = forecasts;
+            emit forecastChanged();
         });
 }
 

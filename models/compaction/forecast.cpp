@@ -89,6 +89,18 @@ public:
         return below(m_survey, bound, &Slice::supersededBytes) + below(m_survey, bound, &Slice::expiredBytes) + below(m_survey, bound, &Slice::keylessBytes);
     }
 
+    /// The earliest time at which every segment of today is closed and old enough; -1 if that needs a write.
+    [[nodiscard]] qint64 allCleanableMs(qint64 nowMs) const {
+        const bool activeIsEmpty = activeFirst() >= m_survey.end;
+        qint64 time = activeIsEmpty ? nowMs : rollMs(nowMs);
+        if (time < 0)
+            return -1;
+        if (m_wanted.lagMinMs > 0)
+            for (const auto& segment : m_segments)
+                time = std::max(time, plus(segment.newestMs, m_wanted.lagMinMs));
+        return time;
+    }
+
     struct Next {
         When when = When::Never;
         qint64 atMs = -1;
@@ -280,6 +292,12 @@ PartitionForecast forecast(const PartitionSurvey& survey, const CompactionSettin
         picture.expiredTombstones = static_cast<qint64>(std::llround(below(survey, bound, &Slice::expired)));
         picture.cleanBytes = std::max(0.0, cleanAll - (dirtyAll > 0 ? goesFromClean : 0));
         picture.dirtyBytes = std::max(0.0, cleanAll + dirtyAll - picture.removableBytes - picture.cleanBytes);
+        picture.eventualBytes = view.removableBytes(survey.end);
+        picture.eventualRecords = below(survey, survey.end, &Slice::supersededRecords) +
+                                  below(survey, survey.end, &Slice::expired) +
+                                  below(survey, survey.end, &Slice::keyless);
+        const qint64 allCleanable = view.allCleanableMs(nowMs);
+        picture.eventualInMs = allCleanable < 0 ? -1 : allCleanable - nowMs;
         const auto next = view.next(nowMs);
         picture.when = next.when;
         picture.inMs = next.atMs < 0 ? -1 : next.atMs - nowMs;
@@ -309,6 +327,10 @@ TopicForecast forecast(const QList<PartitionSurvey>& surveys, const CompactionSe
         all.bytes += survey.bytes;
         all.removableBytes += one.removableBytes;
         all.removableRecords += one.removableRecords;
+        all.eventualRecords += one.eventualRecords;
+        all.eventualBytes += one.eventualBytes;
+        if (one.eventualRecords > 0 && all.eventualInMs >= 0)
+            all.eventualInMs = one.eventualInMs < 0 ? -1 : std::max(all.eventualInMs, one.eventualInMs);
         all.tombstones += one.tombstones;
         all.expiredTombstones += survey.expired;
         all.keys += survey.keys;

@@ -47,6 +47,10 @@ struct PartitionForecast {
     When when = When::Never;
     qint64 inMs = -1;        ///< from the time given; -1 = see `when`
     double removableLaterBytes = 0; ///< of what is there now, at that time
+    /// What compaction removes of today's messages once all their segments have rolled.
+    double eventualRecords = 0;
+    double eventualBytes = 0;
+    qint64 eventualInMs = -1; ///< The earliest time for that, from the time given; -1 if no write rolls the segment.
     qint64 expiredTombstones = 0; ///< in goes
     qint64 tombstones = 0;
     qint64 nextDeadlineMs = -1;   ///< wall clock; -1 = none lies ahead
@@ -60,6 +64,9 @@ struct TopicForecast {
     double bytes = 0;
     double removableBytes = 0;
     double removableRecords = 0;
+    double eventualRecords = 0; ///< See PartitionForecast.
+    double eventualBytes = 0;
+    qint64 eventualInMs = 0; ///< Of the last partition that loses messages; -1 if one of them waits for a write.
     qint64 tombstones = 0;
     qint64 expiredTombstones = 0;
     double repeatedKeys = 0;

@@ -89,8 +89,7 @@ ForecastTableModel::ForecastTableModel(QObject* parent)
                           {QStringLiteral("parts"), tr("Contents")},
                           {QStringLiteral("dirty"), tr("Dirty"), true},
                           {QStringLiteral("goes"), tr("Removed"), true,
-                           tr("\u201cnow\u201d: if the log cleaner ran now; \u201clater\u201d: nothing now, but this "
-                              "much at the next cleanup")},
+                           tr("What the log cleaner would remove if it ran now, or else at the next cleanup")},
                           {QStringLiteral("when"), tr("Next cleanup"), true},
                           {QStringLiteral("size"), tr("Size"), true, {}, false},
                           {QStringLiteral("records"), tr("Messages removed"), true, {}, false},
@@ -156,7 +155,8 @@ QVariant ForecastTableModel::cell(const ForecastRow& row, int column, int role) 
     case PartsColumn: return partsText(one);
     case DirtyColumn: return format::percent(one.dirtyRatio);
     case RemovableColumn:
-        return goes < 1 ? tr("nothing") : (later ? tr("%1 later") : tr("%1 now")).arg(format::bytes(whole(goes)));
+        return goes < 1 ? tr("nothing")
+                        : (later ? tr("%1 at the next cleanup") : tr("%1 now")).arg(format::bytes(whole(goes)));
     case WhenColumn: return whenText(one.when, one.inMs);
     case SizeColumn: return format::bytes(whole(one.bytes()));
     case RecordsColumn:

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/wire/topic_scan.h"
 
+#include <QCoreApplication>
 #include <QDateTime>
 #include <algorithm>
 #include <atomic>
@@ -66,19 +67,18 @@ private:
 /// Tells how far a scan is and ends it when its job is cancelled; TopicScan blocks the job's own thread.
 class Watch {
 public:
-    Watch(wire::TopicScan& scan, JobControl& control, const QMap<int, qint64>& begins, qint64 total)
-        : m_thread([this, &scan, &control, begins, total] {
-              std::unique_lock lock(m_mutex);
-              while (!m_changed.wait_for(lock, 100ms, [this] { return m_over; })) {
-                  qint64 done = 0;
-                  const auto positions = scan.positions();
-                  for (auto it = positions.cbegin(); it != positions.cend(); ++it)
-                      done += std::max<qint64>(0, it.value() - begins.value(it.key(), it.value()));
-                  control.setProgress(done, total, format::bytes(scan.bytesRead()));
-                  if (control.cancelled())
-                      scan.cancel();
-              }
-          }) {}
+    Watch(wire::TopicScan& scan, const SurveyProgress& progress, const QMap<int, qint64>& begins, qint64 total)
+        : m_thread([this, &scan, &progress, begins, total] {
+            std::unique_lock lock(m_mutex);
+            while (!m_changed.wait_for(lock, 100ms, [this] { return m_over; })) {
+                qint64 done = 0;
+                const auto positions = scan.positions();
+                for (auto it = positions.cbegin(); it != positions.cend(); ++it)
+                    done += std::max<qint64>(0, it.value() - begins.value(it.key(), it.value()));
+                if (!progress(done, total, scan.bytesRead()))
+                    scan.cancel();
+            }
+        }) {}
     ~Watch() {
         {
             const std::lock_guard lock(m_mutex);
@@ -102,6 +102,17 @@ bool TopicSurvey::complete() const {
 }
 
 Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QString& topic, const SurveyOptions& options, JobControl& control) {
+    auto survey = surveyTopic(config, topic, options, [&control](qint64 done, qint64 total, qint64 bytes) {
+        control.setProgress(done, total, format::bytes(bytes));
+        return !control.cancelled();
+    });
+    if (control.cancelled())
+        return JobControl::cancelledError();
+    return survey;
+}
+
+Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QString& topic, const SurveyOptions& options,
+                                const SurveyProgress& progress) {
     TopicSurvey survey;
     survey.topic = topic;
     auto scan = TRY(wire::TopicScan::open(config));
@@ -132,10 +143,18 @@ Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QStrin
     if (!ranges.isEmpty()) {
         wire::ScanOptions how;
         how.bytesPerSecond = options.bytesPerSecond;
-        const Watch watch(*scan, control, begins, total);
+        how.bytesMax = options.bytesMax;
+        how.patience = options.timeout;
+        const Watch watch(*scan, progress, begins, total);
         const auto ended = TRY(scan->run(topic, ranges, how, gather));
-        if (ended == wire::ScanEnd::Cancelled || control.cancelled())
+        if (ended == wire::ScanEnd::Cancelled)
             return JobControl::cancelledError();
+        if (ended == wire::ScanEnd::Budget)
+            gather.problem({-1, -1, -1,
+                            Error{ErrorCode::Cancelled,
+                                  {},
+                                  QCoreApplication::translate("Compaction", "only the first %1 were read")
+                                      .arg(format::bytes(options.bytesMax))}});
     }
     gather.markIncomplete();
     survey.problems = gather.problems();

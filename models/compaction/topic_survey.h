@@ -6,11 +6,15 @@
 #include "models/compaction/local_logs.h"
 #include "models/compaction/partition_survey.h"
 
+#include <chrono>
+
 namespace models::compaction {
 
 struct SurveyOptions {
     qint64 bytesPerSecond = 0;          ///< 0 = no cap
     std::size_t keysMax = 2'000'000;    ///< of all partitions together: some 80 MB
+    qint64 bytesMax = 0;                ///< Reading stops after about so many bytes; 0 means no limit.
+    std::chrono::seconds timeout{30};   ///< A partition that sends nothing for so long is given up.
     LogDirectories local;               ///< empty: not a cluster of this machine
 };
 
@@ -24,6 +28,10 @@ struct TopicSurvey {
     [[nodiscard]] bool complete() const;
 };
 
+/// Called some ten times a second, on another thread, with offsets and bytes. It returns false to cancel the survey.
+using SurveyProgress = std::function<bool(qint64 done, qint64 total, qint64 bytes)>;
+Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QString& topic, const SurveyOptions& options,
+                                const SurveyProgress& progress);
 /// Cancelled where the job was; progress counts offsets.
 Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QString& topic, const SurveyOptions& options, JobControl& control);
 

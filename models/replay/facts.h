@@ -43,6 +43,7 @@ struct TargetFacts {
     int transactionReplicas = -1;     ///< replicas that the topic of its transactions will have; -1 = it is there, or not known
     /// Its first transaction waits for brokers that are not there.
     [[nodiscard]] bool transactionsMustWait() const { return transactionReplicas > brokers; }
+    QString topicId = {}; ///< Empty if the brokers do not report it.
 };
 
 struct Finding {
@@ -61,6 +62,7 @@ struct Prepared {
     bool transactional = false;
     std::optional<StoredReplay> earlier; ///< the same request, not finished: goes on from there
     QMap<int, qint64> positions;         ///< next offset by partition
+    std::optional<qint64> messagesLeft;  ///< Set if planning read every message that is left.
     QList<Finding> findings;
     std::shared_ptr<const EditPreview> editPreview; ///< what the edits come to (edit_preview.h); null: there are none
 

@@ -1,6 +1,7 @@
 #include "models/replay/file_source.h"
 
 #include "models/base/format.h"
+#include "models/base/task.h"
 #include "models/client/bulk_producer.h"
 #include "models/replay/text.h"
 #include "models/serdes/decode.h"
@@ -11,7 +12,6 @@
 #include <QFileInfo>
 #include <QHash>
 #include <QPromise>
-#include <QThreadPool>
 #include <algorithm>
 
 namespace models::replay {
@@ -103,7 +103,7 @@ QFuture<Result<FileFacts>> inspectFileAsync(const QString& path, const ImportOpt
                                             std::shared_ptr<ReplayControl> control) {
     auto promise = std::make_shared<QPromise<Result<FileFacts>>>();
     promise->start();
-    QThreadPool::globalInstance()->start([path, options, promise, control = std::move(control)] {
+    task::start([path, options, promise, control = std::move(control)] {
         promise->addResult(inspectFile(path, *control, options));
         promise->finish();
     });

@@ -1,9 +1,9 @@
 #include "models/replay/message_fetch.h"
 
+#include "models/base/task.h"
 #include "models/wire/fetch_reader.h"
 
 #include <QPromise>
-#include <QThreadPool>
 #include <chrono>
 
 namespace models::replay {
@@ -40,7 +40,7 @@ QFuture<Result<client::Record>> fetchMessage(const client::ClientConfig& config,
     auto promise = std::make_shared<QPromise<Result<client::Record>>>();
     auto future = promise->future();
     promise->start();
-    QThreadPool::globalInstance()->start([=] {
+    task::start([=] {
         promise->addResult(fetchNow(config, topic, partition, offset));
         promise->finish();
     });

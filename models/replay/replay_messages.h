@@ -5,10 +5,15 @@
 
 namespace models::replay {
 
-/// Copies messages to this cluster. Planned with its ranges; done when the last message has arrived, or when the desk's control stops it.
+/// Copies messages to this cluster. The plan decides the ranges. It is done when the last message has arrived, or when
+/// it is stopped.
 struct ReplayMessages {
     Order order;
     std::shared_ptr<ReplayContext> progress;
+    /// The cluster that the messages come from. Without it, the plan knows only the address of another cluster.
+    operations::ClusterInfo source = {};
+    /// `source`, or what the order says about it.
+    [[nodiscard]] operations::ClusterInfo sourceCluster(const operations::ClusterInfo& target) const;
     void stop() const;
     SAMSA_CHANGE(ReplayMessages);
 };

@@ -1,14 +1,11 @@
 #include "models/replay/replay_position.h"
 
+#include "models/client/replay_group.h"
+
 #include <algorithm>
 
 namespace models::replay {
 namespace {
-
-const QString& mark() {
-    static const QString text = QStringLiteral("samsa1");
-    return text;
-}
 
 std::optional<qint64> numberOf(QStringView text) {
     bool ok = false;
@@ -18,7 +15,9 @@ std::optional<qint64> numberOf(QStringView text) {
 
 } // namespace
 
-QString groupOf(const QString& replayId) { return QStringLiteral("samsa-replay-%1").arg(replayId); }
+QString groupOf(const QString& replayId) {
+    return client::kReplayGroupPrefix.toString() + replayId;
+}
 
 Result<QList<client::CommittedOffset>> toCommitted(const TargetPosition& position, const QString& targetTopic, int targetPartitions) {
     QMap<int, QStringList> texts;
@@ -30,7 +29,7 @@ Result<QList<client::CommittedOffset>> toCommitted(const TargetPosition& positio
         client::CommittedOffset offset;
         offset.partition = {targetTopic, it.key()};
         offset.offset = position.positions.value(it.key(), 0);
-        offset.metadata = mark() + u' ' + it->join(u',');
+        offset.metadata = client::kReplayPositionMark.toString() + it->join(u',');
         if (it.key() == 0)
             offset.metadata += QStringLiteral(" sent=%1 bytes=%2").arg(position.tally.sent).arg(position.tally.bytes);
         if (offset.metadata.size() > kMetadataBytesMax)
@@ -45,7 +44,7 @@ Result<std::optional<TargetPosition>> fromCommitted(const QList<client::Committe
     TargetPosition position;
     bool any = false;
     for (const auto& offset : offsets) {
-        if (offset.partition.topic != targetTopic || !offset.metadata.startsWith(mark() + u' '))
+        if (offset.partition.topic != targetTopic || !offset.metadata.startsWith(client::kReplayPositionMark))
             continue;
         any = true;
         const auto corrupt = [&] { return fail(ErrorCode::Corrupt, QStringLiteral("position of the replay"), QStringLiteral("'%1' was not written by this program").arg(offset.metadata.left(100))); };

@@ -47,6 +47,7 @@ private:
     Result<Report> carryOut(const client::ApprovedPlan& plan) {
         m_started = Clock::now();
         m_control.setRate(m_order.messagesPerSecond);
+        m_storedRate = m_order.messagesPerSecond;
         QLockFile lock(m_store.lockPath(m_order.id));
         lock.setStaleLockTime(0); // held as long as its process lives
         if (!lock.tryLock(0))
@@ -69,6 +70,7 @@ private:
         if (m_prepared.earlier) {
             m_tally = m_prepared.earlier->tally;
             TRY(m_store.setState(m_order.id, ReplayState::Running));
+            TRY(m_store.setRate(m_order.id, m_order.messagesPerSecond));
             m_begun = true;
         }
         m_committed = {m_positions, m_tally};
@@ -300,13 +302,20 @@ private:
         return {};
     }
 
+    /// Stores the position, and the rate limit if the user has changed it.
+    Result<void> checkpoint() {
+        if (const qint64 rate = m_control.rate(); std::exchange(m_storedRate, rate) != rate)
+            TRY(m_store.setRate(m_order.id, rate));
+        return m_store.checkpoint(m_order.id, m_positions, m_tally);
+    }
+
     Result<void> commit(qint64 messages) {
         auto offsets = TRY(toCommitted({m_positions, m_tally}, m_order.targetTopic, m_prepared.target.partitions));
         TRY(m_producer->commit(groupOf(m_order.id), offsets,
                                m_prepared.transactional ? kCommitTimeout : std::chrono::seconds(320)));
         m_inTransaction = false;
         m_committed = {m_positions, m_tally};
-        TRY(m_store.checkpoint(m_order.id, m_positions, m_tally));
+        TRY(checkpoint());
         const auto now = Clock::now();
         const double seconds = std::chrono::duration<double>(now - m_lastCommit).count();
         if (seconds > 0)
@@ -444,7 +453,7 @@ private:
         m_progress.phase = Progress::Phase::Finishing;
         tell();
         m_committed = {m_positions, m_tally};
-        TRY(m_store.checkpoint(m_order.id, m_positions, m_tally));
+        TRY(checkpoint());
         if (report.finished && m_prepared.transactional && !m_order.named) {
             // Its position is of no use any more. Under a name of the user's it stays: another machine may do the same
             // again.
@@ -485,6 +494,7 @@ private:
     TargetPosition m_committed; ///< of what has arrived
     QSet<int> m_reading;           ///< partitions with something left to read
     Throttle m_throttle;
+    qint64 m_storedRate = 0;
     Progress m_progress;
     QStringList m_notes;
     std::optional<Error> m_lastError;

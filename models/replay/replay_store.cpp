@@ -11,8 +11,9 @@ namespace {
 using store::Connection;
 using store::Row;
 
-constexpr const char* kColumns = "id, request, created_ms, updated_ms, state, source_servers, source_topic, target_servers, target_topic, keep_partition, transactional, "
-                                 "sent, bytes, repeated, detail";
+constexpr const char* kColumns = "id, request, created_ms, updated_ms, state, source_servers, source_topic, "
+                                 "target_servers, target_topic, keep_partition, transactional, "
+                                 "sent, bytes, repeated, detail, rate";
 
 ReplayState stateOf(const QString& text) {
     for (const auto state : {ReplayState::Running, ReplayState::Stopped, ReplayState::Failed, ReplayState::Done})
@@ -36,6 +37,7 @@ StoredReplay replayOf(const Row& row) {
     replay.transactional = row[10].toLongLong() != 0;
     replay.tally = {row[11].toLongLong(), row[12].toLongLong(), row[13].toLongLong()};
     replay.detail = row[14].toString();
+    replay.messagesPerSecond = row[15].toLongLong();
     return replay;
 }
 
@@ -124,9 +126,11 @@ Result<void> ReplayStore::begin(const Order& order, const QString& request, bool
     return wait(m_database->run<bool>([=](Connection& connection) {
         return asBool(connection.transaction([&](Connection& c) -> Result<void> {
             const qint64 now = QDateTime::currentMSecsSinceEpoch();
-            auto done = c.execute("INSERT INTO replay VALUES(?,?,?,?,'running',?,?,?,?,?,?,0,0,0,'')",
-                {order.id, request, now, now, order.source.bootstrapServers, order.sourceTopic, order.target.bootstrapServers, order.targetTopic,
-                    order.placement == Placement::Keep, transactional});
+            auto done = c.execute(QByteArray("INSERT INTO replay(") + kColumns +
+                                      ") VALUES(?,?,?,?,'running',?,?,?,?,?,?,0,0,0,'',?)",
+                                  {order.id, request, now, now, order.source.bootstrapServers, order.sourceTopic,
+                                   order.target.bootstrapServers, order.targetTopic, order.placement == Placement::Keep,
+                                   transactional, order.messagesPerSecond});
             for (const auto& range : order.ranges) {
                 if (!done)
                     return done;
@@ -150,6 +154,12 @@ Result<void> ReplayStore::checkpoint(const QString& id, const QMap<int, qint64>&
             return c.execute("UPDATE replay SET sent = ?, bytes = ?, repeated = ?, updated_ms = ? WHERE id = ?",
                 {tally.sent, tally.bytes, tally.repeatedMax, QDateTime::currentMSecsSinceEpoch(), id});
         }));
+    }));
+}
+
+Result<void> ReplayStore::setRate(const QString& id, qint64 messagesPerSecond) {
+    return wait(m_database->run<bool>([=](Connection& connection) {
+        return asBool(connection.execute("UPDATE replay SET rate = ? WHERE id = ?", {messagesPerSecond, id}));
     }));
 }
 

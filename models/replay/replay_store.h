@@ -35,6 +35,8 @@ struct StoredReplay {
     QString sourceServers, sourceTopic, targetServers, targetTopic;
     bool keepPartition = false;
     bool transactional = false;
+    qint64 messagesPerSecond =
+        0; ///< The last rate limit. It is 0 for none, and -1 if an earlier version did not record it.
     Tally tally;
     QString detail; ///< why it failed
     QList<Range> ranges;
@@ -56,6 +58,7 @@ public:
 
     Result<void> begin(const Order& order, const QString& request, bool transactional);
     Result<void> checkpoint(const QString& id, const QMap<int, qint64>& positions, const Tally& tally);
+    Result<void> setRate(const QString& id, qint64 messagesPerSecond);
     Result<void> setState(const QString& id, ReplayState state, const QString& detail = {});
     /// Beside the database; held by who works at it.
     [[nodiscard]] QString lockPath(const QString& id) const;

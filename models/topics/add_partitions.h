@@ -6,7 +6,7 @@ namespace models::topics {
 
 struct AddPartitions {
     QString topic;
-    int totalCount = 0; ///< partitions afterwards
+    int totalCount = 0; ///< The number of partitions afterwards.
     SAMSA_CHANGE(AddPartitions);
 };
 

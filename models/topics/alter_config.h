@@ -5,9 +5,12 @@
 
 namespace models::topics {
 
+/// Sets or resets settings of a topic, a group, one broker or all brokers.
 struct AlterConfig {
     client::ConfigResource resource;
     QList<client::ConfigChange> changes;
+    QStringList secrets = {};  ///< The settings whose values are never shown or stored. The plan adds the broker's.
+    bool lacksSecrets = false; ///< It was read from JSON, which omits secret values, so it cannot be planned.
     SAMSA_CHANGE(AlterConfig);
 };
 

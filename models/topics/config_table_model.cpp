@@ -7,6 +7,7 @@
 #include "models/topics/setting_table_model.h"
 
 #include <QCoreApplication>
+#include <algorithm>
 
 namespace models::topics {
 
@@ -65,6 +66,12 @@ QString configMeaning(const QString& name, const QString& value) {
     return {};
 }
 
+QList<ConfigEntry> setFirst(const client::ConfigResource& resource, QList<ConfigEntry> entries) {
+    std::ranges::stable_partition(entries,
+                                  [&resource](const ConfigEntry& entry) { return client::isSetOn(resource, entry); });
+    return entries;
+}
+
 std::optional<QString> configDefault(const ConfigEntry& entry) {
     // Synonyms come nearest first; what is set on the resource itself is the first of them when anything is.
     for (const auto& synonym : entry.synonyms)
@@ -103,7 +110,7 @@ void ConfigTableModel::take() {
     if (m_session == nullptr)
         return;
     const auto snapshot = m_session->configs(m_resource);
-    setRows(snapshot ? snapshot->entries : QList<ConfigEntry>());
+    setRows(snapshot ? setFirst(m_resource, snapshot->entries) : QList<ConfigEntry>());
 }
 
 QHash<int, QByteArray> ConfigTableModel::roleNames() const {

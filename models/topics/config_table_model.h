@@ -35,6 +35,8 @@ private:
 
 /// "604800000" of retention.ms -> "7 days"; "1073741824" of segment.bytes -> "1.1 GB"; "-1" of retention.bytes -> "no limit"; empty = nothing to add.
 QString configMeaning(const QString& name, const QString& value);
+/// Moves the entries that were set on the resource itself to the front, and keeps the order otherwise.
+QList<client::ConfigEntry> setFirst(const client::ConfigResource& resource, QList<client::ConfigEntry> entries);
 /// What would apply if this entry were reset, from its synonyms; none = not known.
 std::optional<QString> configDefault(const client::ConfigEntry& entry);
 

@@ -7,7 +7,7 @@ namespace models::topics {
 
 struct CreateTopic {
     client::NewTopic topic;
-    QString like = {}; ///< a topic whose partition count, replication factor and own settings the plan fills in
+    QString like = {}; ///< The plan takes whatever `topic` leaves open from this existing topic.
     SAMSA_CHANGE(CreateTopic);
 };
 

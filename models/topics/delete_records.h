@@ -5,11 +5,11 @@
 
 namespace models::topics {
 
-/// Planned with its offsets: messages that arrive after the plan was made are kept.
+/// Purges a topic. The plan decides the offsets, so messages that arrive afterwards are kept.
 struct DeleteRecords {
     QString topic;
-    QList<client::DeleteBefore> cuts;    ///< empty: every partition, up to `beforeMs`
-    std::optional<qint64> beforeMs = {}; ///< none: up to the end
+    QList<client::DeleteBefore> cuts;    ///< If this is empty, every partition is purged up to `beforeMs`.
+    std::optional<qint64> beforeMs = {}; ///< Without a time, partitions are purged up to their end.
     SAMSA_CHANGE(DeleteRecords);
 };
 

@@ -183,7 +183,60 @@ QString outOfRange(const QString& name, const table::Setting& setting, const QSt
     return SettingGuideText::tr("That number is too large for Kafka.");
 }
 
+/// Returns "ms" or "B" if the text is a positive duration or size without a unit, and otherwise nothing.
+QString omittedUnit(const QString& name, const QString& typed) {
+    static const QRegularExpression letter(QStringLiteral("\\p{L}"));
+    const auto guide = settingGuide(name);
+    if (typed.contains(letter) || typed.startsWith(u'-') || typed.isEmpty() || wholeNumber(typed) == 0 ||
+        typed == guide.noLimit)
+        return {};
+    if (guide.kind == SettingKind::Size)
+        return QStringLiteral("B");
+    return guide.kind == SettingKind::Duration && guide.unit == 1 ? QStringLiteral("ms") : QString();
+}
+
 } // namespace
+
+std::expected<QString, QString> settingValueWithUnit(const QString& name, const QString& typed, const QLocale& locale) {
+    const QString number = typed.trimmed();
+    const QString unit = omittedUnit(name, number);
+    if (unit.isEmpty())
+        return settingValue(name, typed, locale);
+    return std::unexpected((unit == u"ms" ? SettingGuideText::tr("Add a unit: %1 d, %1 h, %1 min, %1 s or %1 ms.")
+                                          : SettingGuideText::tr("Add a unit: %1 GiB, %1 MiB, %1 KiB or %1 B."))
+                               .arg(number));
+}
+
+QString settingTypedWithUnit(const QString& name, const QString& value) {
+    const QString typed = settingTyped(name, value);
+    const QString unit = omittedUnit(name, typed);
+    return unit.isEmpty() ? typed : typed + u' ' + unit;
+}
+
+QString implausibleValueWarning(const QString& name, const QString& value) {
+    constexpr std::array kSmallest{Amount{"retention.ms", 60'000},     Amount{"segment.ms", 1000},
+                                   Amount{"log.roll.ms", 1000},        Amount{"max.compaction.lag.ms", 1000},
+                                   Amount{"retention.bytes", 100'000}, Amount{"max.message.bytes", 1000},
+                                   Amount{"message.max.bytes", 1000},  Amount{"segment.bytes", 1000}};
+    const qint64 number = wholeNumber(value).value_or(0);
+    for (const auto& [ending, smallest] : kSmallest) {
+        if (number <= 0 || number >= smallest || !name.endsWith(QLatin1String(ending)))
+            continue;
+        return (name.endsWith(u".ms") ? SettingGuideText::tr("%1 will be only %2. A number without a unit is in "
+                                                             "milliseconds; a longer time can be written as 7d or 12h.")
+                                      : SettingGuideText::tr("%1 will be only %2. A number without a unit is in bytes; "
+                                                             "a larger size can be written as 1GiB or 512MiB."))
+            .arg(name, settingShown(name, value));
+    }
+    return {};
+}
+
+bool isSecretSetting(const QString& name) {
+    static const QRegularExpression secret(
+        QStringLiteral(R"((password|secret|secret\.key|jaas\.config|keystore\.key)$)"));
+    const auto* setting = settingOf(name);
+    return setting != nullptr ? setting->type == Type::Password : secret.match(name).hasMatch();
+}
 
 SettingGuide settingGuide(const QString& name) {
     const auto* setting = settingOf(name);

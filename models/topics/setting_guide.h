@@ -29,6 +29,18 @@ SettingGuide settingGuide(const QString& name);
 std::expected<QString, QString> settingValue(const QString& name, const QString& typed,
                                              const QLocale& locale = QLocale());
 
+/// The same for a form, where a duration or a size needs a unit: nobody who types 7 means 7 ms.
+std::expected<QString, QString> settingValueWithUnit(const QString& name, const QString& typed,
+                                                     const QLocale& locale = QLocale());
+/// Like settingTyped(), but settingValueWithUnit() accepts the result: "1500" -> "1500 ms".
+QString settingTypedWithUnit(const QString& name, const QString& value);
+
+/// Returns a warning if the value is so small that its unit was probably misunderstood, and otherwise nothing.
+QString implausibleValueWarning(const QString& name, const QString& value);
+
+/// Whether the name is that of a password or a key. Only the broker knows for sure: see ConfigEntry::sensitive.
+bool isSecretSetting(const QString& name);
+
 /// The other way round, exact: "604800000" -> "7 d", "1610612736" -> "1536 MiB"; what no unit divides stays. settingValue() gives it back.
 QString settingTyped(const QString& name, const QString& value);
 

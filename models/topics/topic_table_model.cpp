@@ -179,11 +179,18 @@ QVariant TopicTableModel::cellOf(const Topic& row, int column, int role) {
 }
 
 PartitionTableModel::PartitionTableModel(ClusterSession* session, QObject* parent)
-    : SnapshotTableModel({{QStringLiteral("partition"), tr("Partition"), true}, {QStringLiteral("leader"), tr("Leader")}, {QStringLiteral("replicas"), tr("Replicas")},
-                             {QStringLiteral("inSync"), tr("In sync")}, {QStringLiteral("first"), tr("First offset"), true}, {QStringLiteral("next"), tr("Next offset"), true},
-                             {QStringLiteral("messages"), tr("Messages"), true}, {QStringLiteral("bytes"), tr("Size"), true}, {QStringLiteral("state"), tr("State")}},
-          parent),
-      m_session(session) {
+    : SnapshotTableModel(
+          {{QStringLiteral("partition"), tr("Partition"), true},
+           {QStringLiteral("leader"), tr("Leader")},
+           {QStringLiteral("replicas"), tr("Replicas")},
+           {QStringLiteral("inSync"), tr("In sync")},
+           {QStringLiteral("first"), tr("First offset"), true},
+           {QStringLiteral("next"), tr("Next offset"), true},
+           {QStringLiteral("messages"), tr("Messages"), true, tr("Estimated from offsets; too high after compaction")},
+           {QStringLiteral("bytes"), tr("Size"), true},
+           {QStringLiteral("state"), tr("State")}},
+          parent)
+    , m_session(session) {
     setCellFunction(cellOf);
     if (session != nullptr)
         connect(session, &ClusterSession::topicsChanged, this, [this] { take(); });
@@ -196,6 +203,12 @@ void PartitionTableModel::setTopic(const QString& topic) {
 
 void PartitionTableModel::take() {
     const Topic* topic = m_session != nullptr && m_session->topics() ? m_session->topics()->find(m_topic) : nullptr;
+    const CellFunction compactedCellOf = [](const Partition& row, int column, int role) -> QVariant {
+        if (column == MessagesColumn && role == Qt::DisplayRole && !row.leaderSilent && row.messages() > 0)
+            return qualifiedShort(format::count(row.messages()), Certainty::atMost({}));
+        return cellOf(row, column, role);
+    };
+    setCellFunction(topic != nullptr && topic->retention && compacts(*topic->retention) ? compactedCellOf : cellOf);
     setRows(topic == nullptr ? QList<Partition>() : topic->partitions);
 }
 

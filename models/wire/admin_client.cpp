@@ -154,8 +154,9 @@ AdminClient::Private::leadersOf(const QList<TopicPartition>& partitions) {
 }
 
 template <class Ask>
-Result<QList<OffsetResult>> AdminClient::Private::ofLeaders(const QList<TopicPartition>& partitions, Ask ask) {
-    const auto until = std::chrono::steady_clock::now() + RequestRouter::kTimeout;
+Result<QList<OffsetResult>> AdminClient::Private::ofLeaders(const QList<TopicPartition>& partitions, Ask ask,
+                                                            std::chrono::seconds retryFor) {
+    const auto until = std::chrono::steady_clock::now() + retryFor;
     QHash<TopicPartition, OffsetResult> known;
     QList<TopicPartition> open = partitions;
     for (int attempt = 0;; ++attempt) {
@@ -188,26 +189,37 @@ Result<QList<OffsetResult>> AdminClient::Private::ofLeaders(const QList<TopicPar
 }
 
 Result<QList<OffsetResult>> AdminClient::offsets(const QList<client::OffsetQuery>& queries, bool committed) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return d->library->listOffsets(queries, committed).result();
+    return d->offsets(queries, committed, RequestRouter::kTimeout);
+}
+
+Result<QList<OffsetResult>> AdminClient::offsetsQuickly(const QList<client::OffsetQuery>& queries) {
+    // The leaders of a topic that was just created need a moment.
+    return d->offsets(queries, false, std::chrono::seconds(2));
+}
+
+Result<QList<OffsetResult>> AdminClient::Private::offsets(const QList<client::OffsetQuery>& queries, bool ofCommitted,
+                                                          std::chrono::seconds retryFor) {
+    if (unusable)
+        return std::unexpected(*unusable);
+    if (library)
+        return library->listOffsets(queries, ofCommitted).result();
     QHash<TopicPartition, client::OffsetQuery> byPartition;
     QList<TopicPartition> partitions;
     for (const auto& query : queries) {
         byPartition.insert(query.partition, query);
         partitions.append(query.partition);
     }
-    return d->ofLeaders(partitions, [&](const Address& leader, const QList<TopicPartition>& some) {
+    const auto ask = [&](const Address& leader, const QList<TopicPartition>& some) {
         QList<client::OffsetQuery> asked;
         for (const auto& partition : some)
             asked.append(byPartition[partition]);
         using Response = protocol::ListOffsetsResponse;
         return answered<Response>(
-            *d->router.runtime(), leader, offsetsRequest(asked, RequestRouter::kWaitTimeout, committed),
+            *router.runtime(), leader, offsetsRequest(asked, RequestRouter::kWaitTimeout, ofCommitted),
             QStringLiteral("list offsets"), RequestRouter::kWaitTimeout, offsetsVersions(asked),
             [](const Response& answer) -> Result<QList<OffsetResult>> { return offsetsIn(answer); });
-    });
+    };
+    return ofLeaders(partitions, ask, retryFor);
 }
 
 Result<void> AdminClient::createTopic(const ApprovedPlan& plan, const client::NewTopic& topic) {

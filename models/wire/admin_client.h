@@ -5,7 +5,8 @@
 //     wire::AdminClient admin(config);                     // reads certificates; connects with the first call
 //     const auto metadata = admin.metadata();
 //
-// Blocking, for worker threads; several may call at once. cancel() may come from any.
+// Blocking, for worker threads; several may call at once. cancel() may come from any. The methods are virtual
+// so that tests can replace them.
 
 #include "models/base/error.h"
 #include "models/client/approved_plan.h"
@@ -28,53 +29,56 @@ class AdminClient {
 public:
     /// `library`: a handle that is open already, for where it is needed; null: one of its own.
     explicit AdminClient(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library = {});
-    ~AdminClient();
+    virtual ~AdminClient();
     AdminClient(const AdminClient&) = delete;
     AdminClient& operator=(const AdminClient&) = delete;
 
     // ---- asking
     // -------------------------------------------------------------------------------------------------------------
     /// All topics, and the cluster's id.
-    Result<client::ClusterMetadata> metadata();
+    virtual Result<client::ClusterMetadata> metadata();
     /// By name. A broker's own settings are known to itself alone.
-    Result<QList<client::ConfigEntry>> configs(const client::ConfigResource& resource);
+    virtual Result<QList<client::ConfigEntry>> configs(const client::ConfigResource& resource);
     /// `committed`: the end is that of committed messages, before the first transaction that is open.
-    Result<QList<client::OffsetResult>> offsets(const QList<client::OffsetQuery>& queries, bool committed = false);
+    virtual Result<QList<client::OffsetResult>> offsets(const QList<client::OffsetQuery>& queries,
+                                                        bool committed = false);
+    /// Like offsets(), but for figures that may stay unknown: it does not wait for an election or a broker's return.
+    virtual Result<QList<client::OffsetResult>> offsetsQuickly(const QList<client::OffsetQuery>& queries);
     /// Consumer groups, by id; those of a broker that does not answer are missing.
-    Result<QList<client::GroupListing>> groups();
+    virtual Result<QList<client::GroupListing>> groups();
     /// A group that is not there is described as "Dead".
-    Result<client::GroupDescription> group(const QString& id);
-    Result<QList<client::CommittedOffset>> committed(const QString& group);
+    virtual Result<client::GroupDescription> group(const QString& id);
+    virtual Result<QList<client::CommittedOffset>> committed(const QString& group);
     /// The same of these partitions, after the end of transactions that commit offsets for them. Named, because Kafka
     /// before 4.0 waits for no transaction of a partition that has no offset yet when it is asked for all.
-    Result<QList<client::CommittedOffset>> stableCommitted(const QString& group,
-                                                           const QList<client::TopicPartition>& partitions);
+    virtual Result<QList<client::CommittedOffset>> stableCommitted(const QString& group,
+                                                                   const QList<client::TopicPartition>& partitions);
     /// The requests that a broker answers, by Kafka's numbers.
-    Result<QSet<int>> requests();
+    virtual Result<QSet<int>> requests();
 
     // ---- changing: each needs the plan that models/changes approved. TimedOut: it may have been done
     // -------------------------------------------
-    Result<void> createTopic(const client::ApprovedPlan& plan, const client::NewTopic& topic);
-    Result<void> deleteTopic(const client::ApprovedPlan& plan, const QString& topic);
-    Result<void> createPartitions(const client::ApprovedPlan& plan, const QString& topic, int totalCount);
-    Result<void> alterConfigs(const client::ApprovedPlan& plan, const client::ConfigResource& resource,
-                              const QList<client::ConfigChange>& changes);
+    virtual Result<void> createTopic(const client::ApprovedPlan& plan, const client::NewTopic& topic);
+    virtual Result<void> deleteTopic(const client::ApprovedPlan& plan, const QString& topic);
+    virtual Result<void> createPartitions(const client::ApprovedPlan& plan, const QString& topic, int totalCount);
+    virtual Result<void> alterConfigs(const client::ApprovedPlan& plan, const client::ConfigResource& resource,
+                                      const QList<client::ConfigChange>& changes);
     /// Answers the new first offset of each partition.
-    Result<QList<client::OffsetResult>> deleteRecords(const client::ApprovedPlan& plan,
-                                                      const QList<client::DeleteBefore>& cuts);
-    Result<void> deleteGroup(const client::ApprovedPlan& plan, const QString& group);
+    virtual Result<QList<client::OffsetResult>> deleteRecords(const client::ApprovedPlan& plan,
+                                                              const QList<client::DeleteBefore>& cuts);
+    virtual Result<void> deleteGroup(const client::ApprovedPlan& plan, const QString& group);
     /// With their leader epochs and metadata; a group that is not there is made. Each partition answers for itself.
-    Result<QList<client::CommittedOffset>> commitOffsets(const client::ApprovedPlan& plan, const QString& group,
-                                                         const QList<client::CommittedOffset>& offsets);
-    Result<QList<client::CommittedOffset>> deleteOffsets(const client::ApprovedPlan& plan, const QString& group,
-                                                         const QList<client::CommittedOffset>& offsets);
+    virtual Result<QList<client::CommittedOffset>> commitOffsets(const client::ApprovedPlan& plan, const QString& group,
+                                                                 const QList<client::CommittedOffset>& offsets);
+    virtual Result<QList<client::CommittedOffset>> deleteOffsets(const client::ApprovedPlan& plan, const QString& group,
+                                                                 const QList<client::CommittedOffset>& offsets);
 
     /// Users and ACLs, over the same connections.
-    [[nodiscard]] AccessClient& access();
+    [[nodiscard]] virtual AccessClient& access();
     /// Replicas, quotas and transactions, over the same connections.
-    [[nodiscard]] MaintenanceClient& maintenance();
+    [[nodiscard]] virtual MaintenanceClient& maintenance();
     /// Ends what waits now, and lets every later call fail; any thread.
-    void cancel();
+    virtual void cancel();
 
 private:
     struct Private;

@@ -91,7 +91,10 @@ struct AdminClient::Private {
     /// Asks the leaders, and again those partitions whose error passes. `ask` starts a request for some of them;
     /// `Answers` are of OffsetResult.
     template <class Ask>
-    Result<QList<client::OffsetResult>> ofLeaders(const QList<client::TopicPartition>& partitions, Ask ask);
+    Result<QList<client::OffsetResult>> ofLeaders(const QList<client::TopicPartition>& partitions, Ask ask,
+                                                  std::chrono::seconds retryFor = RequestRouter::kTimeout);
+    Result<QList<client::OffsetResult>> offsets(const QList<client::OffsetQuery>& queries, bool ofCommitted,
+                                                std::chrono::seconds retryFor);
 
     template <class Response, class Request, class CodeOf>
     Result<Response> ofController(const Request& request, const QString& what, Versions allowed, CodeOf codeOf) {

@@ -67,7 +67,7 @@ void openSettingDialog(QWidget* near, const SettingFacts& facts, std::function<v
         return;
     }
     const QString shown = facts.sensitive ? QString() : facts.requested.isEmpty() ? facts.value : facts.requested;
-    const QString typed = models::topics::settingTyped(facts.name, shown);
+    const QString typed = models::topics::settingTypedWithUnit(facts.name, shown);
     QWidget* field = nullptr;
     std::function<QString()> wanted;
     auto* judged = new widgets::PlainLabel({}, dialog, theme::Face::Small, theme::Ink::Secondary);
@@ -108,16 +108,18 @@ void openSettingDialog(QWidget* near, const SettingFacts& facts, std::function<v
             done(std::nullopt);
         });
     }
-    auto* plan = dialog->addChoice(facts.doText.isEmpty() ? Text::tr("Show the plan") : facts.doText, theme::ButtonKind::Primary, [dialog, wanted, done, name = facts.name] {
-        const auto value = models::topics::settingValue(name, wanted());
-        if (!value)
-            return;
-        dialog->dismiss();
-        done(*value);
-    });
+    auto* plan = dialog->addChoice(facts.doText.isEmpty() ? Text::tr("Show the plan") : facts.doText,
+                                   theme::ButtonKind::Primary, [dialog, wanted, done, name = facts.name] {
+                                       const auto value = models::topics::settingValueWithUnit(name, wanted());
+                                       if (!value)
+                                           return;
+                                       dialog->dismiss();
+                                       done(*value);
+                                   });
     const bool canBeSame = !facts.requested.isEmpty(); // the present value again drops what was chosen before
-    const auto judge = [judged, plan, wanted, line, canBeSame, name = facts.name, value = facts.value, secret = facts.sensitive] {
-        const auto next = models::topics::settingValue(name, wanted());
+    const auto judge = [judged, plan, wanted, line, canBeSame, name = facts.name, value = facts.value,
+                        secret = facts.sensitive] {
+        const auto next = models::topics::settingValueWithUnit(name, wanted());
         const bool same = next && !secret && *next == value;
         plan->setEnabled(next && (!same || canBeSame));
         if (line != nullptr)

@@ -91,7 +91,7 @@ SettingsEditor::SettingsEditor(shell::PageContext& context, models::changes::Cha
     setLayout(row);
 
     connect(service, &models::changes::ChangeService::applied, this, [this](const models::operations::Plan& plan) {
-        if (std::holds_alternative<models::topics::AlterConfig>(plan.change))
+        if (plan.change.as<models::topics::AlterConfig>() != nullptr)
             emit applied();
     });
     m_planTimer->setSingleShot(true);
@@ -236,16 +236,23 @@ void SettingsEditor::showPlan() {
     } else {
         for (const auto& line : m_plan->lines.mid(0, kLinesShown)) {
             say(QStringLiteral("\u2212 %1 = %2").arg(line.what, line.before), theme::Face::Mono, theme::Ink::Bad);
-            say(QStringLiteral("+ %1 = %2").arg(line.what, line.after), theme::Face::Mono, theme::Ink::Good);
+            say(QStringLiteral("+ %1 = %2").arg(line.what, line.after), theme::Face::Mono,
+                m_plan->losses.isEmpty() ? theme::Ink::Good : theme::Ink::Primary);
+            if (!line.note.isEmpty())
+                say(line.note, theme::Face::Small, theme::Ink::Secondary);
         }
+        for (const auto& text : m_plan->losses)
+            say(text, theme::Face::Text, theme::Ink::Bad);
         for (const auto& text : m_plan->consequences + m_consequences)
             say(text, theme::Face::Text, theme::Ink::Primary);
         for (const auto& text : m_plan->warnings)
             say(text, theme::Face::Text, theme::Ink::Warn);
         say(m_plan->undoText, theme::Face::Text, theme::Ink::Secondary);
-        if (!m_plan->command.isEmpty())
-            m_planLines->addWidget(new widgets::CommandBox(m_plan->command, m_planBody));
-        say(tr("Recorded in the audit log with the previous values."), theme::Face::Small, theme::Ink::Secondary);
+        for (const auto& command : {m_plan->samsaCommand, m_plan->command})
+            if (!command.isEmpty())
+                m_planLines->addWidget(new widgets::CommandBox(command, m_planBody));
+        say(tr("Will be recorded in the audit log with the previous values."), theme::Face::Small,
+            theme::Ink::Secondary);
         auto* row = new QWidget(m_planBody);
         auto* across = new QHBoxLayout(row);
         across->setContentsMargins({});

@@ -5,6 +5,7 @@
 #include "models/client/registry_settings.h"
 #include "models/replay/edits.h"
 #include "models/replay/replay_messages.h"
+#include "ui/changes/plan_view.h"
 #include "ui/replay/edits_panel.h"
 #include "ui/replay/file_preview.h"
 #include "ui/shell/error_text.h"
@@ -459,9 +460,12 @@ void ReplayPanel::requestPlan(bool withoutTransactions) {
     m_progress->setInk(theme::Ink::Secondary);
     m_progress->setText(what() == File ? tr("Checking the file…") : tr("Checking both clusters…"));
     check();
+    models::replay::ReplayMessages change{order, m_replayContext};
+    for (const auto& from : std::as_const(m_endpoints))
+        if (from.key == m_sourceKey && what() != File)
+            change.source = from.changes->target().info();
     to->changes->plan(
-        models::replay::ReplayMessages{order, m_replayContext}, this,
-        [this, service = QPointer(to->changes)](models::Result<models::operations::Plan> plan) {
+        change, this, [this, service = QPointer(to->changes)](models::Result<models::operations::Plan> plan) {
             m_planning = false;
             m_progress->setText({});
             check();
@@ -479,28 +483,14 @@ void ReplayPanel::requestPlan(bool withoutTransactions) {
             }
             offerPlain(m_replayContext->prepared && m_replayContext->prepared->transactional &&
                        !m_replayContext->prepared->earlier && m_replayContext->prepared->target.transactionsMustWait());
-            widgets::PlanText text;
-            text.title = plan->title;
-            text.target = service ? service->clusterName() : plan->target; // where, not what: the title says what
-            for (const auto& line : plan->lines)
-                text.lines.append({line.what, line.before, line.after});
-            text.consequences = plan->consequences;
-            text.warnings = plan->warnings;
-            text.command = plan->command;
-            text.undo = plan->undoText;
-            text.typeToConfirm = plan->typeToConfirm;
-            text.doText = plan->action;
-            if (service)
-                text.showLog = [this, key = service->clusterKey()] {
-                    m_context.go({key, QStringLiteral("audit"), {}, {}});
-                };
-            auto* dialog = new widgets::PlanDialog(text, this);
+            if (!service)
+                return;
+            auto* dialog = changes::openPlan(*plan, service, m_context, this);
             connect(dialog, &widgets::PlanDialog::approved, this, [this, service, plan = *plan, dialog] {
                 dialog->dismiss();
                 if (service)
                     begin(service, plan);
             });
-            dialog->open();
         });
 }
 
@@ -553,7 +543,8 @@ void ReplayPanel::begin(models::changes::ChangeService* service, const models::o
                 sentences << tr("None is missing, none was sent twice.");
             m_progress->setInk(report.finished ? theme::Ink::Good : theme::Ink::Secondary);
             m_progress->setText((sentences + report.notes).join(QLatin1Char(' ')));
-            m_context.notify({tr("%1: %2").arg(plan.title, outcome->verified), report.finished ? theme::Tone::Good : theme::Tone::Neutral});
+            m_context.notify({tr("%1: %2").arg(report.finished ? plan.doneText : plan.title, outcome->verified),
+                              report.finished ? theme::Tone::Good : theme::Tone::Neutral});
         }
         check();
     });

@@ -1,7 +1,7 @@
 #include "ui/replay/send_page.h"
 
-#include "models/base/background.h"
 #include "models/base/format.h"
+#include "models/base/task.h"
 #include "models/changes/change_service.h"
 #include "models/deadletters/dead_letter.h"
 #include "models/messages/comparison.h"
@@ -24,7 +24,6 @@
 #include <QJsonDocument>
 #include <QPromise>
 #include <QScrollArea>
-#include <QThreadPool>
 #include <QTimer>
 
 namespace ui::replay {
@@ -291,9 +290,8 @@ void SendPage::showLoaded(const LoadedMessage& loaded, quint64 number) {
         }
     });
     // Its schema may have to be fetched.
-    QThreadPool::globalInstance()->start([promise, loaded, key = m_decoding->decoder(true),
-                                          value = m_decoding->decoder(false), config = m_session->config().client,
-                                          database = m_database] {
+    models::task::start([promise, loaded, key = m_decoding->decoder(true), value = m_decoding->decoder(false),
+                         config = m_session->config().client, database = m_database] {
         const auto& record = loaded.record;
         Opened opened{editableOf(record, true, *key), nullptr, {}};
         opened.value = editableOf(record, false, *value, &opened.why);
@@ -321,7 +319,7 @@ void SendPage::showChanges() {
     now.value = message.value;
     now.headers = message.headers;
     const models::messages::Decoders decoders{m_decoding->decoder(true), m_decoding->decoder(false)};
-    models::inBackground<models::messages::Comparison>(
+    models::task::run(
         this,
         [was = m_loaded->record, now, decoders] { return models::messages::compare(was, now, decoders, decoders); },
         [this, number = m_request](const models::messages::Comparison& comparison) {
@@ -352,6 +350,11 @@ void SendPage::send() {
                               .arg(m_loaded->topic, QString::number(m_loaded->fromPartition),
                                    models::format::count(m_loaded->record.offset));
         message.sentBefore = m_loaded->sentBack;
+        message.original = std::make_shared<const models::replay::EditedOriginal>(
+            models::replay::EditedOriginal{m_loaded->topic,
+                                           m_loaded->fromPartition,
+                                           m_loaded->record,
+                                           {m_decoding->decoder(true), m_decoding->decoder(false)}});
     }
     m_flow->start(
         message, false, [this, loaded = m_loaded, config = m_session->config().client, database = m_database] {
@@ -364,7 +367,7 @@ void SendPage::send() {
                 m_note->setText(tr("Sent back. Sending it again creates a duplicate."));
             }
             // Marked among the dead letters, also after a restart.
-            QThreadPool::globalInstance()->start([loaded, config, database] {
+            models::task::start([loaded, config, database] {
                 models::replay::ReplayStore store(database);
                 (void)models::replay::noteSentBack(store, config, loaded->topic, loaded->fromPartition,
                                                    loaded->record.offset);

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/changes/change_service.h"
 #include "models/compaction/forecast_table_model.h"
+#include "models/compaction/survey_estimator.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
 #include "ui/changes/settings_editor.h"
@@ -38,6 +39,7 @@ constexpr int kRowsAtLeast = 2 * theme::kFieldHeight - 8, kStateAtLeast = 204;
 constexpr int kRoomForLines = 640;
 
 constexpr qint64 kAutoMeasureBytesMax = 256LL << 20; ///< larger topics are read only when somebody wants it
+constexpr qint64 kMeasureAgainMs = 5000;
 constexpr int kBarSteps = 1000;
 constexpr theme::Tone kTones[] = {theme::Tone::Good, theme::Tone::Warn, theme::Tone::Bad, theme::Tone::Neutral, theme::Tone::Info};
 constexpr int kRemovable = 2;
@@ -121,6 +123,8 @@ CompactionPage::CompactionPage(shell::PageContext& context, ClusterSession* sess
     connect(session, &ClusterSession::topicsChanged, this, [this] {
         if (m_wanted)
             measureIfSmall();
+        else
+            followTopic();
         if (isVisible() && !m_place.name.isEmpty())
             (void)m_session->configs(m_editor->model()->resource()); // asks again when they are old
         refresh();
@@ -167,7 +171,11 @@ QWidget* CompactionPage::makePicture() {
     m_table = new widgets::TableView(m_card);
     m_table->setSource(m_model);
     m_table->setAccessibleName(tr("What compaction removes, by partition"));
-    m_table->setInitialWidths({{QStringLiteral("partition"), 110}, {QStringLiteral("dirty"), 80}, {QStringLiteral("goes"), 120}, {QStringLiteral("when"), 140}}, QStringLiteral("parts"));
+    m_table->setInitialWidths({{QStringLiteral("partition"), 110},
+                               {QStringLiteral("dirty"), 80},
+                               {QStringLiteral("goes"), 210},
+                               {QStringLiteral("when"), 140}},
+                              QStringLiteral("parts"));
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
         if (index.column() == ForecastTableModel::PartsColumn) {
@@ -301,10 +309,29 @@ void CompactionPage::measureIfSmall() {
         measure();
 }
 
+/// Keeps the picture true while the page is open: times count down, and a topic that shrank is analyzed again.
+void CompactionPage::followTopic() {
+    const auto survey = m_analysis->survey();
+    const qint64 bytes = topicBytes();
+    if (!survey || bytes < 0)
+        return;
+    m_outdated = m_outdated || bytes < m_lastBytes;
+    m_lastBytes = bytes;
+    if (!isVisible() || m_analysis->state() != CompactionAnalysis::State::Ready)
+        return;
+    const bool mayReadAgain =
+        bytes <= kAutoMeasureBytesMax && QDateTime::currentMSecsSinceEpoch() - survey->takenMs >= kMeasureAgainMs;
+    if (m_outdated && mayReadAgain)
+        measure();
+    else
+        ask();
+}
+
 void CompactionPage::measure() {
     if (m_place.name.isEmpty() || m_session->handle() == nullptr)
         return;
-    m_wanted = false;
+    m_wanted = m_outdated = false;
+    m_lastBytes = topicBytes();
     models::compaction::SurveyOptions options;
     if (m_tools.logDirectories)
         options.local.ofBroker = m_tools.logDirectories();
@@ -420,7 +447,10 @@ void CompactionPage::showForecast() {
     if (!m_analysis->survey())
         return;
     m_freed.value->setText(bytesText(forecast.removableBytes));
-    m_freed.note->setText(tr("of %1").arg(bytesText(forecast.bytes)));
+    m_freed.note->setText(
+        forecast.eventualBytes - forecast.removableBytes >= 1
+            ? tr("of %1; %2 once segments roll").arg(bytesText(forecast.bytes), bytesText(forecast.eventualBytes))
+            : tr("of %1").arg(bytesText(forecast.bytes)));
     m_keys.value->setText(format::count(static_cast<qint64>(forecast.repeatedKeys + 0.5)));
     m_keys.note->setText(tr("of %1").arg(format::count(static_cast<qint64>(forecast.keys + 0.5))));
     m_tombstones.value->setText(format::count(forecast.tombstones));
@@ -428,8 +458,10 @@ void CompactionPage::showForecast() {
                                                        : QString());
     m_next.title->setText(m_editor->pendingEditCount() > 0 ? tr("Next cleaning without the changes")
                                                            : tr("Next cleaning"));
-    m_next.value->setText(models::compaction::whenText(now.when, now.inMs));
+    m_next.value->setText(m_outdated ? tr("unknown") : models::compaction::whenText(now.when, now.inMs));
     QStringList caveats;
+    if (m_outdated)
+        caveats << tr("Messages have been removed since this analysis, so it is out of date.");
     caveats
         << (m_analysis->survey()->fromFiles
                 ? tr("Segments and the clean part are read from the brokers' files; ")
@@ -451,7 +483,7 @@ QStringList CompactionPage::consequences() const {
     QStringList sentences;
     if (!m_analysis->survey() || m_editor->pendingEditCount() == 0)
         return sentences;
-    const auto &before = m_analysis->asItIs(), &after = m_analysis->forecast();
+    const auto& after = m_analysis->forecast();
     QStringList atOnce;
     for (const auto& one : after.partitions)
         if (one.when == When::Now && one.removableBytes >= 1)
@@ -461,23 +493,15 @@ QStringList CompactionPage::consequences() const {
                          .arg(atOnce.join(QStringLiteral(", ")));
     else if (!atOnce.isEmpty())
         sentences << tr("%n partition(s) will be cleaned immediately.", nullptr, static_cast<int>(atOnce.size()));
-    if (after.removableBytes - before.removableBytes >= 1)
-        sentences << tr("Deletes %1 more than the current settings.")
-                         .arg(bytesText(after.removableBytes - before.removableBytes));
-    else if (before.removableBytes - after.removableBytes >= 1)
-        sentences << tr("Keeps %1 that the current settings would delete.")
-                         .arg(bytesText(before.removableBytes - after.removableBytes));
-    else
-        sentences << tr("Removes the same messages as the current settings.");
-    qint64 keyless = 0;
-    for (const auto& one : m_analysis->survey()->partitions)
-        keyless += one.keyless;
-    const bool compactsNow = CompactionSettings::of(m_editor->model()->values(false)).compacts;
-    if (keyless > 0 && !compactsNow && CompactionSettings::of(m_editor->model()->values(true)).compacts)
-        sentences << tr("%1 message(s) without a key. A compacted topic rejects such messages, and the cleaner removes "
-                        "existing ones.",
-                        nullptr, widgets::many(keyless))
-                         .arg(format::count(keyless));
+    // The plan makes the same comparison, but reads only the beginning of a large topic.
+    if (m_analysis->survey()->bytesRead > models::compaction::kPlanBytesMax) {
+        const auto* model = m_editor->model();
+        const auto whole = models::compaction::compareCompaction(
+            *m_analysis->survey(), CompactionSettings::of(model->values(false)),
+            CompactionSettings::of(model->values(true)), QDateTime::currentMSecsSinceEpoch());
+        if (const auto all = whole.losses + whole.consequences; !all.isEmpty())
+            sentences << tr("From the analysis of the whole topic: %1").arg(all.join(u' '));
+    }
     return sentences;
 }
 
@@ -489,7 +513,7 @@ shell::PageHeader CompactionPage::header() const {
     const auto settings = CompactionSettings::of(m_editor->model()->values(false));
     if (m_editor->model()->rowCount() > 0)
         header.pills.append(settings.compacts && settings.deletes
-                                ? shell::Pill{tr("compacted and deleted"), theme::Tone::Accent}
+                                ? shell::Pill{tr("compact, delete"), theme::Tone::Accent}
                             : settings.compacts ? shell::Pill{tr("compacted"), theme::Tone::Accent}
                                                 : shell::Pill{tr("deleted by age or size")});
     if (m_editor->pendingEditCount() > 0)

@@ -57,6 +57,7 @@ private:
     void makeActions();
     void measure();
     void measureIfSmall();
+    void followTopic();
     void takeConfigs();
     void ask();
     void refresh();
@@ -90,6 +91,8 @@ private:
     shell::Action* m_discard = nullptr;
     shell::Action* m_apply = nullptr;
     shell::Location m_place;
+    qint64 m_lastBytes = -1; ///< The topic's size at the last look.
+    bool m_outdated = false; ///< The topic has shrunk since it was analyzed.
     bool m_wanted = false; ///< to be measured as soon as it is known how large it is
 };
 

@@ -100,7 +100,7 @@ void askForSetting(const QStringList& topics, changes::ChangeFlow* flow, QWidget
         if (change.name.isEmpty())
             return ChangeForm::wrong(FormText::tr("Enter the name of a setting."));
         if (!value->text().trimmed().isEmpty()) {
-            const auto parsed = models::topics::settingValue(change.name, value->text());
+            const auto parsed = models::topics::settingValueWithUnit(change.name, value->text());
             if (!parsed)
                 return ChangeForm::wrong(parsed.error());
             change = {ConfigChange::Op::Set, change.name, *parsed};

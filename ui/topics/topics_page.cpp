@@ -1,6 +1,7 @@
 #include "ui/topics/topics_page.h"
 
 #include "models/base/format.h"
+#include "models/base/task.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/change_service.h"
 #include "models/maintenance/move_partitions.h"
@@ -362,7 +363,7 @@ void TopicsPage::refreshPrefixes() {
     const bool shown = m_grouped->isChecked() && topics && !m_place.view.contains(u"only"_s);
     m_prefixCard->setVisible(shown);
     if (shown)
-        models::inBackground<models::PlainTable>(
+        models::task::run(
             this,
             [topics, internalToo = m_internal->isChecked()] {
                 return models::topics::prefixTable(topics->topics, internalToo);
@@ -596,7 +597,8 @@ void TopicsPage::createTopic() {
             facts.taken.insert(topic.name);
     auto* dialog = new CreateTopicDialog(facts, this);
     connect(dialog, &CreateTopicDialog::requested, this, [this](const models::client::NewTopic& topic) {
-        m_flow->start(models::topics::CreateTopic{topic}, false, [this, name = topic.name] { m_table->selectKey(name); });
+        m_flow->start(models::topics::CreateTopic{topic}, false,
+                      [this, name = topic.name] { m_table->selectKey(name); });
     });
     dialog->open();
 }

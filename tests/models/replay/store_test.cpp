@@ -1,5 +1,6 @@
 // Replays in the database: begun, checkpointed, found again by what was asked for.
 #include "models/replay/replay_history.h"
+#include "models/replay/resume.h"
 #include "tests/support/test_registry.h"
 
 #include <QLockFile>
@@ -11,6 +12,27 @@ using namespace models::replay;
 class ReplayStoreTest : public QObject {
     Q_OBJECT
 private slots:
+    void aReplayOfAnEarlierVersionHasNoRecordedRate() {
+        const QTemporaryDir directory;
+        const QString path = directory.filePath(QStringLiteral("samsa.db"));
+        auto earlier = models::store::migrations();
+        earlier.removeIf([](const auto& migration) { return migration.version > 9; });
+        const auto insert = [](models::store::Connection& connection) -> models::Result<bool> {
+            TRY(connection.execute(
+                "INSERT INTO replay VALUES('r-1','asked',1,2,'running','a:1','from','b:1','to',0,1,7,700,0,'')", {}));
+            return true;
+        };
+        QVERIFY(models::store::Database::open(path, earlier).value()->run<bool>(insert).result());
+
+        ReplayStore store(models::store::Database::open(path).value());
+        const auto found = store.find(QStringLiteral("r-1")).value().value();
+        QCOMPARE(found.tally.sent, 7);
+        QCOMPARE(found.messagesPerSecond, -1);
+        QCOMPARE(orderToResume(found).messagesPerSecond, 0);
+        QVERIFY(store.setRate(found.id, 500));
+        QCOMPARE(orderToResume(store.find(found.id).value().value()).messagesPerSecond, 500);
+    }
+
     void goesOnWhereItWas() {
         QTemporaryDir directory;
         const QString path = directory.filePath(QStringLiteral("samsa.db"));

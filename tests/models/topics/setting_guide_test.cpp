@@ -8,6 +8,21 @@ using namespace models::topics;
 class SettingGuideTest : public QObject {
     Q_OBJECT
 private slots:
+    void aFormAsksForAUnit() {
+        using namespace models::topics;
+        const QString time = QStringLiteral("retention.ms");
+        QVERIFY(settingValueWithUnit(time, QStringLiteral("7")).error().contains(u"7 d"));
+        QVERIFY(settingValueWithUnit(QStringLiteral("retention.bytes"), QStringLiteral("100"))
+                    .error()
+                    .contains(u"100 GiB"));
+        QCOMPARE(settingValueWithUnit(QStringLiteral("min.insync.replicas"), QStringLiteral("2")).value(),
+                 QStringLiteral("2"));
+        for (const char* text : {"7", "1500", "604800000", "0", "-1"}) {
+            const QString value = QLatin1String(text);
+            QCOMPARE(settingValueWithUnit(time, settingTypedWithUnit(time, value)).value(), value);
+        }
+    }
+
     void understandsUnits_data() {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("typed");

@@ -5,8 +5,11 @@
 #include "models/registry/subject_client.h"
 #include "models/replay/produce_message.h"
 #include "models/replay/replay_messages.h"
+#include "models/replay/resume.h"
 #include "models/store/database.h"
 #include "models/wire/topic_scan.h"
+#include "models/workbench/session_target.h"
+#include "tests/support/operation_rig.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
 
@@ -17,7 +20,14 @@
 
 using namespace models;
 using namespace models::changes;
+using operations::Plan;
+using replay::ProduceMessage;
+using replay::ReplayMessages;
 using namespace Qt::StringLiterals;
+
+namespace models::replay {
+void registerOperations(operations::Registry& registry);
+}
 
 namespace {
 
@@ -33,7 +43,7 @@ class SendTest : public QObject {
     rd_kafka_t* m_host = nullptr;
     rd_kafka_mock_cluster_t* m_cluster = nullptr;
     std::shared_ptr<client::ClusterHandle> m_handle;
-    std::unique_ptr<audit::AuditLog> m_audit;
+    std::unique_ptr<tests::OperationRig> m_rig;
     std::unique_ptr<ChangeService> m_service;
 
     /// "partition 3, offset 0", or the error.
@@ -59,16 +69,13 @@ private slots:
         rd_kafka_mock_topic_create(m_cluster, "orders", kPartitions, 1);
         m_handle = client::ClusterHandle::open({QString::fromUtf8(rd_kafka_mock_cluster_bootstraps(m_cluster)), {}, {}})
                        .value();
-        m_audit = std::make_unique<audit::AuditLog>(store::Database::open(m_home.filePath(u"t.db"_qs)).value());
-        Target target;
-        target.key = target.name = u"mock"_qs;
-        target.readOnly = [] { return false; };
-        target.operations = [operations = operationsOver(m_handle)] { return operations; };
-        m_service = std::make_unique<ChangeService>(target, m_audit.get());
+        m_rig = std::make_unique<tests::OperationRig>(m_handle->config());
+        replay::registerOperations(m_rig->registry);
+        m_service = std::make_unique<ChangeService>(m_rig->target(), m_rig->audit.get());
     }
     void cleanupTestCase() {
         m_service.reset();
-        m_audit.reset();
+        m_rig.reset();
         m_handle->close();
         m_handle.reset();
         QVERIFY(client::waitForDestroyed(std::chrono::seconds(20)));
@@ -156,7 +163,7 @@ private slots:
         change.order.sourceTopic = u"orders"_qs;
         change.order.targetTopic = u"copy"_qs;
         change.order.withoutTransactions = true;
-        change.desk =
+        change.progress =
             std::make_shared<replay::ReplayContext>(store::Database::open(m_home.filePath(u"replays.db"_qs)).value());
         std::optional<Result<Applied>> outcome;
         m_service->plan(change, this, [&](const Result<Plan>& plan) {
@@ -185,6 +192,64 @@ private slots:
         QCOMPARE(seen.codecs, QSet<int>{0});
     }
 
+    void theAuditLogNamesChangedFieldsButNoValues() {
+        replay::EditedOriginal original{u"letters"_s, 4, {}, {}};
+        original.record.offset = 17;
+        original.record.key = "planted-key";
+        original.record.value = R"({"total": -703.81, "iban": "planted-iban"})";
+        ProduceMessage message{u"orders"_s,
+                               2,
+                               original.record.key,
+                               R"({"total": 703.81, "iban": "planted-iban"})",
+                               {{"trace", "planted-header"}}};
+        message.original = std::make_shared<const replay::EditedOriginal>(original);
+        const auto plan = m_rig->plan(message).value();
+        QVERIFY(plan.lines.contains(operations::PlanLine{u"key"_s, {}, u"planted-key"_s, {}, true}));
+        const auto applied = m_rig->apply(plan).value();
+        QCOMPARE(applied.verified, u"partition 2, offset 0"_s);
+        const auto entry = m_rig->lastEntry();
+        QVERIFY2(entry.after.contains(u"value.total") && !entry.after.contains(u"iban"), qPrintable(entry.after));
+        QVERIFY(entry.after.contains(u"samsa:c-1/messages/letters?offset=17&partition=4"));
+        QVERIFY2(entry.detail.contains(u"samsa:c-1/messages/orders?offset=0&partition=2"), qPrintable(entry.detail));
+        const QString stored = entry.before + entry.after + entry.command + entry.detail + plan.samsaCommand;
+        QVERIFY2(!stored.contains(u"planted") && !stored.contains(u"703"), qPrintable(stored));
+    }
+
+    void theCommandSendsATombstoneOnlyWhenAsked() {
+        QVERIFY(!m_rig->change(u"topic send", {{"topic", "orders"}, {"key", "k"}}));
+        const auto plan =
+            m_rig->plan(u"topic send", {{"topic", "orders"}, {"key", "k"}, {"tombstone", "true"}, {"partition", "1"}})
+                .value();
+        QVERIFY(plan.warnings.join(QString()).contains(u"tombstone"));
+        QCOMPARE(m_rig->apply(plan).value().verified, u"partition 1, offset 0"_s);
+    }
+
+    void aCopyNamesBothClustersAndKeepsItsRate() {
+        QVERIFY(sent("abc").startsWith(u"partition "_s));
+        rd_kafka_mock_topic_create(m_cluster, "elsewhere", 1, 1);
+        ReplayMessages change;
+        change.order.source = change.order.target = m_handle->config();
+        change.order.sourceTopic = u"orders"_s;
+        change.order.targetTopic = u"elsewhere"_s;
+        change.order.withoutTransactions = true;
+        change.order.messagesPerSecond = 2000;
+        change.progress = std::make_shared<replay::ReplayContext>(m_rig->database);
+        change.source = {.key = u"c-2"_s, .name = u"prod"_s, .commandOptions = {u"-c"_s, u"prod"_s}};
+        const auto plan = m_rig->plan(change).value();
+        QCOMPARE(plan.title, u"Replay orders on prod to elsewhere on dev"_s);
+        QCOMPARE(
+            plan.samsaCommand,
+            u"samsa replay -t orders --to-topic elsewhere --rate 2000 --without-transactions -c prod --to-cluster dev"_s);
+        QVERIFY(m_rig->apply(plan));
+        const auto onSource = m_rig->audit->newest(u"c-2"_s, 10).result().value();
+        QCOMPARE(onSource.size(), 1);
+        QCOMPARE(onSource[0].kind, u"CopyMessages"_s);
+        QCOMPARE(onSource[0].target, u"orders"_s);
+
+        const auto stored = change.progress->store.find(change.progress->report->replayId).value();
+        QCOMPARE(replay::orderToResume(*stored).messagesPerSecond, 2000);
+    }
+
     /// Before Kafka 2.8 that is a right of its own: IdempotentWrite on the cluster.
     void whoMayNotBeIdempotentSendsAllTheSame() {
         const std::vector<rd_kafka_resp_err_t> errors(50, RD_KAFKA_RESP_ERR_CLUSTER_AUTHORIZATION_FAILED);
@@ -201,13 +266,13 @@ private slots:
         session::ClusterSession session(settings);
         QVERIFY(session::SessionFiller::giveHandle(session));
         session::SessionFiller::setState(session, session::SessionState::Connected);
-        const Target target = targetOf(&session);
-        const auto before = target.operations();
-        QVERIFY(before && !before->schemas()->isNamed());
-        QVERIFY(target.operations() == before);
+        const Target target = workbench::targetOf(&session);
+        const auto before = target.backends();
+        QVERIFY(!before->get<registry::SubjectClient>().value()->isNamed());
+        QVERIFY(target.backends() == before);
         settings.client.set(u"schema.registry.url"_qs, u"http://registry.example.org"_qs); // nobody is asked
         session.setClientConfig(settings.client);
-        QVERIFY(target.operations()->schemas()->isNamed());
+        QVERIFY(target.backends()->get<registry::SubjectClient>().value()->isNamed());
     }
 };
 

@@ -1,0 +1,79 @@
+// The steps of a replay. Its plan is in replay_plan.cpp.
+
+#include "models/replay/replay_messages.h"
+
+#include "models/audit/record_read.h"
+#include "models/base/format.h"
+#include "models/operations/operation.h"
+#include "models/replay/replay_command.h"
+#include "models/replay/text.h"
+#include "models/topics/topic_plans.h"
+
+using namespace Qt::StringLiterals;
+
+namespace models::replay {
+
+operations::ChangeType ReplayMessages::type() {
+    return {{{u"ReplayMessages"_s, Text::tr("Replay or import")}}, {.kafka = true}};
+}
+
+QJsonObject ReplayMessages::toJson() const {
+    return {{u"kind"_s, u"ReplayMessages"_s},
+            {u"id"_s, order.id},
+            {u"from"_s, order.sourceTopic},
+            {u"to"_s, order.targetTopic}};
+}
+
+Result<ReplayMessages> ReplayMessages::fromJson(const QJsonObject& json) {
+    ReplayMessages change;
+    change.order.id = json[u"id"].toString();
+    change.order.sourceTopic = json[u"from"].toString();
+    change.order.targetTopic = json[u"to"].toString();
+    return change;
+}
+
+QList<QStringList> ReplayMessages::commands() const {
+    const QStringList words = replayWords(order);
+    return words.isEmpty() ? QList<QStringList>() : QList<QStringList>{words};
+}
+
+operations::ClusterInfo ReplayMessages::sourceCluster(const operations::ClusterInfo& target) const {
+    if (!source.key.isEmpty())
+        return source;
+    if (order.source.bootstrapServers == order.target.bootstrapServers)
+        return target;
+    return {.key = order.source.bootstrapServers, .name = order.source.bootstrapServers, .config = order.source};
+}
+
+void ReplayMessages::stop() const {
+    if (progress)
+        progress->control.stop();
+}
+
+Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
+    if (!progress || !progress->prepared)
+        return fail(ErrorCode::Internal, Text::tr("replay"), Text::tr("it has not been planned"));
+    const auto from = sourceCluster(context.cluster());
+    if (order.file.isEmpty() && from.key != context.cluster().key) {
+        auto* log = TRY(context.backend<audit::AuditLog>());
+        const QString detail = Text::tr("replay %1 copies up to %2 to %3 on %4")
+                                   .arg(order.id, topics::messagesText(progress->prepared->offsetsLeft()),
+                                        order.targetTopic, context.cluster().name);
+        TRY(audit::recordRead(*log, from.key, from.name, u"CopyMessages"_s, order.sourceTopic, detail).result());
+    }
+    progress->report = TRY(run(approved, *progress->prepared, progress->store, progress->control));
+    const auto& tally = progress->report->tally;
+    if (!progress->report->finished)
+        return Text::tr("stopped after %1; it can be continued").arg(topics::messagesText(tally.sent));
+    return Text::tr("%1 arrived, %2").arg(topics::messagesText(tally.sent), format::bytes(tally.bytes));
+}
+
+Result<operations::Verified> ReplayMessages::verify(const operations::Plan&, operations::Context&) const {
+    return operations::Verified{{}, true}; // The target has acknowledged every message that was counted.
+}
+
+void declareReplayMessages(operations::Registry& registry) {
+    registry.addChange<ReplayMessages>(); // `samsa replay` and `samsa import` are in app/replay.
+}
+
+} // namespace models::replay

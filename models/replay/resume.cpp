@@ -1,0 +1,151 @@
+#include "models/replay/resume.h"
+
+#include "models/base/format.h"
+#include "models/replay/edits.h"
+#include "models/replay/replay_history.h"
+#include "models/replay/request_text.h"
+#include "models/replay/text.h"
+#include "models/replay/time_selection.h"
+
+#include <QCryptographicHash>
+
+namespace models::replay {
+namespace {
+
+QString requestOf(const Order& order, const QString& sourceCluster, const QString& targetCluster) {
+    // The same command has to find its interrupted replay later on.
+    const auto asked = [](const Bound& bound) {
+        return bound.agoMs < 0 ? toText(bound) : QStringLiteral("%1 ms ago").arg(bound.agoMs);
+    };
+    QStringList parts{sourceCluster,
+                      order.sourceTopic,
+                      targetCluster,
+                      order.targetTopic,
+                      order.placement == Placement::Keep ? QStringLiteral("keep") : QStringLiteral("key"),
+                      asked(order.from),
+                      asked(order.until)};
+    for (const auto& range : order.ranges)
+        parts.append(QStringLiteral("%1:%2-%3").arg(range.partition).arg(range.first).arg(range.until));
+    if (order.edits)
+        parts.append(QString::fromUtf8(order.edits->toJson()));
+    if (order.reading != ImportOptions())
+        parts.append(QStringLiteral("%1 %2").arg(order.reading.valuesOnly).arg(order.reading.keyField));
+    if (order.reading.lines)
+        parts.append(QStringLiteral("lines"));
+    const QString digest =
+        QString::fromLatin1(QCryptographicHash::hash(parts.join(u'\n').toUtf8(), QCryptographicHash::Sha256).toHex());
+    if (!order.file.isEmpty())
+        return importRequest(digest, sourceCluster.toLatin1(), order.reading);
+    // The suffix tells these replays from stored ones whose times were only turned into a first and a last offset.
+    return timeRangeOf(order).isLimited() ? digest + QStringLiteral(" by-timestamp") : digest;
+}
+
+/// Says why an import cannot be resumed whose request differs from the stored one.
+QString whyOther(const Order& order, const StoredReplay& earlier) {
+    const auto now = readImportRequest(order.request), then = readImportRequest(earlier.request);
+    if (!now || !then)
+        return Text::tr("Samsa cannot tell whether the file is still the same: import it again");
+    if (now->fingerprint != then->fingerprint)
+        return Text::tr("the file has changed since the import began: start a new one");
+    return Text::tr("it was started for another cluster or with other settings: start a new one");
+}
+
+} // namespace
+
+Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString& sourceIdentity) {
+    Order& order = prepared.order;
+    if (order.request.isEmpty())
+        order.request =
+            requestOf(order, sourceIdentity,
+                      prepared.target.clusterId.isEmpty() ? order.target.bootstrapServers : prepared.target.clusterId);
+    auto earlier = order.id.isEmpty() ? store.unfinished(order.request) : store.find(order.id);
+    if (earlier && !*earlier && order.id.isEmpty() &&
+        digestOf(order.request) != order.request) // older requests are the digest alone
+        earlier = store.unfinished(digestOf(order.request));
+    if (!earlier)
+        return std::unexpected(earlier.error());
+    prepared.earlier = *earlier;
+    // "1 h ago", asked more than an hour after the interrupted one began, means none of its messages.
+    if (prepared.earlier && order.id.isEmpty() && order.from.agoMs >= 0 &&
+        order.from.value > prepared.earlier->createdMs)
+        prepared.earlier.reset();
+    if (!prepared.earlier)
+        return false;
+    const bool same =
+        prepared.earlier->request == order.request || prepared.earlier->request == digestOf(order.request);
+    if (order.named && !same)
+        return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(order.id),
+                    Text::tr("this name belongs to another replay, from %1 to %2: choose a new name")
+                        .arg(prepared.earlier->sourceTopic, prepared.earlier->targetTopic));
+    if (!order.file.isEmpty() && !same)
+        return fail(ErrorCode::ChangedMeanwhile, Text::tr("replay %1").arg(order.id),
+                    whyOther(order, *prepared.earlier));
+    order.id = prepared.earlier->id;
+    order.request = prepared.earlier->request;
+    order.edits = prepared.earlier->edits;
+    order.ranges = prepared.earlier->ranges;
+    order.placement = prepared.earlier->keepPartition ? Placement::Keep : Placement::ByKey;
+    prepared.positions = prepared.earlier->positions;
+    // How it was begun decides: a replay that began in transactions has its position in the target.
+    prepared.transactional =
+        prepared.earlier->transactional && !(order.withoutTransactions && prepared.earlier->tally.sent == 0);
+    return true;
+}
+
+void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
+    if (prepared.earlier && (prepared.order.from.agoMs >= 0 || prepared.order.until.agoMs >= 0))
+        prepared.findings.prepend({Finding::Level::Warning,
+                                   Text::tr("The time range counts back from %1, when this replay began, not from now.")
+                                       .arg(format::dateTime(prepared.earlier->createdMs))});
+    if (prepared.earlier && timeRangeOf(prepared.order).isLimited() &&
+        prepared.earlier->request == digestOf(prepared.earlier->request))
+        prepared.findings.prepend(
+            {Finding::Level::Warning,
+             Text::tr("An earlier version of Samsa began this replay and chose its offsets, which are kept. Where "
+                      "timestamps are out of order, they may miss messages of the time range or include others.")});
+    if (prepared.earlier && !prepared.done() && prepared.order.messagesPerSecond == 0) {
+        if (const qint64 rate = prepared.earlier->messagesPerSecond; rate > 0)
+            prepared.findings.append(
+                {Finding::Level::Warning, Text::tr("It was limited to %1, and now continues without a rate limit.")
+                                              .arg(format::rate(static_cast<double>(rate)))});
+        else if (rate < 0)
+            prepared.findings.append(
+                {Finding::Level::Note, Text::tr("It continues without a rate limit. The earlier version of Samsa that "
+                                                "began it did not record whether it had one.")});
+    }
+    if (prepared.earlier)
+        return;
+    const auto before = sentBefore(store, prepared.order);
+    if (before && *before && prepared.order.edits && prepared.order.edits->toOriginal)
+        prepared.findings.prepend(
+            {Finding::Level::Warning,
+             Text::tr(
+                 "Up to %1 of these messages had already been sent back by %2 (replay %3): they will be duplicated.")
+                 .arg(format::count((*before)->offsets), format::dateTime((*before)->whenMs), (*before)->id)});
+    else if (before && *before)
+        prepared.findings.prepend(
+            {Finding::Level::Warning,
+             Text::tr(
+                 "Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.")
+                 .arg(format::count((*before)->offsets), prepared.order.targetTopic,
+                      format::dateTime((*before)->whenMs), (*before)->id)});
+}
+
+Order orderToResume(const StoredReplay& replay) {
+    const bool ofFile = replay.sourceServers.startsWith(u'/');
+    Order order;
+    order.id = replay.id;
+    order.file = ofFile ? replay.sourceServers : QString();
+    order.reading = readingOf(replay).value_or(ImportOptions());
+    order.sourceTopic = replay.sourceTopic;
+    order.targetTopic = replay.targetTopic;
+    order.placement = replay.keepPartition ? Placement::Keep : Placement::ByKey;
+    order.withoutTransactions = !replay.transactional;
+    order.messagesPerSecond = std::max<qint64>(0, replay.messagesPerSecond);
+    order.ranges = ofFile ? QList<Range>() : replay.ranges;
+    order.edits = replay.edits;
+    order.chosen = true;
+    return order;
+}
+
+} // namespace models::replay

@@ -1,0 +1,35 @@
+#pragma once
+// What new retention or compaction settings will remove, and when. The calls block.
+
+#include "models/client/kafka_types.h"
+#include "models/operations/change.h"
+
+namespace models::topics {
+
+/// Values by the names of settings.
+using SettingValues = QHash<QString, QString>;
+
+/// New values. A default that could not be read has none.
+using ChangedSettings = QHash<QString, std::optional<QString>>;
+
+struct CleanupSentences {
+    QStringList losses = {}; ///< About messages that will be removed.
+    QStringList consequences = {};
+    QStringList warnings = {};
+};
+
+/// A back end that reads a topic's keys to tell what compaction will remove. models/compaction provides it.
+class CompactionEstimator {
+public:
+    virtual ~CompactionEstimator() = default;
+    virtual void cancel() = 0;
+    virtual Result<CleanupSentences> estimate(const client::TopicState& topic, const SettingValues& before,
+                                              const SettingValues& after) = 0;
+};
+
+/// Adds to the plan what follows when the resource's settings change. The settings of brokers apply to the topics that
+/// inherit them. If messages will be removed, or if that cannot be ruled out, the plan becomes destructive.
+void describeCleanup(operations::Context& context, const client::ConfigResource& resource, const SettingValues& before,
+                     const ChangedSettings& after, operations::Plan& plan);
+
+} // namespace models::topics

@@ -1,0 +1,87 @@
+#include "models/topics/topic_plans.h"
+
+#include "models/base/format.h"
+#include "models/changes/cluster_reads.h"
+#include "models/operations/shell_text.h"
+#include "models/topics/text.h"
+
+using namespace Qt::StringLiterals;
+
+namespace models::topics {
+
+Result<client::TopicState> findTopic(operations::Context& context, const QString& name, const QString& what) {
+    const auto metadata = TRY(changes::metadataOf(context));
+    if (const auto* topic = changes::topicIn(metadata, name))
+        return *topic;
+    return fail(ErrorCode::NotFound, what,
+                changes::topicVisibility(context).isExact()
+                    ? Text::tr("there is no such topic")
+                    : Text::tr("there is no such topic, or this login may not describe it"));
+}
+
+std::optional<QString> topicSetting(operations::Context& context, const QString& topic, const QString& name) {
+    const auto entries = changes::settingsOf(context, {client::ResourceKind::Topic, topic});
+    for (const auto& entry : entries.value_or(QList<client::ConfigEntry>()))
+        if (entry.name == name)
+            return entry.value;
+    return std::nullopt;
+}
+
+void warnOfReaders(operations::Context& context, const QString& topic, operations::Plan& plan) {
+    constexpr qsizetype kListedMax = 20; // groupsOf() stops there.
+    const auto groups = changes::groupsOf(context, topic);
+    const QString names = groups.join(u", ");
+    if (groups.size() == 1)
+        plan.warnings.append(Text::tr("1 group reads it: %1").arg(names));
+    else if (!groups.isEmpty())
+        plan.warnings.append((groups.size() >= kListedMax ? Text::tr("At least %1 groups read it: %2")
+                                                          : Text::tr("%1 groups read it: %2"))
+                                 .arg(format::count(groups.size()), names));
+    const auto visibility = changes::groupVisibility(context);
+    if (visibility.isExact())
+        plan.assumptions.append({u"sees-all-groups"_s, u"yes"_s, Text::tr("This login sees every group."),
+                                 Text::tr("this login no longer sees every group")});
+    else {
+        plan.assumptions.append({u"sees-all-groups"_s, u"no"_s, Text::tr("This login may not see every group."),
+                                 Text::tr("this login now sees groups that were hidden")});
+        plan.warnings.append(
+            Text::tr("Groups that are not listed here may read it, because %1.").arg(visibility.reason));
+    }
+}
+
+void warnOfRegistryTopic(const QString& topic, operations::Plan& plan) {
+    if (topic == u"_schemas")
+        plan.warnings.append(
+            Text::tr("The schema registry keeps its schemas in this topic. Without them, messages that "
+                     "were written with a schema can no longer be decoded."));
+}
+
+QString messagesText(qint64 count) {
+    return count == 1 ? Text::tr("1 message") : Text::tr("%1 messages").arg(format::count(count));
+}
+
+QString deletionSentence(qint64 count) {
+    return count == 1 ? Text::tr("1 message will be permanently deleted.")
+                      : Text::tr("Up to %1 messages will be permanently deleted.").arg(format::count(count));
+}
+
+Figure allowingForCompaction(Figure messages, const QString& cleanupPolicy) {
+    if (messages.certainty.isExact() && messages.value > 0 && cleanupPolicy.contains(u"compact"))
+        messages.certainty = Certainty::atMost(Text::tr("compaction leaves gaps between offsets"));
+    return messages;
+}
+
+QString topicOption(const QString& topic) {
+    return u"--topic "_s + operations::shellQuoted(QString(topic).replace(u'.', u"\\."_s));
+}
+
+operations::Parameter topicParameter(const QString& help, bool repeated) {
+    return {.name = u"topic"_s,
+            .help = help,
+            .positional = true,
+            .required = true,
+            .repeated = repeated,
+            .completion = operations::Parameter::Names::Topics};
+}
+
+} // namespace models::topics

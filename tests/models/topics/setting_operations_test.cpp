@@ -1,0 +1,219 @@
+// Changing settings: units, undo, secrets, and what retention and compaction will remove.
+#include "models/topics/alter_config.h"
+#include "models/topics/delete_topic.h"
+#include "tests/models/topics/topic_rig.h"
+#include "tests/support/test_registry.h"
+
+#include <QJsonDocument>
+
+using namespace models;
+using namespace models::topics;
+using namespace Qt::StringLiterals;
+using operations::Safety;
+
+namespace {
+
+constexpr qint64 kThreeHoursMs = 3LL * 3'600'000;
+
+/// Like Apache Kafka, it names no default for a topic's retention.ms. It also calls compression.type a secret.
+class ReticentAdmin : public wire::AdminClient {
+public:
+    using AdminClient::AdminClient;
+    bool hidesBrokers = false;
+
+    Result<QList<client::ConfigEntry>> configs(const client::ConfigResource& resource) override {
+        if (hidesBrokers && resource.kind == client::ResourceKind::Broker)
+            return fail(ErrorCode::NotAuthorized, {}, u"denied"_s);
+        auto entries = TRY(AdminClient::configs(resource));
+        for (auto& entry : entries) {
+            if (entry.name == u"retention.ms")
+                entry.synonyms.clear();
+            if (entry.name == u"compression.type") {
+                entry.sensitive = true;
+                entry.value.reset();
+            }
+        }
+        return entries;
+    }
+};
+
+} // namespace
+
+class SettingOperationsTest : public QObject {
+    Q_OBJECT
+    std::unique_ptr<tests::ProcessCluster> m_cluster;
+    std::unique_ptr<tests::TopicRig> m_rig;
+    QString m_topic;
+
+    [[nodiscard]] operations::Plan set(const char* setting) const {
+        return m_rig->plan(u"topic set", {{"topic", m_topic}, {"setting", setting}}).value();
+    }
+    [[nodiscard]] operations::Plan unset(const char* name) const {
+        return m_rig->plan(u"topic unset", {{"topic", m_topic}, {"setting", name}}).value();
+    }
+    [[nodiscard]] QJsonValue described() const { return m_rig->json(u"topic describe", {{"topic", m_topic}}); }
+
+private slots:
+    void initTestCase() {
+        m_cluster = std::make_unique<tests::ProcessCluster>(1, 1, "log.cleaner.backoff.ms=100\n");
+        QVERIFY2(m_cluster->start(), m_cluster->logs().c_str());
+    }
+    void init() {
+        m_rig = std::make_unique<tests::TopicRig>(*m_cluster);
+        m_topic = QLatin1String(QTest::currentTestFunction());
+        QVERIFY(m_rig->create(m_topic));
+    }
+    void cleanup() { QVERIFY(m_rig->run(DeleteTopic{m_topic})); }
+    void cleanupTestCase() {
+        m_rig.reset();
+        m_cluster.reset();
+    }
+
+    void aSettingIsChangedAndUndone() {
+        const auto plan = set("retention.ms=2h");
+        QCOMPARE(plan.lines, (QList<operations::PlanLine>{{u"retention.ms"_s, u"604800000 (default)"_s, u"7200000"_s,
+                                                           u"from 7 days to 2 h"_s}}));
+        QVERIFY(plan.safety == Safety::Disruptive && plan.warnings.isEmpty());
+        QVERIFY(m_rig->apply(plan).value().seen);
+        QCOMPARE(described()[u"settings"][0][u"value"].toString(), u"7200000"_s);
+        const auto entry = m_rig->lastEntry();
+        QCOMPARE(
+            entry.undo,
+            uR"({"kind":"AlterConfig","name":"%1","resource":0,"settings":[{"name":"retention.ms"}],"version":1})"_s
+                .arg(m_topic));
+        QCOMPARE(m_rig->planUndo()->lines[0].before, u"7200000"_s);
+        QVERIFY(m_rig->undo().value().seen);
+        QVERIFY(!described()[u"settings"][0][u"set"].toBool());
+        QCOMPARE(m_rig->entries()[1].undoneBy, m_rig->entries()[0].id);
+    }
+
+    void badSettingsAreRefused() {
+        for (const char* bad : {"no.such=1", "retention.ms", "retention.ms=2 fortnights", "=1"})
+            QVERIFY2(!m_rig->plan(u"topic set", {{"topic", m_topic}, {"setting", bad}}), bad);
+        QVERIFY(!m_rig->plan(u"topic set", {{"topic", m_topic}}));
+    }
+
+    void whatOthersChangedIsNotOverwritten() {
+        const auto stale = set("retention.ms=3d");
+        QVERIFY(m_rig->apply(set("retention.ms=1000")));
+        const auto entry = m_rig->lastEntry();
+        QVERIFY(m_rig->apply(stale).error().code == ErrorCode::ChangedMeanwhile);
+        QVERIFY(m_rig->apply(set("retention.ms=77")));
+        VERIFY_SAYS(m_rig->pipeline().planUndo(entry).error().why,
+                    u"retention.ms is now 77, but the change set it to 1000");
+    }
+
+    void undoNoticesARecreatedTopic() {
+        QVERIFY(m_rig->apply(set("retention.ms=1d")) && m_rig->apply(set("retention.ms=14d")));
+        const auto entry = m_rig->lastEntry();
+        QVERIFY(m_rig->run(DeleteTopic{m_topic}) && m_rig->create(m_topic) && m_rig->apply(set("retention.ms=14d")));
+        VERIFY_SAYS(m_rig->pipeline().planUndo(entry).error().why, u"created again");
+    }
+
+    void aBareNumberIsExplained() {
+        const auto plan = set("retention.ms=7");
+        VERIFY_SAYS(plan.lines[0].note, u"7 ms");
+        VERIFY_SAYS(plan.warnings, u"only 7 ms");
+    }
+
+    void retentionCountsWhatItRemoves() {
+        // The last 5 old messages follow newer ones, so retention does not reach them.
+        QVERIFY(m_rig->write(m_topic, 60, kThreeHoursMs) && m_rig->write(m_topic, 35) &&
+                m_rig->write(m_topic, 5, kThreeHoursMs));
+        const auto byTime = set("retention.ms=2h");
+        QVERIFY(byTime.safety == Safety::Destructive);
+        VERIFY_SAYS(byTime.losses, u"Up to 60 of 100 messages (about 6");
+        VERIFY_SAYS(byTime.consequences, u"within 5 min");
+        VERIFY_SAYS(byTime.undoText, u"does not bring back");
+        VERIFY_SAYS(set("retention.bytes=26kB").losses, u"Up to 75 of 100 messages");
+        const auto harmless = set("retention.ms=4h");
+        QVERIFY(harmless.losses.isEmpty() && harmless.safety == Safety::Disruptive);
+        VERIFY_SAYS(harmless.consequences, u"The first ones reach it in");
+        QVERIFY(set("retention.ms=30d").safety == Safety::Safe);
+    }
+
+    void aPlanThatRemovedNothingIsNotAppliedOnceItWould() {
+        const auto plan = set("retention.ms=2h");
+        QVERIFY(m_rig->write(m_topic, 10, kThreeHoursMs));
+        QVERIFY(!m_rig->apply(plan));
+    }
+
+    void aResetNamesTheDefault() {
+        QVERIFY(m_rig->apply(set("retention.ms=1d")));
+        QVERIFY(unset("retention.ms").safety == Safety::Safe);
+        QVERIFY(m_rig->apply(set("retention.ms=none")) && m_rig->write(m_topic, 10, 100 * kThreeHoursMs));
+        const auto admin = std::make_shared<ReticentAdmin>(m_rig->cluster.config);
+        m_rig->provide<wire::AdminClient>(admin);
+        const auto plan = unset("retention.ms");
+        QCOMPARE(plan.lines[0].after, u"604800000 (default)"_s);
+        VERIFY_SAYS(plan.losses, u"Up to 10 messages");
+        admin->hidesBrokers = true;
+        VERIFY_SAYS(unset("retention.ms").losses, u"could not be read");
+    }
+
+    void aBrokerDefaultCountsTheTopicsThatInheritIt() {
+        QVERIFY(m_rig->write(m_topic, 10, kThreeHoursMs));
+        const tests::OperationRig::Given shorter{{"broker", "all"}, {"setting", "log.retention.ms=1h"}};
+        VERIFY_SAYS(m_rig->plan(u"broker set", shorter)->losses, u"in "_s + m_topic);
+        QVERIFY(m_rig->apply(set("retention.ms=1d")));
+        QVERIFY(m_rig->plan(u"broker set", shorter)->safety == Safety::Disruptive);
+    }
+
+    void compactionCountsTheActiveSegment() {
+        QVERIFY(m_rig->write(m_topic, 100));
+        const auto plan =
+            m_rig
+                ->plan(u"topic set",
+                       {{"topic", m_topic}, {"setting", "cleanup.policy=compact,delete"}, {"setting", "segment.ms=1s"}})
+                .value();
+        QVERIFY(plan.safety == Safety::Destructive);
+        VERIFY_SAYS(plan.losses, u"about 90 of 100 messages");
+        VERIFY_SAYS(plan.consequences, u"active segments");
+        const QJsonValue forecast =
+            m_rig->json(u"topic compaction", {{"topic", m_topic}, {"set", "cleanup.policy=compact"}})
+                .value(u"partitions")[0];
+        QCOMPARE(forecast[u"removableMessages"].toInt(-1), 0);
+        QCOMPARE(forecast[u"compactedMessages"].toInt(), 90);
+
+        // A message with a later timestamp rolls the segment.
+        QVERIFY(m_rig->apply(plan) && m_rig->write(m_topic, 1, -60'000));
+        const auto left = [this] {
+            return m_rig->json(u"topic compaction", {{"topic", m_topic}}).value(u"partitions")[0][u"messages"].toInt();
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(left(), 11, 60'000);
+        QCOMPARE(described()[u"topic"][u"messages"][u"certainty"].toString(), u"at-most"_s);
+    }
+
+    void secretsStayOutOfArgumentsAndRecords() {
+        const auto refused =
+            m_rig->change(u"broker set", {{"broker", "1"}, {"setting", "listener.name.a.ssl.key.password=planted"}});
+        QVERIFY(refused.error().why.contains(u"--secrets-file") && !refused.error().toString().contains(u"planted"));
+        m_rig->provide<wire::AdminClient>(std::make_shared<ReticentAdmin>(m_rig->cluster.config));
+        QVERIFY(!m_rig->change(u"topic set", {{"topic", m_topic}, {"setting", "compression.type=zstd"}}));
+
+        // A form does not know beforehand which settings the broker calls secret.
+        const AlterConfig fromForm{{client::ResourceKind::Topic, m_topic},
+                                   {{client::ConfigChange::Op::Set, u"compression.type"_s, u"zstd"_s}}};
+        const auto fromFile =
+            m_rig->change(u"topic set", {{"topic", m_topic}, {"secrets", "compression.type=zstd\n"}}).value();
+        for (const auto& change : {operations::Change(fromForm), fromFile}) {
+            const auto plan = m_rig->plan(change).value();
+            QVERIFY(m_rig->apply(plan).value().seen);
+            const auto entry = m_rig->lastEntry();
+            const QString stored = entry.before + entry.after + entry.command + entry.detail + entry.undo +
+                                   plan.samsaCommand + QString::fromUtf8(QJsonDocument(plan.change->toJson()).toJson());
+            QVERIFY2(!stored.contains(u"zstd"), qPrintable(stored));
+        }
+    }
+
+    void groupsHaveSettings() {
+        QVERIFY(
+            m_rig->run(u"group set", {{"group", "a,b"}, {"setting", "consumer.session.timeout.ms=50s"}}).value().seen);
+        QCOMPARE(m_rig->json(u"group settings", {{"group", "a,b"}}).value(u"settings")[0][u"value"].toString(),
+                 u"50000"_s);
+        QVERIFY(m_rig->undo().value().seen);
+    }
+};
+
+SAMSA_TEST(SettingOperationsTest)
+#include "setting_operations_test.moc"
