@@ -85,7 +85,7 @@ private slots:
         QVERIFY2(plan, plan ? "" : qPrintable(plan.error().toString()));
         QVERIFY2(plan->command.contains(QStringLiteral("--entity-type brokers --entity-default --add-config log.cleaner.backoff.ms=4321")), qPrintable(plan->command));
         QVERIFY(plan->safety != models::operations::Safety::Safe);
-        QVERIFY(plan->undo != nullptr);
+        QVERIFY(bool(plan->undo));
         const auto outcome = applied(*plan);
         QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().toString()));
         QVERIFY2(outcome->seen, qPrintable(outcome->verified));
@@ -106,7 +106,7 @@ private slots:
 
         // Undo of both leaves nothing behind.
         for (const auto* done : {&*own, &*plan}) {
-            const auto back = planned(*done->undo);
+            const auto back = planned(done->undo);
             QVERIFY2(back, back ? "" : qPrintable(back.error().toString()));
             const auto undone = applied(*back);
             QVERIFY2(undone && undone->seen, undone ? qPrintable(undone->verified) : qPrintable(undone.error().toString()));
