@@ -1,5 +1,6 @@
 #include "models/access/access_service.h"
 
+#include "models/base/task.h"
 #include "models/wire/access_client.h"
 
 #include <QCoreApplication>
@@ -7,8 +8,6 @@
 #include <QPointer>
 #include <QTimer>
 #include <mutex>
-#include <pthread.h>
-#include <thread>
 
 namespace models::access {
 namespace {
@@ -126,8 +125,7 @@ void AccessService::ask() {
         m_source(config, answer);
         return;
     }
-    std::thread([config, answer, round = m_round] {
-        pthread_setname_np(pthread_self(), "access");
+    task::startThread("access", [config, answer, round = m_round] {
         auto client = std::make_shared<wire::AccessClient>(config);
         if (!round->use(client))
             return;
@@ -135,7 +133,7 @@ void AccessService::ask() {
         auto users = client->scramUsers(kAnswerTimeout);
         if (round->use(nullptr))
             answer({std::move(rules), std::move(users)});
-    }).detach();
+    });
 }
 
 void AccessService::take(const AccessResults& answers) {

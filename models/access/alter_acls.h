@@ -5,11 +5,14 @@
 
 namespace models::access {
 
-/// ACLs that come and ACLs that go; an edited one does both. Added before anything is removed, so that nobody loses a right in between.
+/// Adds and removes ACLs; an edit does both. The new ones are added first, so that nobody loses access in between.
 struct AlterAcls {
     QList<client::AclRule> add;
     QList<client::AclRule> remove;
     SAMSA_CHANGE(AlterAcls);
 };
+
+/// Splits ACLs into sets that differ only in their operation, which one command can name together.
+QList<QList<client::AclRule>> groupedByTarget(const QList<client::AclRule>& rules);
 
 } // namespace models::access

@@ -5,8 +5,9 @@
 
 namespace models::access {
 
-/// One SCRAM credential: set, or removed when there is no password (mechanism Unknown: all that the user has). The password is in memory
-/// only, in no plan line and no command.
+/// Sets a SCRAM credential, or deletes it if the password is null. Deleting with the mechanism Unknown deletes all of
+/// the user's credentials. The password stays in memory: after a trip through JSON it is empty, and the plan is
+/// refused.
 struct AlterScramUser {
     client::ScramUpsert credential;
     SAMSA_CHANGE(AlterScramUser);

@@ -17,9 +17,6 @@ using session::GroupPartition;
 
 namespace {
 
-/// Java writes "/10.1.2.3": the slash is no part of it.
-QString hostText(const QString& host) { return host.startsWith(u'/') ? host.mid(1) : host; }
-
 bool isRebalancing(const QString& state) { return state.contains(QLatin1String("Rebalance")) || state == QLatin1String("Assigning") || state == QLatin1String("Reconciling"); }
 
 const Group* groupOf(const ClusterSession* session, const QString& id) { return session != nullptr && session->groups() ? session->groups()->find(id) : nullptr; }
@@ -32,12 +29,18 @@ QVariant lagToolTip(const Row& row, bool inTime) {
 
 /// "Not known yet" would promise that waiting helps.
 QString partitionVerdictText(const GroupPartition& row) {
+    if (row.judgement.isPastEnd())
+        return Text::tr("past the end");
     const bool lasting = row.lagCertainty.kind == Certainty::Kind::Stale || row.judgement.uncommitted;
     return row.judgement.verdict == session::Verdict::Unknown && lasting ? Text::tr("unknown")
                                                                          : verdictText(row.judgement.verdict);
 }
 
 } // namespace
+
+QString hostText(const QString& host) {
+    return host.startsWith(u'/') ? host.mid(1) : host;
+}
 
 QString stateText(const QString& kafkaState) {
     if (kafkaState == QLatin1String("Stable"))
@@ -54,19 +57,20 @@ QString stateText(const QString& kafkaState) {
 }
 
 GroupTableModel::GroupTableModel(ClusterSession* session, QObject* parent)
-    : SnapshotTableModel({{QStringLiteral("id"), tr("Group")},
-                          {QStringLiteral("protocol"), tr("Protocol")},
-                          {QStringLiteral("state"), tr("State")},
-                          {QStringLiteral("members"), tr("Members"), true},
-                          {QStringLiteral("partitions"), tr("Partitions"), true},
-                          {QStringLiteral("lag"), tr("Lag"), true, tr("Unread messages")},
-                          {QStringLiteral("behind"), tr("Behind"), true, tr("Age of the oldest unread message")},
-                          {QStringLiteral("trend"), tr("Trend"), true, tr("Change in lag, in messages per second")},
-                          {QStringLiteral("verdict"), tr("Verdict")},
-                          {QStringLiteral("reason"), tr("Why")},
-                          {QStringLiteral("assignor"), tr("Assignor"), false, {}, false},
-                          {QStringLiteral("coordinator"), tr("Coordinator"), false, {}, false}},
-                         parent) {
+    : SnapshotTableModel(
+          {{QStringLiteral("id"), tr("Group")},
+           {QStringLiteral("protocol"), tr("Protocol")},
+           {QStringLiteral("state"), tr("State")},
+           {QStringLiteral("members"), tr("Members"), true},
+           {QStringLiteral("partitions"), tr("Partitions"), true, {}, false},
+           {QStringLiteral("lag"), tr("Lag"), true, tr("Unread messages")},
+           {QStringLiteral("behind"), tr("Behind"), true, tr("Age of the oldest unread message")},
+           {QStringLiteral("trend"), tr("Trend"), true, tr("Change in lag, in messages per second"), false},
+           {QStringLiteral("verdict"), tr("Verdict")},
+           {QStringLiteral("reason"), tr("Why")},
+           {QStringLiteral("assignor"), tr("Assignor"), false, {}, false},
+           {QStringLiteral("coordinator"), tr("Coordinator"), false, {}, false}},
+          parent) {
     setCellFunction(cellOf);
     if (session == nullptr)
         return;
@@ -98,7 +102,7 @@ QVariant GroupTableModel::cellOf(const Group& row, int column, int role) {
         if (const QString state = healthState(groupHealth(row));
             state == QLatin1String("error") || state == QLatin1String("warning"))
             return state;
-        if (isRebalancing(row.state))
+        if (isRebalancing(row.state) || row.judgement.isPastEnd())
             return QStringLiteral("warning");
         if (!row.lagCertainty.isUpperBound() || row.judgement.uncommitted)
             return QStringLiteral("off");
@@ -144,7 +148,7 @@ QVariant GroupTableModel::cellOf(const Group& row, int column, int role) {
     case VerdictColumn:
         return role == SortRole ? QVariant(static_cast<int>(groupHealth(row))) : words(groupHealthText(row));
     case ReasonColumn: {
-        const QString reason = healthReason(row, QDateTime::currentMSecsSinceEpoch());
+        const QString reason = briefHealthReason(row, QDateTime::currentMSecsSinceEpoch());
         return words(reason.isEmpty() && row.error ? row.error->why : reason);
     }
     case AssignorColumn: return words(row.assignor);
@@ -184,7 +188,8 @@ QString GroupPartitionTableModel::keyOf(const GroupPartition& row) const { retur
 
 QVariant GroupPartitionTableModel::cellOf(const GroupPartition& row, int column, int role) {
     switch (role) {
-    case StateRole: return verdictState(row.judgement.verdict);
+    case StateRole:
+        return row.judgement.isPastEnd() ? QStringLiteral("warning") : verdictState(row.judgement.verdict);
     case TopicRole: return row.partition.topic;
     case PartitionRole: return row.partition.partition;
     case Qt::ToolTipRole:

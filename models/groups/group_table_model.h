@@ -41,6 +41,8 @@ protected:
 
 /// Kafka's state in words: "stable", "empty", "rebalancing", ...
 QString stateText(const QString& kafkaState);
+/// A member's host without the slash that Java puts before it.
+QString hostText(const QString& host);
 
 /// One group's partitions. Columns: topic, partition, committed, end, lag, behind (in time), verdict, member, host.
 /// StateRole: of the verdict, "off" where it has none.

@@ -5,23 +5,25 @@
 
 namespace models::groups {
 
-/// Sets where a group goes on reading. Planned with its targets: what was shown is what is set, also where the end has moved since.
+/// Sets where a group continues reading. The plan decides the targets, so the offsets that were shown are the ones that
+/// are set, even if the partitions have grown since.
 struct ResetOffsets {
     enum class To {
         Earliest,
         Latest,
-        Time,   ///< `value`: ms since 1970; the first message at or after it, else the end
-        Offset, ///< `value`
-        Shift,  ///< `value`: by so many from the committed offset, back where it is negative
-        Given,  ///< as `targets` say: undo
+        Time,   ///< The first message at or after `value` (milliseconds since 1970), or the end if there is none.
+        Offset, ///< The offset `value`.
+        Shift,  ///< The committed offset plus `value`, which may be negative.
+        Given,  ///< The offsets in `targets`.
     };
     QString group;
     To to = To::Earliest;
     qint64 value = 0;
-    QString topic;                            ///< all partitions of one topic; empty with `partitions` empty: all that the group has offsets of
-    QList<client::TopicPartition> partitions; ///< only these
-    QList<client::CommittedOffset> targets;   ///< by partition, with what was decided; offset client::kUnknown: the group has none afterwards
-    bool share = false;                       ///< the start offsets of a share group; set by the plan
+    /// The reset covers `partitions`, or else all of `topic`, or else every partition in which the group has an offset.
+    QString topic = {};
+    QList<client::TopicPartition> partitions = {};
+    QList<client::CommittedOffset> targets = {}; ///< An offset of client::kUnknown deletes the group's offset.
+    bool share = false; ///< The offsets are a share group's start offsets. The plan finds out if the group exists.
     SAMSA_CHANGE(ResetOffsets);
 };
 

@@ -72,6 +72,8 @@ QString groupHealthText(const Group& group) {
         return Text::tr("replay");
     if (hasNoOffsets(group))
         return Text::tr("no offsets");
+    if (group.judgement.isPastEnd())
+        return Text::tr("past the end");
     // "Not known yet" would promise that waiting helps.
     const GroupHealth health = groupHealth(group);
     const bool lasting = !group.pending && (!group.lagCertainty.isUpperBound() || group.judgement.uncommitted);
@@ -91,9 +93,7 @@ QString healthReason(const Group& group, qint64 nowMs) {
                                        : Text::tr("Its members have no partitions.");
     if (group.judgement.verdict >= Verdict::Warn)
         return verdictReason(group.judgement, group.lag, nowMs);
-    const bool beyondEnd =
-        group.judgement.verdict == Verdict::Unknown && group.judgement.before > group.judgement.after;
-    if (!group.lagCertainty.isUpperBound() && !beyondEnd)
+    if (!group.lagCertainty.isUpperBound() && !group.judgement.isPastEnd())
         return (group.lag < 0 ? Text::tr("The lag is unknown because %1.")
                               : Text::tr("The lag may be higher because %1."))
             .arg(group.lagCertainty.reason);
@@ -120,6 +120,24 @@ QString healthReason(const Group& group, qint64 nowMs) {
     }
 }
 
+QString briefHealthReason(const Group& group, qint64 nowMs) {
+    const Assessment& judgement = group.judgement;
+    const QString since = span(nowMs - judgement.sinceMs);
+    if (judgement.isPastEnd())
+        return Text::tr("%1 ends before the committed offset.").arg(nameOf(judgement));
+    if (judgement.verdict == Verdict::Warn)
+        return Text::tr("The lag of %1 has not fallen for %2.").arg(nameOf(judgement), since);
+    if (judgement.verdict != Verdict::Stall && judgement.verdict != Verdict::Stop)
+        return healthReason(group, nowMs);
+    if (judgement.uncommitted)
+        return Text::tr("Nothing is committed in %1.").arg(nameOf(judgement));
+    if (judgement.openTransactionAt >= 0)
+        return Text::tr("An open transaction holds up %1.").arg(nameOf(judgement));
+    return (judgement.verdict == Verdict::Stall ? Text::tr("%1 has not advanced for %2.")
+                                                : Text::tr("Nobody has read %1 for %2."))
+        .arg(nameOf(judgement), since);
+}
+
 QString healthState(GroupHealth standing) {
     switch (standing) {
     case GroupHealth::Unknown:
@@ -130,9 +148,9 @@ QString healthState(GroupHealth standing) {
         return QStringLiteral("ok");
     case GroupHealth::LagGrowing:
     case GroupHealth::Rewound:
+    case GroupHealth::Stopped:
         return QStringLiteral("warning");
     case GroupHealth::Stalled:
-    case GroupHealth::Stopped:
         return QStringLiteral("error");
     }
     return {};
@@ -161,7 +179,7 @@ QString verdictReason(const Assessment& judgement, qint64 lag, qint64 nowMs) {
     QString text;
     switch (judgement.verdict) {
     case Verdict::Unknown:
-        if (judgement.before > judgement.after)
+        if (judgement.isPastEnd())
             return Text::tr("Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or "
                             "has lost messages.")
                 .arg(format::count(judgement.before), nameOf(judgement), format::count(judgement.after));
@@ -176,7 +194,8 @@ QString verdictReason(const Assessment& judgement, qint64 lag, qint64 nowMs) {
         return judgement.hasReader ? Text::tr("Keeping up: its lag keeps returning to near zero.")
                                    : Text::tr("Its consumers stopped a moment ago.");
     case Verdict::Warn:
-        text = Text::tr("The lag of %1 has not fallen for %2: %3 then, %4 now").arg(nameOf(judgement), since, format::count(judgement.before), format::count(judgement.after));
+        text = Text::tr("The lag of %1 has not fallen for %2: it went from %3 to %4")
+                   .arg(nameOf(judgement), since, format::count(judgement.before), format::count(judgement.after));
         break;
     case Verdict::Stall:
         text = Text::tr("The consumer of %1 has not advanced for %2; %3").arg(nameOf(judgement), since, waiting());
@@ -206,9 +225,10 @@ QString verdictState(Verdict verdict) {
     case Verdict::Unknown: return QStringLiteral("off");
     case Verdict::Ok: return QStringLiteral("ok");
     case Verdict::Warn:
+    case Verdict::Stop:
     case Verdict::Rewind: return QStringLiteral("warning");
     case Verdict::Stall:
-    case Verdict::Stop: return QStringLiteral("error");
+        return QStringLiteral("error");
     }
     return {};
 }

@@ -13,6 +13,8 @@ QString groupHealthText(session::GroupHealth standing);
 QString groupHealthText(const session::Group& group);
 /// Why, in a sentence: Burrow's reason where that decided, else what its lag does: "20 messages/s more in than out, since 14:02.". Empty while nothing is known.
 QString healthReason(const session::Group& group, qint64 nowMs);
+/// The same for a table cell, without the numbers that other columns show.
+QString briefHealthReason(const session::Group& group, qint64 nowMs);
 /// "ok", "warning", "error", "off" (not known), as StateRole has it.
 QString healthState(session::GroupHealth standing);
 /// Of one partition: "fine", "falls behind", "stalled", "stopped", "went back".

@@ -4,10 +4,10 @@
 
 namespace models::registry {
 
-/// Softly: who has their ids can still read them. For good: nobody can.
+/// Deletes versions of a subject. Clients can still fetch them by ID unless the deletion is permanent.
 struct DeleteSchemas {
     QString subject;
-    QList<int> versions; ///< empty: all
+    QList<int> versions; ///< Empty for all.
     bool permanent = false;
     SAMSA_CHANGE(DeleteSchemas);
 };

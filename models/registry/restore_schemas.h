@@ -4,11 +4,11 @@
 
 namespace models::registry {
 
-/// Softly deleted versions, registered again.
+/// Registers deleted versions again.
 struct RestoreSchemas {
     QString subject;
     QList<int> versions;
-    QString level; ///< the compatibility that it had; empty = none of its own
+    QString level; ///< The compatibility level to set first. Empty to leave it.
     SAMSA_CHANGE(RestoreSchemas);
 };
 

@@ -5,8 +5,8 @@
 namespace models::registry {
 
 struct SetCompatibility {
-    QString subject; ///< empty: of all
-    QString level;   ///< empty: that of all
+    QString subject; ///< Empty for the global level.
+    QString level;   ///< Empty to follow the global level.
     SAMSA_CHANGE(SetCompatibility);
 };
 

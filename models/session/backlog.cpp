@@ -47,7 +47,8 @@ std::optional<wire::BacklogQuery> Backlog::nextQuery(const client::TopicPartitio
     if (m_position < 0 || m_position >= end)
         return std::nullopt;
     const bool futile = m_error && (m_error->code == ErrorCode::NotAuthorized || m_error->code == ErrorCode::Corrupt);
-    const bool paused = m_askedFrom >= 0 && nowMs - m_askedMs < (futile ? kFutilePauseMs : kFetchPauseMs);
+    const bool paused =
+        m_askedFrom >= 0 && !m_needsLargerSample && nowMs - m_askedMs < (futile ? kFutilePauseMs : kFetchPauseMs);
     const int sampleBytes = m_hasLargeBatches ? kPortionBytes : kSampleBytes;
     const auto query = [&](qint64 from, int bytesMax) { return wire::BacklogQuery{partition, from, end, bytesMax}; };
 
@@ -74,6 +75,7 @@ void Backlog::markAsked(qint64 from, qint64 nowMs) {
     m_askedFrom = from;
     m_askedMs = nowMs;
     m_madeProgress = false;
+    m_needsLargerSample = false;
 }
 
 void Backlog::apply(const wire::BacklogPart& part, qint64 nowMs) {
@@ -87,6 +89,7 @@ void Backlog::apply(const wire::BacklogPart& part, qint64 nowMs) {
     m_hasGaps = m_hasGaps || part.transactional || part.messages != part.to - part.from;
     m_madeProgress = part.to > part.from;
     if (!m_madeProgress) {
+        m_needsLargerSample = !m_hasLargeBatches && !part.transactional;
         m_hasLargeBatches = m_hasLargeBatches || !part.transactional;
         return;
     }

@@ -49,6 +49,7 @@ private:
     bool m_hasGaps = false;
     bool m_madeProgress = false; ///< The last fetch was answered and contained a whole batch.
     bool m_hasLargeBatches = false;
+    bool m_needsLargerSample = false; ///< The last sample was smaller than a batch, so the next one need not wait.
     std::optional<Error> m_error;
 };
 

@@ -4,6 +4,9 @@
 #include <algorithm>
 
 namespace models::session {
+
+using namespace Qt::StringLiterals;
+
 namespace {
 
 struct HealthText {
@@ -25,6 +28,48 @@ HealthLevel levelOf(const ClusterHealth& health) {
 }
 
 } // namespace
+
+QString stableName(HealthLevel level) {
+    switch (level) {
+    case HealthLevel::Good:
+        return u"good"_s;
+    case HealthLevel::Unknown:
+        return u"unknown"_s;
+    case HealthLevel::Warning:
+        return u"warning"_s;
+    case HealthLevel::Bad:
+        return u"bad"_s;
+    }
+    std::unreachable();
+}
+
+QString stableName(BrokerState state) {
+    switch (state) {
+    case BrokerState::Up:
+        return u"up"_s;
+    case BrokerState::Down:
+        return u"down"_s;
+    case BrokerState::NotResponding:
+        return u"not-responding"_s;
+    case BrokerState::Unknown:
+        return u"unknown"_s;
+    }
+    std::unreachable();
+}
+
+QString stableName(QuorumState state) {
+    switch (state) {
+    case QuorumState::HasLeader:
+        return u"has-leader"_s;
+    case QuorumState::Lost:
+        return u"lost"_s;
+    case QuorumState::InDoubt:
+        return u"unknown"_s;
+    case QuorumState::NotVisible:
+        return u"not-visible"_s;
+    }
+    std::unreachable();
+}
 
 Figure problemCount(int found, const Certainty& certainty) {
     if (certainty.isExact() || certainty.kind == Certainty::Kind::Stale)

@@ -25,6 +25,11 @@ struct ClusterHealth {
 /// Either snapshot is null before its first answer.
 ClusterHealth assessCluster(const BrokersSnapshot* brokers, const TopicsSnapshot* topics);
 
+/// The words that programs read in JSON, such as "not-responding".
+QString stableName(HealthLevel level);
+QString stableName(BrokerState state);
+QString stableName(QuorumState state);
+
 /// Qualifies a count of problems as ClusterHealth describes.
 Figure problemCount(int found, const Certainty& certainty);
 

@@ -67,6 +67,7 @@ public:
     [[nodiscard]] QHash<int, QList<wire::BacklogQuery>> takeBacklogQueries(const QSet<int>& busyLeaders, qint64 nowMs) {
         return m_groups.takeBacklogQueries(busyLeaders, nowMs, m_readings);
     }
+    void countOnly(const QString& group) { m_groups.countOnly(group); }
     void setBacklog(const QList<wire::BacklogPart>& parts, qint64 nowMs) { m_groups.setBacklog(parts, nowMs); }
 
     [[nodiscard]] BrokersSnapshot brokers(qint64 monotonicNs) const;

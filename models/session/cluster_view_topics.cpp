@@ -130,6 +130,8 @@ void ClusterView::measure(Topic& topic, qint64 monotonicNs) const {
         topic.messageCertainty = Certainty::atLeast(TopicViewText::tr("the offsets of some partitions are not known"));
     if (lacksSize)
         topic.byteCertainty = Certainty::atLeast(TopicViewText::tr("the sizes of some partitions are not known"));
+    if (topic.messageCertainty.isExact() && topic.retention && topic.retention->cleanupPolicy.contains(u"compact"))
+        topic.messageCertainty = Certainty::atMost(TopicViewText::tr("compaction leaves gaps between offsets"));
 }
 
 TopicsSnapshot ClusterView::topics(qint64 monotonicNs) const {

@@ -271,6 +271,7 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
     group.topology = note.description.topology;
     group.error = note.error;
     group.isReplay = note.isReplay;
+    group.hasProtocol = !note.listing.simple;
 
     FigureSum lag;
     QList<Assessment> assessments;
@@ -287,8 +288,7 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
             takeOldestBacklog(group, partition);
             partition.judgement = assess(partition, progress, nowMs);
             assessments.append(partition.judgement);
-            if (partition.judgement.verdict == Verdict::Unknown &&
-                partition.judgement.before > partition.judgement.after)
+            if (partition.judgement.isPastEnd())
                 beyondEnd = partition.judgement;
             const bool awaitsOffsets =
                 partition.lag < 0 && leaderOf(partition.partition) >= 0 &&
@@ -345,7 +345,9 @@ QHash<int, QList<wire::BacklogQuery>> GroupTracker::takeBacklogQueries(const QSe
                                                                        const Readings& readings) {
     constexpr int kBytesPerLeaderMax = 2 << 20;
     std::vector<std::pair<Backlog*, wire::BacklogQuery>> due;
-    for (auto& note : m_groups)
+    for (auto& note : m_groups) {
+        if (!m_onlyCounted.isEmpty() && note.listing.id != m_onlyCounted)
+            continue;
         for (auto it = note.progress.begin(); it != note.progress.end(); ++it) {
             const auto* reading = readings.offsets(it.key());
             const auto* history = readings.offsetHistoryOf(it.key());
@@ -353,6 +355,7 @@ QHash<int, QList<wire::BacklogQuery>> GroupTracker::takeBacklogQueries(const QSe
             if (const auto query = it->backlog.nextQuery(it.key(), reading ? reading->end : -1, undated, nowMs))
                 due.emplace_back(&it->backlog, *query);
         }
+    }
     // Those that have waited longest go first, so that no backlog starves when more are due than a round may fetch.
     std::ranges::stable_sort(due, {}, [](const auto& each) { return each.first->askedMs(); });
 

@@ -60,24 +60,31 @@ struct Group {
     Certainty lagCertainty = {};
     bool pending = false;  ///< The first answers, which may change the lag or make it more certain, are on their way.
     bool isReplay = false; ///< It only holds the position of one of Samsa's replays.
+    bool hasProtocol = true; ///< False if clients only store offsets in it, without joining.
     bool operator==(const Group&) const = default;
 
     /// Whether the group certainly reads no topic, like the workers of Kafka Connect. Sums and rules over many groups
     /// leave it out.
     [[nodiscard]] bool readsNothing() const { return lag < 0 && !error && lagCertainty.isExact(); }
+    /// Whether the group has no members and has not been seen to commit. Consumers that pick their own partitions
+    /// commit without being members.
+    [[nodiscard]] bool isIdle() const {
+        return members.isEmpty() && !error && (pace == GroupPace::Unknown || pace == GroupPace::Stopped);
+    }
     /// The number of messages that the group can still read.
     [[nodiscard]] Figure lagFigure() const;
     /// The age of the oldest unread message in milliseconds, or 0 when nothing is unread.
     [[nodiscard]] Figure timeLagFigure(qint64 nowMs) const;
 };
-/// The one word for how a group keeps up, on whichever page: Burrow's verdict on its gravest partition, and where that
-/// one finds nothing wrong (or cannot tell yet) which way the lag of all its partitions together goes. In order of
-/// severity.
-enum class GroupHealth { Unknown, Fine, Recovering, Lagging, LagGrowing, Stalled, Stopped, Rewound };
+/// How a group keeps up, in order of severity. Every page shows this one word. It is Burrow's verdict on the group's
+/// worst partition; if that finds nothing wrong, it is the direction of the total lag. Stopped ranks below the problems
+/// of running groups, because clusters collect groups that were stopped on purpose.
+enum class GroupHealth { Unknown, Fine, Recovering, Lagging, Stopped, LagGrowing, Stalled, Rewound };
 GroupHealth groupHealth(const Group& group);
-/// It reads less than is written. One whose offsets went back reads again, which somebody wanted.
-inline bool isBehind(GroupHealth standing) {
-    return standing == GroupHealth::LagGrowing || standing == GroupHealth::Stalled || standing == GroupHealth::Stopped;
+/// Whether the group reads more slowly than messages arrive. A rewound group does not count, because somebody asked it
+/// to read its messages again.
+inline bool isBehind(GroupHealth health) {
+    return health == GroupHealth::LagGrowing || health == GroupHealth::Stalled || health == GroupHealth::Stopped;
 }
 struct GroupsSnapshot {
     QList<Group> groups; ///< by id

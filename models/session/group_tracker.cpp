@@ -1,5 +1,6 @@
 #include "models/session/group_tracker.h"
 
+#include "models/client/replay_group.h"
 #include "models/session/lag_text.h"
 
 #include <QSet>
@@ -15,8 +16,9 @@ constexpr qint64 kGroupMissingMs = 5000;
 /// A replay keeps its position in the metadata of a group's offsets (models/replay/replay_position.h). Those offsets
 /// are of the source, so their distance to the target's end is no lag.
 bool holdsReplayPosition(const QString& group, const QList<client::CommittedOffset>& committed) {
-    return group.startsWith(u"samsa-replay-") &&
-           std::ranges::any_of(committed, [](const auto& offset) { return offset.metadata.startsWith(u"samsa1 "); });
+    return group.startsWith(client::kReplayGroupPrefix) && std::ranges::any_of(committed, [](const auto& offset) {
+               return offset.metadata.startsWith(client::kReplayPositionMark);
+           });
 }
 
 } // namespace

@@ -38,6 +38,8 @@ public:
     /// Returns the fetches that are due to count and date backlogs, by leader, and records them as sent.
     [[nodiscard]] QHash<int, QList<wire::BacklogQuery>> takeBacklogQueries(const QSet<int>& busyLeaders, qint64 nowMs,
                                                                            const Readings& readings);
+    /// Restricts those fetches to one group. An empty ID stands for all.
+    void countOnly(const QString& group) { m_onlyCounted = group; }
     void setBacklog(const QList<wire::BacklogPart>& parts, qint64 nowMs);
 
     /// What earlier runs read, by group: counts for those that have not caught up since.
@@ -103,6 +105,7 @@ private:
     void reachBack(Group& group, const Note& note) const;
     [[nodiscard]] bool isGone(const Note& note, qint64 nowMs) const;
     QMap<QString, Note> m_groups;
+    QString m_onlyCounted;
     QHash<QString, PastLag> m_past;
     QList<client::TopicState> m_topics;
     bool m_topicsMayBeHidden = false;

@@ -1,10 +1,10 @@
 #include "models/session/poll_thread.h"
 
+#include "models/base/task.h"
 #include "models/session/cluster_health.h"
 #include "models/session/event_diff.h"
 
 #include <QDateTime>
-#include <pthread.h>
 
 namespace models::session {
 
@@ -14,40 +14,30 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr int kGroupsPerRound = 50;
 constexpr int kTopicsPerDescribe = 500;
+/// In a single look, answers that arrive within this time are followed up together.
+constexpr auto kFollowUpDelay = 2ms;
 
-qint64 wallMs() { return QDateTime::currentMSecsSinceEpoch(); }
-qint64 monotonicNs() { return std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::steady_clock::now().time_since_epoch()).count(); }
+} // namespace
 
-QList<PartError> listed(const QMap<QString, Error>& errors) {
+qint64 PollThread::wallMs() {
+    return QDateTime::currentMSecsSinceEpoch();
+}
+
+qint64 PollThread::monotonicNs() {
+    return std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::now().time_since_epoch()).count();
+}
+
+QList<PartError> PollThread::listed(const QMap<QString, Error>& errors) {
     QList<PartError> all;
     for (auto it = errors.cbegin(); it != errors.cend(); ++it)
         all.append({it.key(), it.value()});
     return all;
 }
 
-bool includesDenial(const QMap<QString, Error>& errors) {
+bool PollThread::includesDenial(const QMap<QString, Error>& errors) {
     return std::ranges::any_of(errors, [](const Error& error) { return error.code == ErrorCode::NotAuthorized; });
 }
-
-bool standsStill(const Assessment& assessment) {
-    return assessment.verdict == Verdict::Stall || assessment.verdict == Verdict::Stop;
-}
-
-void noteOpenTransactions(Group& group, const QHash<client::TopicPartition, qint64>& stableOffsets) {
-    for (auto& each : group.partitions) {
-        const qint64 stable = standsStill(each.judgement) ? stableOffsets.value(each.partition, -1) : -1;
-        // The marker of the transaction before may lie in between.
-        if (stable < 0 || stable >= each.end || stable < each.position() || stable > each.position() + 1)
-            continue;
-        each.judgement.openTransactionAt = stable;
-        if (group.judgement.partition == each.partition)
-            group.judgement.openTransactionAt = stable;
-    }
-}
-
-} // namespace
 
 PollThread::PollThread(std::shared_ptr<client::ClusterHandle> handle, const client::ClientConfig& config,
                        Cadence cadence, Publish publish)
@@ -59,11 +49,32 @@ PollThread::PollThread(std::shared_ptr<client::ClusterHandle> handle, const clie
     , m_backlogClient(m_client ? std::make_unique<wire::WireClient>(config) : nullptr)
     , m_servers(wire::bootstrapAddresses(config)) {}
 
+void PollThread::prepareSingleLook(bool withGroups, const QString& only) {
+    m_singleLook = true;
+    m_view.countOnly(only);
+    // The ends are read after the commits, or a busy group's commit could seem to lie beyond them. They wait for the
+    // groups for one round at most.
+    m_offsetsAt = Clock::time_point::max();
+    if (!withGroups)
+        m_groups.at = Clock::time_point::max();
+}
+
+void PollThread::followUpSingleLook() {
+    if (!m_singleLook)
+        return;
+    if (m_groupsReceived || m_groupsBefore) {
+        const bool endsUnread = m_begins.at == Clock::time_point{};
+        if (endsUnread && m_groupsInFlight.isEmpty() && m_committedInFlight.isEmpty())
+            m_offsetsAt = {};
+        publishGroups();
+        if (usesWireClient())
+            pollBacklogs();
+    }
+    publish(clusterRound(false));
+}
+
 void PollThread::start() {
-    std::thread([self = shared_from_this()] {
-        pthread_setname_np(pthread_self(), "session-poll");
-        self->run();
-    }).detach();
+    task::startThread("session-poll", [self = shared_from_this()] { self->run(); });
 }
 
 void PollThread::stop() {
@@ -130,6 +141,8 @@ void PollThread::run() {
         lock.unlock();
         for (auto& message : messages)
             message();
+        if (m_singleLook && !messages.empty())
+            m_healthAt = std::min(m_healthAt, Clock::now() + kFollowUpDelay);
         messages.clear();
         pollDue(Clock::now());
         lock.lock();
@@ -200,6 +213,8 @@ void PollThread::pollDue(Clock::time_point now) {
     }
     if (m_details.ready(now) && !usesWireClient())
         pollDetails();
+    if (m_offsetsAt == Clock::time_point::max()) // See prepareSingleLook().
+        m_offsetsAt = now + std::chrono::milliseconds(m_cadence.offsetsMs);
     if (now >= m_offsetsAt)
         pollOffsets(now);
     // A broker answers in order, and the request for sizes tells whether the login may describe the cluster. That must
@@ -208,8 +223,10 @@ void PollThread::pollDue(Clock::time_point now) {
         pollSizes();
     if (m_groups.ready(now))
         pollGroups();
-    if (now >= m_healthAt)
+    if (now >= m_healthAt) {
         pollHealth(now);
+        followUpSingleLook();
+    }
 }
 
 void PollThread::fail(const Error& error) {
@@ -284,11 +301,11 @@ void PollThread::pollOffsetsFrom(int leader, const QList<client::OffsetQuery>& l
             return client.listOffsets(address, queries, 3s);
         };
     };
-    if (askBroker(leader, asking(latest), takeEnds)) {
-        if (!earliest.isEmpty())
-            askBroker(leader, asking(earliest), takeBegins);
+    // A broker answers in order, so no lag is counted from a commit that lies before the first offset.
+    if (!earliest.isEmpty())
+        askBroker(leader, asking(earliest), takeBegins);
+    if (askBroker(leader, asking(latest), takeEnds))
         return;
-    }
     if (usesWireClient()) { // a leader that the cluster no longer lists: it cannot be asked
         m_offsetsInFlight.remove(leader);
         return;
@@ -331,150 +348,12 @@ std::shared_ptr<ClusterSession::Round> PollThread::clusterRound(bool withSamples
         round->samples = m_view.samples(*brokers, *topics, wallMs(), groupsMs() * 5 / 2 + 1000);
     }
     round->answeredMs = m_lastAnswerWallMs;
+    round->awaitsDetails = m_sizes.at == Clock::time_point{} || !m_sizesInFlight.isEmpty() || m_membersInFlight;
     m_brokersBefore = round->brokers = std::move(brokers);
     m_topicsBefore = round->topics = std::move(topics);
     round->brokerErrors = listed(m_brokerErrors);
     round->topicErrors = listed(m_topicErrors);
     return round;
-}
-
-void PollThread::pollGroups() {
-    if (usesWireClient()) {
-        pollGroupsPerBroker();
-        return;
-    }
-    m_groups.inFlight = true;
-    whenDone(m_handle->listGroups(), [](PollThread* self, const Result<client::GroupListings>& answer) {
-        self->m_groups = {Clock::now() + std::chrono::milliseconds(self->groupsMs()), false};
-        const QString part = QStringLiteral("groups");
-        if (!answer) {
-            if (answer.error().code != ErrorCode::Cancelled)
-                self->m_groupErrors.insert(part, answer.error());
-            self->publishGroups();
-            return;
-        }
-        self->m_groupErrors.remove(part);
-        if (answer->partial)
-            self->m_groupErrors.insert(part, *answer->partial);
-        self->m_view.setGroups(answer->groups, !answer->partial);
-        self->publishGroups();
-        self->whenDone(self->m_handle->describeGroups(self->m_view.groupIds()), [](PollThread* again, const Result<QList<client::GroupDescription>>& described) {
-            if (described)
-                again->m_view.setGroupDescriptions(*described);
-            if (described)
-                again->m_groupErrors.remove(QStringLiteral("members"));
-            else if (described.error().code != ErrorCode::Cancelled)
-                again->m_groupErrors.insert(QStringLiteral("members"), described.error());
-        });
-        self->pollCommitted();
-    });
-}
-
-void PollThread::pollGroupsPerBroker() {
-    m_groups.at = Clock::now() + std::chrono::milliseconds(groupsMs());
-    for (const int broker : m_brokers.keys()) {
-        if (m_groupsInFlight.contains(broker))
-            continue;
-        m_groupsInFlight.insert(broker);
-        askBroker(
-            broker,
-            [broker](wire::WireClient& client, const wire::Address& address) {
-                return client.groups(address, broker, 3s);
-            },
-            [broker](PollThread* self, const Result<wire::CoordinatedGroups>& answer) {
-                self->m_groupsInFlight.remove(broker);
-                noteError(self->m_groupErrors, QStringLiteral("groups of broker %1").arg(broker), answer);
-                if (answer) {
-                    self->m_view.setCoordinatedGroups(broker, *answer, wallMs());
-                    self->m_groupsReceived = true;
-                }
-                if (self->m_groupsInFlight.isEmpty() && self->m_groupsReceived)
-                    self->publishGroups();
-            });
-    }
-    pollBacklogs();
-    pollStableOffsets();
-    // A broker that hangs must not keep the news of the others: what came is shown one beat later.
-    if (!m_groupsInFlight.isEmpty() && m_groupsReceived)
-        publishGroups();
-}
-
-void PollThread::pollCommitted() {
-    // librdkafka asks for one group at a time, so a round takes some of them and the next goes on from there.
-    const auto ids = m_view.groupIds();
-    const int count = std::min<int>(kGroupsPerRound, static_cast<int>(ids.size()));
-    for (int i = 0; i < count; ++i) {
-        const QString id = ids[(m_nextGroup + i) % ids.size()];
-        if (m_committedInFlight.contains(id))
-            continue;
-        m_committedInFlight.insert(id);
-        whenDone(m_handle->committedOffsets(id),
-                 [id](PollThread* self, const Result<QList<client::CommittedOffset>>& answer) {
-                     self->m_committedInFlight.remove(id);
-                     if (answer || answer.error().code != ErrorCode::Cancelled)
-                         self->m_view.setCommitted(id, answer, wallMs());
-                     if (self->m_committedInFlight.isEmpty())
-                         self->publishGroups();
-                 });
-    }
-    m_nextGroup = ids.isEmpty() ? 0 : (m_nextGroup + count) % static_cast<int>(ids.size());
-}
-
-void PollThread::publishGroups() {
-    auto round = std::make_shared<ClusterSession::Round>();
-    m_view.setClusterDenied(includesDenial(m_brokerErrors));
-    auto groups = std::make_shared<GroupsSnapshot>(m_view.groups(wallMs(), monotonicNs()));
-    for (auto& group : groups->groups)
-        noteOpenTransactions(group, m_stableOffsets);
-    if (m_state != SessionState::Connected)
-        markStale(*groups, unansweredSince(m_lastAnswerWallMs));
-    round->events = groupEventsBetween(m_groupsBefore.get(), *groups, wallMs());
-    m_groupsBefore = round->groups = std::move(groups);
-    round->groupErrors = listed(m_groupErrors);
-    publish(std::move(round));
-}
-
-void PollThread::pollBacklogs() {
-    const auto due = m_view.takeBacklogQueries(m_backlogInFlight, wallMs());
-    for (auto it = due.cbegin(); it != due.cend(); ++it) {
-        const int leader = it.key();
-        if (!m_brokers.contains(leader))
-            continue;
-        m_backlogInFlight.insert(leader);
-        whenDone(m_backlogClient->backlog(m_brokers[leader], *it, 5s),
-                 [leader](PollThread* self, const Result<QList<wire::BacklogPart>>& answer) {
-                     self->m_backlogInFlight.remove(leader);
-                     if (answer)
-                         self->m_view.setBacklog(*answer, wallMs());
-                 });
-    }
-}
-
-void PollThread::pollStableOffsets() {
-    if (!m_groupsBefore || !m_topicsBefore)
-        return;
-    QSet<client::TopicPartition> still;
-    for (const auto& group : m_groupsBefore->groups)
-        for (const auto& each : group.partitions)
-            if (standsStill(each.judgement))
-                still.insert(each.partition);
-    m_stableOffsets.removeIf([&still](auto it) { return !still.contains(it.key()); });
-    std::map<int, QList<client::OffsetQuery>> byLeader;
-    for (const auto& partition : std::as_const(still))
-        if (const auto* topic = m_topicsBefore->find(partition.topic))
-            byLeader[topic->partitions.value(partition.partition).leader].append({partition, OffsetAt::Latest});
-    for (const auto& [leader, queries] : byLeader) {
-        const auto ask = [queries](wire::WireClient& client, const wire::Address& address) {
-            return client.listOffsets(address, queries, 3s, true);
-        };
-        const auto take = [leader](PollThread* self, const Result<QList<client::OffsetResult>>& answer) {
-            self->m_stableInFlight.remove(leader);
-            for (const auto& each : answer.value_or(QList<client::OffsetResult>()))
-                self->m_stableOffsets.insert(each.partition, each.offset);
-        };
-        if (leader >= 0 && !m_stableInFlight.contains(leader) && askBroker(leader, ask, take))
-            m_stableInFlight.insert(leader);
-    }
 }
 
 void PollThread::pollSizes() {

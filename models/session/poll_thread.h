@@ -28,15 +28,21 @@ struct ClusterSession::Round {
     std::shared_ptr<const GroupsSnapshot> groups;
     QList<PartError> brokerErrors, topicErrors, groupErrors;
     QList<Event> events;
+    /// With `brokers`: a request is under way that no snapshot marks as pending, such as the one for log directories.
+    bool awaitsDetails = false;
     qint64 sampleMs = 0;
     QList<std::pair<metrics::SeriesKey, double>> samples;
 };
 
 class PollThread : public std::enable_shared_from_this<PollThread> {
 public:
+    using Round = ClusterSession::Round;
     using Publish = std::function<void(std::shared_ptr<ClusterSession::Round>)>; ///< called on the poll thread; must only post
 
     PollThread(std::shared_ptr<client::ClusterHandle> handle, const client::ClientConfig& config, Cadence cadence, Publish publish);
+    /// Call it before start(). Every answer is then followed up and published at once, instead of with the next round.
+    /// If `only` names a group, the unread messages of the others are not counted.
+    void prepareSingleLook(bool withGroups, const QString& only);
     void start();
     void stop();    ///< any thread; returns at once, nothing is published afterwards
     void refresh(); ///< any thread: everything is due now
@@ -91,12 +97,17 @@ private:
     void pollMinIsr();
     void pollVisibility(client::ResourceKind kind);
     static qint64 steadyMs();
+    static qint64 wallMs();
+    static qint64 monotonicNs();
+    static QList<PartError> listed(const QMap<QString, Error>& errors);
+    static bool includesDenial(const QMap<QString, Error>& errors);
     template <class T>
     void noteRequest(int broker, const Result<T>& answer) {
         m_view.evidence().noteRequest(broker, answer ? nullptr : &answer.error(), steadyMs());
     }
     void takeMetadata(Result<client::ClusterMetadata> answer);
     void sample();
+    void followUpSingleLook();
     void publishGroups();
     /// Keeps or clears the error of a part; a question that was only called off says nothing.
     template <class T>
@@ -187,6 +198,8 @@ private:
     bool m_topicCheckInFlight = false;
     bool m_groupCheckInFlight = false;
     bool m_healthChanged = false;
+    bool m_singleLook = false;
+    bool m_membersInFlight = false; ///< Only librdkafka asks for them separately.
     qint64 m_lastAnswerWallMs = 0;
     Clock::time_point m_offsetsAt{};
     QSet<int> m_offsetsInFlight; ///< brokers that have not answered yet

@@ -8,15 +8,19 @@
 // for as long as the window spans. And whether offsets are committed that do not move (STALL), or none are committed at
 // all (STOP), is told by whether somebody reads the partition.
 //
-//     lag is 0 now                                                    -> Ok
-//     an offset went back, and the lag was not 0 since                -> Rewind
-//       (until it is there again, or nobody has gone on for 5 min)
-//     unread messages and no commit for longer than the window spans  -> Stall where somebody reads the partition, else
-//     Stop
-//       (within 15 s, with a reader 60 s, and 5 min)
-//     the lag was 0 in the window                                     -> Ok
-//     commits move on, and the lag never fell from one to the next    -> Warn
-//     else                                                            -> Ok
+// The first rule that matches decides:
+//
+//     Ok       The lag is 0.
+//     Rewind   An offset went back and has not returned, the lag has not been 0 since, and the last commit is less than
+//              5 minutes old.
+//     Stall    Messages are unread, the partition has a reader, and nothing was committed for longer than the window
+//              spans (at least 60 seconds, at most 5 minutes).
+//     Stop     The same without a reader (at least 15 seconds).
+//     Unknown  Only one commit has been seen.
+//     Ok       The lag was 0 within the window.
+//     Warn     The lag never fell over at least 5 commits and 20 seconds, and it is larger than the average step from
+//              one commit to the next.
+//     Ok       Otherwise.
 
 #include "models/client/kafka_types.h"
 
@@ -66,6 +70,9 @@ struct Assessment {
     bool uncommitted = false;      ///< The partition has messages, but the group has never committed there.
     qint64 deletedUnread = 0;      ///< Offsets that were deleted before the group read them.
     bool operator==(const Assessment&) const = default;
+
+    /// Whether the committed offset lies beyond the end of the partition.
+    [[nodiscard]] bool isPastEnd() const { return verdict == Verdict::Unknown && before > after; }
 };
 
 /// `lag` now, -1 = not known.

@@ -26,22 +26,26 @@ public:
     explicit AccessClient(const client::ClientConfig& config);
     /// Over connections that others use as well.
     AccessClient(std::shared_ptr<ClientRuntime> runtime, const QList<Address>& servers);
-    ~AccessClient();
+    virtual ~AccessClient();
     AccessClient(const AccessClient&) = delete;
     AccessClient& operator=(const AccessClient&) = delete;
 
     /// All of them, sorted.
-    Result<QList<client::AclRule>> acls(std::chrono::milliseconds timeout);
+    virtual Result<QList<client::AclRule>> acls(std::chrono::milliseconds timeout);
     /// All of them, by name.
-    Result<QList<client::ScramUser>> scramUsers(std::chrono::milliseconds timeout);
+    virtual Result<QList<client::ScramUser>> scramUsers(std::chrono::milliseconds timeout);
 
     /// The first refusal is the error; those that were not refused are there then.
-    Result<void> createAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules, std::chrono::milliseconds timeout);
+    virtual Result<void> createAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules,
+                                    std::chrono::milliseconds timeout);
     /// Exactly these. One that is not there is no error.
-    Result<void> deleteAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules, std::chrono::milliseconds timeout);
-    Result<void> setScramUser(const client::ApprovedPlan& plan, const client::ScramUpsert& credential, std::chrono::milliseconds timeout);
+    virtual Result<void> deleteAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules,
+                                    std::chrono::milliseconds timeout);
+    virtual Result<void> setScramUser(const client::ApprovedPlan& plan, const client::ScramUpsert& credential,
+                                      std::chrono::milliseconds timeout);
     /// One that is not there is no error.
-    Result<void> deleteScramUser(const client::ApprovedPlan& plan, const QString& user, client::ScramMechanism mechanism, std::chrono::milliseconds timeout);
+    virtual Result<void> deleteScramUser(const client::ApprovedPlan& plan, const QString& user,
+                                         client::ScramMechanism mechanism, std::chrono::milliseconds timeout);
 
     /// Ends what waits now, soon, and lets every later call fail; any thread.
     void cancel();

@@ -1,5 +1,7 @@
 #include "ui/access/access_page.h"
 
+#include "models/access/sentences.h"
+#include "models/base/task.h"
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
 #include "ui/access/question_panel.h"
@@ -22,7 +24,6 @@
 #include <QScrollArea>
 #include <QSignalBlocker>
 #include <QStackedWidget>
-#include <QThreadPool>
 
 namespace ui::access {
 
@@ -324,15 +325,8 @@ void AccessPage::takeSuperUsers() {
     const auto up = std::ranges::find(brokers, models::session::BrokerState::Up, &models::session::Broker::state);
     if (up == brokers.end())
         return;
-    std::optional<QStringList> principals;
-    if (const auto settings = m_session->configs({models::client::ResourceKind::Broker, QString::number(up->id)}))
-        for (const auto& entry : settings->entries)
-            if (entry.name == u"super.users" && entry.value) {
-                principals.emplace();
-                for (const auto& each : entry.value->split(u';', Qt::SkipEmptyParts))
-                    principals->append(each.trimmed());
-            }
-    m_question->setSuperUsers(principals);
+    const auto settings = m_session->configs({models::client::ResourceKind::Broker, QString::number(up->id)});
+    m_question->setSuperUsers(settings ? models::access::superUsersIn(settings->entries) : std::nullopt);
 }
 
 void AccessPage::takeSnapshot() {
@@ -403,22 +397,17 @@ void AccessPage::previewRemoval() {
         m_consequence->hide();
         return;
     }
-    QThreadPool::globalInstance()->start([self = QPointer<AccessPage>(this), number, rule = *rule,
-                                          rules = m_ruleIndex.evaluator.rules(), known = m_known] {
+    const auto judge = [rule = *rule, rules = m_ruleIndex.evaluator.rules(), known = m_known] {
         auto after = rules;
         after.removeAll(rule);
-        const auto sentences = models::access::sentencesOf(models::access::effectsOf(rules, after, known), 3);
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [self, number, sentences] {
-                if (!self || self->m_previewGeneration != number)
-                    return;
-                self->m_consequence->setText(sentences.isEmpty()
-                                                 ? tr("Deleting the selected ACL would not change anyone's access.")
-                                                 : tr("Deleting the selected ACL: %1").arg(sentences.join(u' ')));
-                self->m_consequence->setVisible(self->m_ruleStack->showsContent());
-            },
-            Qt::QueuedConnection);
+        return models::access::sentencesOf(models::access::effectsOf(rules, after, known), 3);
+    };
+    models::task::run(this, judge, [this, number](const QStringList& sentences) {
+        if (m_previewGeneration != number)
+            return;
+        m_consequence->setText(sentences.isEmpty() ? tr("Deleting the selected ACL would not change anyone's access.")
+                                                   : tr("Deleting the selected ACL: %1").arg(sentences.join(u' ')));
+        m_consequence->setVisible(m_ruleStack->showsContent());
     });
 }
 

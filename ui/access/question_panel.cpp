@@ -1,7 +1,7 @@
 #include "ui/access/question_panel.h"
 
+#include "models/access/sentences.h"
 #include "ui/access/prefix_field.h"
-#include "ui/access/sentences.h"
 #include "ui/access/verdict_strip.h"
 #include "ui/widgets/label.h"
 
@@ -55,7 +55,8 @@ QuestionPanel::QuestionPanel(QWidget* parent)
     m_sentence = new widgets::PlainLabel({}, this);
     m_sentence->setWordWrap(true);
     body()->addWidget(m_sentence);
-    m_reservation = new widgets::PlainLabel(reservation(m_superUsers), this, theme::Face::Small, theme::Ink::Secondary);
+    m_reservation = new widgets::PlainLabel(models::access::reservation(m_superUsers), this, theme::Face::Small,
+                                            theme::Ink::Secondary);
     m_reservation->setWordWrap(true);
     body()->addWidget(m_reservation);
     const auto typed = [this] {
@@ -94,7 +95,7 @@ void QuestionPanel::setRules(const models::access::Evaluator& evaluator, const m
 
 void QuestionPanel::setSuperUsers(const std::optional<QStringList>& principals) {
     m_superUsers = principals;
-    m_reservation->setText(reservation(principals));
+    m_reservation->setText(models::access::reservation(principals));
     tell();
 }
 

@@ -127,7 +127,7 @@ void GroupsPage::makeProtocolActions() {
         this);
     const auto showDetails = [this] {
         if (const auto* group = shown())
-            (new ProtocolDialog(m_session, *group, this))->open();
+            (new ProtocolDialog(m_session, m_changes, *group, this))->open();
     };
     m_details = context().actions().add({.id = QStringLiteral("groups.details"),
                                          .text = tr("Topology and tasks"),

@@ -113,7 +113,7 @@ QWidget* GroupsPage::makeList() {
                                {QStringLiteral("members"), 84},
                                {QStringLiteral("partitions"), 84},
                                {QStringLiteral("lag"), 96},
-                               {QStringLiteral("behind"), 130},
+                               {QStringLiteral("behind"), 126},
                                {QStringLiteral("trend"), 84},
                                {QStringLiteral("verdict"), 112},
                                {QStringLiteral("assignor"), 130},

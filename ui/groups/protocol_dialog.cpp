@@ -1,10 +1,9 @@
 #include "ui/groups/protocol_dialog.h"
 
-#include "models/client/admin_types.h"
-#include "models/maintenance/poller.h"
+#include "models/changes/poller.h"
+#include "models/groups/protocol_tables.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/setting_guide.h"
-#include "models/wire/share_deliveries.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/plain_table_view.h"
 
@@ -14,11 +13,11 @@ namespace ui::groups {
 
 using namespace Qt::StringLiterals;
 
-ProtocolDialog::ProtocolDialog(models::session::ClusterSession* session, const models::session::Group& group,
-                               QWidget* near)
+ProtocolDialog::ProtocolDialog(models::session::ClusterSession* session, models::changes::ChangeService* changes,
+                               const models::session::Group& group, QWidget* near)
     : Dialog(tr("Topology and tasks"), tr("For %1.").arg(group.id), near) {
     if (group.type.toLower() == u"share") {
-        showDeliveries(session, group.id);
+        showDeliveries(session, changes, group.id);
         showSettings(session, group.id);
     } else {
         showTopology(group);
@@ -28,14 +27,7 @@ ProtocolDialog::ProtocolDialog(models::session::ClusterSession* session, const m
 }
 
 void ProtocolDialog::showTopology(const models::session::Group& group) {
-    models::PlainTable topology{{{u"id"_s, tr("Subtopology")},
-                                 {u"reads"_s, tr("Reads")},
-                                 {u"writes"_s, tr("Repartitions to")},
-                                 {u"changelogs"_s, tr("Changelogs")}}};
-    for (const auto& each : group.topology)
-        topology.rows.append(
-            {each.id,
-             {{each.id}, {each.reads.join(u", ")}, {each.repartitionsTo.join(u", ")}, {each.changelogs.join(u", ")}}});
+    const auto topology = models::groups::topologyTable(group);
     models::PlainTable tasks{
         {{u"client"_s, tr("Client")}, {u"active"_s, tr("Active tasks")}, {u"standby"_s, tr("Standby tasks")}}};
     for (const auto& each : group.members)
@@ -52,42 +44,21 @@ void ProtocolDialog::showTopology(const models::session::Group& group) {
     body()->addWidget(taskView, 1);
 }
 
-void ProtocolDialog::showDeliveries(models::session::ClusterSession* session, const QString& group) {
+void ProtocolDialog::showDeliveries(models::session::ClusterSession* session, models::changes::ChangeService* changes,
+                                    const QString& group) {
     using namespace models;
-    using State = wire::Deliveries::State;
     setTitle(tr("Deliveries"));
     setText(tr("Messages in flight in %1. Kafka records a delivery only when it ends.").arg(group));
-    const PlainTable empty{{{u"partition"_s, tr("Partition")},
-                            {u"first"_s, tr("From offset"), true},
-                            {u"messages"_s, tr("Messages"), true},
-                            {u"count"_s, tr("Deliveries"), true},
-                            {u"state"_s, tr("State")}}};
+    const PlainTable empty{models::groups::deliveryColumns()};
     auto* view = new widgets::PlainTableView(
         tr("Deliveries"), empty, {{u"partition"_s, 260}, {u"first"_s, 130}, {u"state"_s, 200}}, u"state"_s, this);
     body()->addWidget(view, 1);
-    const auto ask = [=, config = session->handle() ? session->handle()->config() : client::ClientConfig()](
-                         wire::AdminClient& admin) -> Result<std::function<void()>> {
-        const auto all = TRY(wire::shareDeliveries(admin, config, group));
-        auto table = empty;
-        for (const auto& [partition, ranges] : all.asKeyValueRange())
-            for (const auto& each : ranges) {
-                const QString name = partitionName(partition);
-                const auto state =
-                    each.state < State::Acknowledged
-                        ? stateCell(tr("not acknowledged"), CellState::Warning)
-                        : stateCell(each.state == State::Acknowledged ? tr("acknowledged") : tr("archived"),
-                                    CellState::Quiet);
-                table.rows.append({name + u'@' + QString::number(each.first),
-                                   {{name},
-                                    countCell(each.first),
-                                    countCell(each.last - each.first + 1),
-                                    countCell(each.count),
-                                    state}});
-            }
-        return [view, table] { view->setRows(table); };
-    };
-    auto* poller = new models::maintenance::Poller(session, ask, this);
-    connect(poller, &models::maintenance::Poller::finished, this, [=] {
+    operations::Arguments arguments;
+    arguments.add(u"group"_s, group);
+    auto* poller = new models::changes::Poller(changes, models::groups::shareDeliveries, arguments, this);
+    connect(poller, &models::changes::Poller::answered, this,
+            [view](const operations::Answer& answer) { view->setRows(answer.sections.first().table); });
+    connect(poller, &models::changes::Poller::finished, this, [=] {
         view->setEmptyText(poller->error() ? shell::whatFailed(*poller->error())
                                            : tr("No message is waiting to be delivered again."));
     });

@@ -3,6 +3,9 @@
 
 #include "ui/widgets/dialog.h"
 
+namespace models::changes {
+class ChangeService;
+}
 namespace models::session {
 class ClusterSession;
 struct Group;
@@ -13,11 +16,13 @@ namespace ui::groups {
 class ProtocolDialog : public widgets::Dialog {
     Q_OBJECT
 public:
-    ProtocolDialog(models::session::ClusterSession* session, const models::session::Group& group, QWidget* near);
+    ProtocolDialog(models::session::ClusterSession* session, models::changes::ChangeService* changes,
+                   const models::session::Group& group, QWidget* near);
 
 private:
     void showTopology(const models::session::Group& group);
-    void showDeliveries(models::session::ClusterSession* session, const QString& group);
+    void showDeliveries(models::session::ClusterSession* session, models::changes::ChangeService* changes,
+                        const QString& group);
     void showSettings(models::session::ClusterSession* session, const QString& group);
 };
 

@@ -48,6 +48,8 @@ public:
     [[nodiscard]] QWidget* firstFocus() override;
 
 private:
+    /// Says what a compatibility level asks of a new version.
+    static QString levelMeaning(const QString& level);
     void makeList(QWidget* parent);
     void makeActions();
     void follow(); ///< the connection may name another registry now

@@ -1,6 +1,5 @@
 // The schema registry of a local cluster: switched on and off while it runs, alive after any kill, and changed from the
 // window's own plans.
-#include "models/changes/change_service.h"
 #include "models/client/cluster_handle.h"
 #include "models/localcluster/local_cluster_service.h"
 #include "models/registry/add_schema.h"
@@ -9,18 +8,30 @@
 #include "models/registry/set_compatibility.h"
 #include "models/registry/subject_client.h"
 #include "models/replay/produce_message.h"
-#include "models/store/database.h"
 #include "models/topics/create_topic.h"
 #include "models/topics/delete_topic.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
+#include "tests/support/operation_rig.h"
 #include "tests/support/test_registry.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QTest>
 #include <csignal>
 
+namespace models::registry {
+void registerOperations(operations::Registry& registry);
+}
+
 using namespace models;
-using namespace models::changes;
+using operations::Change;
+using registry::AddSchema;
+using registry::DeleteSchemas;
+using registry::SetCompatibility;
+using replay::ProduceMessage;
+using topics::CreateTopic;
+using topics::DeleteTopic;
 using namespace Qt::StringLiterals;
 using tests::ClusterHome;
 using tests::samsa;
@@ -46,27 +57,19 @@ QJsonObject registryNow() {
 class RegistryClusterTest : public QObject {
     Q_OBJECT
     std::unique_ptr<ClusterHome> m_home;
-    std::unique_ptr<audit::AuditLog> m_audit;
     std::shared_ptr<client::ClusterHandle> m_handle;
-    std::unique_ptr<ChangeService> m_service;
+    std::unique_ptr<tests::OperationRig> m_rig;
     client::ClientConfig m_config;
-    bool m_readOnly = false;
 
-    /// What was seen, or the error; the undo goes to `undo`.
-    QString changed(const Change& change, std::shared_ptr<const Change>* undo = nullptr) {
-        QString said;
-        const auto tell = [&said](const Error& error) { said = u"error: "_s + error.toString(); };
-        m_service->plan(change, this, [&](const Result<Plan>& plan) {
-            if (!plan)
-                return tell(plan.error());
-            if (undo)
-                *undo = plan->undo;
-            m_service->apply(*plan, this, [&](const Result<Applied>& applied) {
-                applied ? void(said = applied->verified + (applied->seen ? QString() : u", not seen"_s))
-                        : tell(applied.error());
-            });
-        });
-        return QTest::qWaitFor([&] { return !said.isEmpty(); }, kWaitMs) ? said : u"no answer"_s;
+    /// Returns what was seen, or the error. The undo goes to `undo`.
+    QString changed(const Change& change, Change* undo = nullptr) {
+        const auto plan = m_rig->plan(change);
+        if (plan && undo != nullptr)
+            *undo = plan->undo;
+        const auto applied = plan ? m_rig->apply(*plan) : std::unexpected(plan.error());
+        if (!applied)
+            return u"error: "_s + applied.error().toString();
+        return applied->verified + (applied->seen ? QString() : u", not seen"_s);
     }
     [[nodiscard]] QList<int> versions(bool deletedToo = false) const {
         return registry::SubjectClient(m_config).versions(u"orders-value"_s, deletedToo).value_or(QList<int>());
@@ -113,16 +116,11 @@ private slots:
             m_config.set(name, value);
         QCOMPARE(m_config.properties.value(u"schema.registry.url"_s), registry[u"url"].toString());
         m_handle = client::ClusterHandle::open(m_config).value();
-        m_audit = std::make_unique<audit::AuditLog>(store::Database::open(m_home->path() + u"/t.db"_s).value());
-        Target target;
-        target.key = target.name = u"local"_s;
-        target.readOnly = [this] { return m_readOnly; };
-        target.operations = [this] { return operationsOver(m_handle); };
-        m_service = std::make_unique<ChangeService>(target, m_audit.get());
+        m_rig = std::make_unique<tests::OperationRig>(m_config);
+        models::registry::registerOperations(m_rig->registry);
     }
     void cleanupTestCase() {
-        m_service.reset();
-        m_audit.reset();
+        m_rig.reset();
         if (m_handle)
             m_handle->close();
         m_handle.reset();
@@ -136,14 +134,14 @@ private slots:
         const QString refused = changed(AddSchema{u"orders-value"_s, {u"AVRO"_s, kWorse, {}}});
         QVERIFY2(refused.contains(u"city"), qPrintable(refused));
         QCOMPARE(versions(), QList<int>{1});
-        std::shared_ptr<const Change> undo;
+        Change undo;
         QCOMPARE(changed(AddSchema{u"orders-value"_s, {u"AVRO"_s, kBetter, {}}}, &undo), u"orders-value: version 2"_s);
         QVERIFY(undo);
-        QCOMPARE(changed(*undo), u"orders-value: deleted version 2"_s);
+        QCOMPARE(changed(undo), u"orders-value: deleted version 2"_s);
         QCOMPARE(versions(), QList<int>{1});
 
         QCOMPARE(changed(SetCompatibility{u"orders-value"_s, u"NONE"_s}, &undo), u"NONE"_s);
-        QVERIFY(changed(*undo).contains(u"orders-value"));
+        QVERIFY(changed(undo).contains(u"orders-value"));
         QCOMPARE(registry::SubjectClient(m_config).level(u"orders-value"_s).value(), QString());
 
         QCOMPARE(changed(DeleteSchemas{u"orders-value"_s, {}, false}, &undo), u"orders-value: deleted version 1"_s);
@@ -153,14 +151,14 @@ private slots:
         id.kind = serdes::SchemaId::Kind::Number;
         id.number = 1;
         QVERIFY(registry::Registry(m_config).find(id, serdes::SchemaSource::Wait::Yes).schema);
-        const QString restored = changed(*undo);
+        const QString restored = changed(undo);
         QCOMPARE(versions(), QList<int>{3});
         QVERIFY2(restored.contains(u"orders-value has version 3"), qPrintable(restored));
         QCOMPARE(registry::SubjectClient(m_config).version(u"orders-value"_s, 3, false).value().id, 1);
 
-        m_readOnly = true;
+        m_rig->locked = true;
         QVERIFY(changed(DeleteSchemas{u"orders-value"_s, {}, true}).startsWith(u"error"));
-        m_readOnly = false;
+        m_rig->locked = false;
         QCOMPARE(versions(true), (QList<int>{1, 2, 3}));
     }
 
@@ -252,6 +250,41 @@ private slots:
         QVERIFY(!changed(DeleteTopic{schemas}).startsWith(u"error"));
         restartRegistry();
         QCOMPARE(registerNew(u"fourth"_s), 6);
+    }
+
+    void theCommandsWorkWithoutKafka() {
+        auto config = m_config;
+        config.bootstrapServers.clear();
+        tests::OperationRig rig(config);
+        models::registry::registerOperations(rig.registry);
+        const auto plan = rig.plan("schema add", {{"subject", "carts-value"}, {"file", kOrder}});
+        QVERIFY2(plan.has_value(), plan ? "" : qPrintable(plan.error().toString()));
+        QCOMPARE(plan->doneText, u"Registered carts-value, version 1"_s);
+        QVERIFY(rig.apply(*plan)->seen);
+        QVERIFY(rig.run("schema add", {{"subject", "carts-value"}, {"text", kBetter}})->seen);
+        QVERIFY(rig.run("schema set-compatibility", {{"level", "FULL"}, {"subject", "carts-value"}})->seen);
+        const auto removal = rig.plan("schema delete", {{"subject", "carts-value"}, {"versions", "2"}});
+        QVERIFY(removal->warnings.join(u' ').contains(u"Kafka did not answer"));
+        QVERIFY(rig.apply(*removal)->seen);
+
+        const QJsonValue described = toJson(rig.query("schema describe", {{"subject", "carts-value"}}).value());
+        QCOMPARE(described[u"subject"][u"compatibility"].toString(), u"FULL"_s);
+        QCOMPARE(described[u"subject"][u"version"].toInt(), 1);
+        QCOMPARE(described[u"versions"][1][u"deleted"].toBool(), true);
+        QCOMPARE(QJsonDocument::fromJson(described[u"schema"][u"text"].toString().toUtf8()),
+                 QJsonDocument::fromJson(kOrder));
+        QVERIFY(rig.run("schema restore", {{"subject", "carts-value"}})->seen);
+        const auto listed = toJson(rig.query("schema list", {{"pattern", "carts-*"}}).value())[u"subjects"].toArray();
+        QCOMPARE(listed.size(), 1);
+        QCOMPARE(listed[0][u"version"].toInt(), 3);
+        QVERIFY(rig.query("schema describe", {{"subject", "nothing"}}).error().code == ErrorCode::NotFound);
+        QVERIFY(rig.change("schema set-compatibility", {{"level", "NONE"}}).error().code == ErrorCode::Invalid);
+    }
+
+    void aSchemasFormatIsRecognized() {
+        QCOMPARE(registry::guessSchemaType(kOrder), u"AVRO"_s);
+        QCOMPARE(registry::guessSchemaType("// Orders\nsyntax = \"proto3\";\nmessage Order {}"), u"PROTOBUF"_s);
+        QCOMPARE(registry::guessSchemaType("{\"type\":\"object\"}"), u"JSON"_s);
     }
 };
 

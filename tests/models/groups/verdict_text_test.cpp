@@ -28,7 +28,8 @@ private slots:
         stuck.after = 1;
         QCOMPARE(why(stuck, 1),
                  QStringLiteral("The consumer of orders-3 has not advanced for 2 min 10 s; 1 message waiting."));
-        QVERIFY(why(judged(Verdict::Warn)).contains(QStringLiteral("has not fallen for 2 min 10 s: 9,000 then, 1,204 now")));
+        QVERIFY(why(judged(Verdict::Warn))
+                    .contains(QStringLiteral("has not fallen for 2 min 10 s: it went from 9,000 to 1,204")));
         QVERIFY(why(judged(Verdict::Rewind)).contains(QStringLiteral("went back from 9,000 to 1,204, 2 min ago")));
         QCOMPARE(why(judged(Verdict::Ok), 0), QStringLiteral("Fully caught up."));
         QVERIFY(why({}, -1).isEmpty());
@@ -72,6 +73,28 @@ private slots:
         QCOMPARE(healthReason(group, kNow), QStringLiteral("1,200 messages behind, about 12 s to go."));
         group.judgement = judged(Verdict::Stop);
         QCOMPARE(healthReason(group, kNow), verdictReason(group.judgement, group.lag, kNow));
+    }
+
+    void aStoppedGroupIsLessAlarmingThanAStalledOne() {
+        QCOMPARE(healthState(GroupHealth::Stalled), QStringLiteral("error"));
+        QCOMPARE(healthState(GroupHealth::Stopped), QStringLiteral("warning"));
+        QCOMPARE(verdictState(Verdict::Stop), QStringLiteral("warning"));
+        QVERIFY(GroupHealth::Stopped < GroupHealth::LagGrowing && GroupHealth::LagGrowing < GroupHealth::Stalled);
+    }
+
+    void anOffsetPastTheEndIsNamed() {
+        Group group;
+        group.lagCertainty = models::Certainty::unknown(QStringLiteral("it lies beyond the end"));
+        group.judgement = judged(Verdict::Unknown);
+        QCOMPARE(groupHealthText(group), QStringLiteral("past the end"));
+        QCOMPARE(briefHealthReason(group, kNow), QStringLiteral("orders-3 ends before the committed offset."));
+    }
+
+    void theTableGetsAShortReason() {
+        Group group;
+        group.lag = 1204;
+        group.judgement = judged(Verdict::Stall);
+        QCOMPARE(briefHealthReason(group, kNow), QStringLiteral("orders-3 has not advanced for 2 min 10 s."));
     }
 
     void agesOfMessages() {

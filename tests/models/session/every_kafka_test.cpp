@@ -162,11 +162,15 @@ private slots:
         session.connectToCluster();
         QTRY_VERIFY_WITH_TIMEOUT(ordersIn(session) && ordersIn(session)->messages == 1000, kWaitMs);
         QTRY_VERIFY_WITH_TIMEOUT(session.groups() && session.groups()->groups.size() == 100, kWaitMs);
-        const auto hasItsOwnLag = [](const Group& group) {
-            return std::ranges::any_of(group.partitions,
-                                       [](const auto& each) { return each.committed == 4 && each.lag == 6; });
+        // Each group has 6 unread messages where it committed. It has no commit in the other 99 partitions, whose 10
+        // messages each it may or may not read.
+        const auto hasItsLag = [](const Group& group) {
+            return group.lag == 6 + 99 * 10 && group.lagCertainty.kind == Certainty::Kind::AtMost &&
+                   std::ranges::count_if(group.partitions,
+                                         [](const auto& each) { return each.committed == 4 && each.lag == 6; }) == 1;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::all_of(session.groups()->groups, hasItsOwnLag), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::all_of(session.groups()->groups, hasItsLag), kWaitMs);
+        QCOMPARE(session.groups()->totalLag().value, 100 * 996);
     }
 
     /// 300 ms to and fro: connecting takes longer than any of the questions may.

@@ -60,8 +60,15 @@ struct Rig {
         config.client.bootstrapServers = u"127.0.0.1:1"_s;
         session = std::make_unique<session::ClusterSession>(config);
         changes::Target target = models::workbench::targetOf(session.get());
-        target.readOnly = [this] { return readOnly; };
-        target.operations = [this] { return cluster; };
+        target.locked = [this] {
+            return readOnly ? std::optional(Error{ErrorCode::ReadOnly, {}, u"the connection is read-only"_s})
+                            : std::nullopt;
+        };
+        const auto backends = std::make_shared<operations::Backends>();
+        backends->provide<wire::AdminClient>(
+            [fake = cluster]() -> Result<std::shared_ptr<wire::AdminClient>> { return fake; });
+        target.connected = [] { return true; };
+        target.backends = [backends] { return backends; };
         service = std::make_unique<changes::ChangeService>(target, &audit);
         page = new ui::access::AccessPage(context, session.get(), service.get(), &window);
         access()->setSource(
@@ -217,9 +224,6 @@ private slots:
         QVERIFY(trigger(rig.context, "access.delete"));
         QTRY_VERIFY(dialogOver(rig.window));
         auto* plan = dialogOver(rig.window);
-        QVERIFY(!press(*plan, u"Delete ACL"_s)); // asks for the name
-        QVERIFY(plan->findChild<QLineEdit*>()->hasFocus());
-        plan->findChild<QLineEdit*>()->setText(u"User:alice"_s);
         rig.context.notices.clear();
         QVERIFY(press(*plan, u"Delete ACL"_s));
         QTRY_VERIFY(rig.cluster->acls()->isEmpty());
@@ -305,20 +309,22 @@ private slots:
         table->selectAll();
         QVERIFY(trigger(rig.context, "access.delete"));
         QTRY_VERIFY(dialogOver(rig.window));
-        dialogOver(rig.window)->findChild<QLineEdit*>()->setText(u"User:a"_s);
         QVERIFY(press(*dialogOver(rig.window), u"Delete ACLs"_s));
         QTRY_VERIFY(rig.cluster->acls()->isEmpty());
     }
 
-    void aLockedConnectionSaysSo() {
+    void aLockedConnectionOnlyPreviews() {
         Rig rig;
         rig.readOnly = true;
         rig.cluster->rules = {topicRule(u"User:a"_s, AclOperation::Read, u"orders"_s)};
         QVERIFY(rig.show());
-        for (const char* id : {"access.add", "access.edit", "access.delete", "access.addUser", "access.deleteUser"}) {
-            QVERIFY2(!trigger(rig.context, id), id);
-            QVERIFY(rig.context.registry.find(QLatin1String(id))->refusal().contains(u"read-only"_s));
-        }
+        QVERIFY(rig.context.registry.find(u"access.add"_s)->isEnabled());
+        auto* table = fieldNamed<ui::widgets::TableView>(rig.window, u"ACLs"_s);
+        QTRY_VERIFY(table->selectKey(models::access::keyOf(rig.cluster->rules.first())));
+        QVERIFY(trigger(rig.context, "access.delete"));
+        QTRY_VERIFY(dialogOver(rig.window) && dialogOver(rig.window)->accessibleName() == u"Delete ACL of User:a"_s);
+        QVERIFY(!press(*dialogOver(rig.window), u"Delete ACL"_s));
+        QCOMPARE(rig.cluster->acls()->size(), 1);
         QVERIFY(rig.context.registry.find(u"access.export"_s)->isEnabled());
     }
 

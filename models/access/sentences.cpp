@@ -1,28 +1,24 @@
-#include "ui/access/sentences.h"
+#include "models/access/sentences.h"
 
-#include <QCoreApplication>
+#include "models/access/text.h"
 
-namespace ui::access {
+namespace models::access {
 
-using models::access::Decision;
-using models::access::Question;
-using models::access::shown;
-using models::access::Verdict;
-using models::client::AclResource;
+using client::AclResource;
 
 namespace {
 
-struct Text {
-    Q_DECLARE_TR_FUNCTIONS(AccessSentences)
-};
-
-QString what(const Question& question) {
-    return question.resource == AclResource::Cluster ? Text::tr("the cluster") : Text::tr("%1 %2", "Topic, name").arg(models::access::nameOf(question.resource), shown(question.name));
+QString askedResource(const Question& question) {
+    return question.resource == AclResource::Cluster
+               ? Text::tr("the cluster")
+               : Text::tr("%1 %2", "Topic, name").arg(nameOf(question.resource), shown(question.name));
 }
 
-QString from(const Question& question) { return question.host.isEmpty() ? QString() : Text::tr(" from %1").arg(shown(question.host)); }
+QString fromHost(const Question& question) {
+    return question.host.isEmpty() ? QString() : Text::tr(" from %1").arg(shown(question.host));
+}
 
-QString someOf(const QStringList& names) {
+QString firstNames(const QStringList& names) {
     constexpr qsizetype kNamedMax = 12;
     const QString first = names.mid(0, kNamedMax).join(QStringLiteral(", "));
     return names.size() <= kNamedMax
@@ -32,20 +28,21 @@ QString someOf(const QStringList& names) {
 
 } // namespace
 
-QString sentenceFor(const models::access::Evaluator& evaluator, const Question& question, const Decision& decision) {
-    const QString operation = models::access::nameOf(decision.operation);
-    const QString rule = decision.rule >= 0 ? models::access::sentenceOf(evaluator.rules()[decision.rule]) : QString();
+QString sentenceFor(const Evaluator& evaluator, const Question& question, const Decision& decision) {
+    const QString operation = nameOf(decision.operation);
+    const QString rule = decision.rule >= 0 ? sentenceOf(evaluator.rules()[decision.rule]) : QString();
     QString text;
     switch (decision.verdict) {
     case Verdict::Allowed:
         text = Text::tr("%1%2 is allowed by the ACL: %3.", "operation, from where, rule")
-                   .arg(operation, from(question), rule);
+                   .arg(operation, fromHost(question), rule);
         if (decision.implied)
-            text += Text::tr(" %1 includes %2.", "operations").arg(models::access::nameOf(evaluator.rules()[decision.rule].operation), operation);
+            text += Text::tr(" %1 includes %2.", "operations")
+                        .arg(nameOf(evaluator.rules()[decision.rule].operation), operation);
         break;
     case Verdict::Denied:
         text = Text::tr("%1%2 is denied by the ACL: %3.", "operation, from where, rule")
-                   .arg(operation, from(question), rule);
+                   .arg(operation, fromHost(question), rule);
         if (!decision.overruled.isEmpty())
             text += Text::tr(" Deny takes precedence over %n ACL(s) that would allow it.", nullptr,
                              static_cast<int>(decision.overruled.size()));
@@ -53,7 +50,7 @@ QString sentenceFor(const models::access::Evaluator& evaluator, const Question& 
     case Verdict::NoRule:
         text = Text::tr("No ACL allows %1 %2 on %3%4, so it is denied unless that is a super user.",
                         "principal, operation, resource, from where")
-                   .arg(shown(question.principal), operation, what(question), from(question));
+                   .arg(shown(question.principal), operation, askedResource(question), fromHost(question));
         if (evaluator.nothingWritten(question.resource, question.name))
             text += Text::tr(" No ACL exists for it, so everyone is allowed if the brokers run with "
                              "allow.everyone.if.no.acl.found=true.");
@@ -61,30 +58,36 @@ QString sentenceFor(const models::access::Evaluator& evaluator, const Question& 
     }
     if (!decision.hostsThatDiffer.isEmpty()) {
         const QString hosts = shown(decision.hostsThatDiffer.mid(0, 4).join(QStringLiteral(", ")));
-        text += decision.verdict == Verdict::Allowed ? Text::tr(" Not from %1.").arg(hosts) : Text::tr(" From %1 it is allowed.").arg(hosts);
+        text += decision.verdict == Verdict::Allowed ? Text::tr(" Not from %1.").arg(hosts)
+                                                     : Text::tr(" From %1 it is allowed.").arg(hosts);
     }
     return text;
 }
 
-QString whoMay(const models::access::Evaluator& evaluator, const Question& question) {
-    using models::client::AclOperation;
+QStringList principalsAbout(const Evaluator& evaluator, const Question& question) {
     QStringList principals;
     for (const int rule : evaluator.relevantRules(question))
         principals.append(evaluator.rules()[rule].principal);
     principals.removeDuplicates();
     principals.sort();
-    auto operations = models::access::operationsOf(question.resource);
+    return principals;
+}
+
+QString whoMay(const Evaluator& evaluator, const Question& question) {
+    using client::AclOperation;
+    const QStringList principals = principalsAbout(evaluator, question);
+    auto operations = operationsOf(question.resource);
     if (operations.contains(AclOperation::Read) || operations.contains(AclOperation::Write))
         operations.removeIf([](auto each) { return each != AclOperation::Read && each != AclOperation::Write; });
     QStringList lines;
     for (const auto operation : std::as_const(operations)) {
         QStringList allowed, denied;
         bool everyone = false;
-        for (const auto& principal : std::as_const(principals)) {
+        for (const auto& principal : principals) {
             const auto decision =
                 evaluator.decide({principal, question.host, question.resource, question.name}, operation);
             const bool mostly = decision.verdict == Verdict::Allowed;
-            const bool any = principal == models::access::kAnyUser;
+            const bool any = principal == kAnyUser;
             const QString name = any ? Text::tr("everyone") : shown(principal);
             everyone = everyone || (any && mostly);
             if (!decision.hostsThatDiffer.isEmpty())
@@ -92,15 +95,25 @@ QString whoMay(const models::access::Evaluator& evaluator, const Question& quest
             else
                 (mostly ? allowed : denied).append(name);
         }
-        QString who = allowed.isEmpty() ? Text::tr("nobody") : someOf(allowed);
+        QString who = allowed.isEmpty() ? Text::tr("nobody") : firstNames(allowed);
         if (everyone && !denied.isEmpty())
-            who = Text::tr("%1, but not %2").arg(who, someOf(denied));
-        lines.append(Text::tr("%1: %2", "operation, principals").arg(models::access::nameOf(operation), who));
+            who = Text::tr("%1, but not %2").arg(who, firstNames(denied));
+        lines.append(Text::tr("%1: %2", "operation, principals").arg(nameOf(operation), who));
     }
     if (evaluator.nothingWritten(question.resource, question.name))
         lines.append(Text::tr("No ACL exists for it, so everyone is allowed if the brokers run with "
                               "allow.everyone.if.no.acl.found=true."));
     return lines.join(u'\n');
+}
+
+std::optional<QStringList> superUsersIn(const QList<client::ConfigEntry>& settings) {
+    const auto entry = std::ranges::find(settings, QStringLiteral("super.users"), &client::ConfigEntry::name);
+    if (entry == settings.end() || !entry->value)
+        return std::nullopt;
+    QStringList principals;
+    for (const auto& each : entry->value->split(u';', Qt::SkipEmptyParts))
+        principals.append(each.trimmed());
+    return principals;
 }
 
 QString reservation(const std::optional<QStringList>& superUsers) {
@@ -109,7 +122,7 @@ QString reservation(const std::optional<QStringList>& superUsers) {
                         "their configuration files.");
     if (superUsers->isEmpty())
         return Text::tr("There are no super users.");
-    return Text::tr("Super users have full access, whatever the ACLs say: %1.").arg(shown(someOf(*superUsers)));
+    return Text::tr("Super users have full access, whatever the ACLs say: %1.").arg(shown(firstNames(*superUsers)));
 }
 
-} // namespace ui::access
+} // namespace models::access

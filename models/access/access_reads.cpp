@@ -1,0 +1,32 @@
+#include "models/access/access_reads.h"
+
+#include "models/access/names.h"
+#include "models/wire/access_client.h"
+#include "models/wire/admin_client.h"
+
+namespace models::access {
+
+Result<wire::AccessClient*> accessClient(const operations::Context& context) {
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    return &admin->access();
+}
+
+Result<QList<client::AclRule>> readAcls(operations::Context& context) {
+    auto* client = TRY(accessClient(context));
+    return client->acls(kAccessTimeout);
+}
+
+Result<QList<client::ScramUser>> readUsers(operations::Context& context) {
+    auto* client = TRY(accessClient(context));
+    return client->scramUsers(kAccessTimeout);
+}
+
+QString loginUser(const operations::Context& context) {
+    return context.cluster().config.properties.value(QStringLiteral("sasl.username"));
+}
+
+PlainCell nameCell(const QString& name) {
+    return {.text = shown(name), .json = name};
+}
+
+} // namespace models::access

@@ -1,0 +1,246 @@
+// How a change of ACLs is written down: as JSON, and as the commands `acl add` and `acl remove`.
+#include "models/access/access_reads.h"
+#include "models/access/acl_options.h"
+#include "models/access/alter_acls.h"
+#include "models/access/presets.h"
+#include "models/access/text.h"
+
+#include <QJsonArray>
+
+namespace models::access {
+
+using namespace Qt::StringLiterals;
+using client::AclOperation;
+using client::AclPattern;
+using client::AclPermission;
+using client::AclResource;
+using client::AclRule;
+
+namespace {
+
+QJsonArray rulesJson(const QList<AclRule>& rules) {
+    QJsonArray json;
+    for (const auto& rule : rules)
+        json.append(QJsonObject{{u"resource"_s, static_cast<int>(rule.resource)},
+                                {u"name"_s, rule.name},
+                                {u"pattern"_s, static_cast<int>(rule.pattern)},
+                                {u"principal"_s, rule.principal},
+                                {u"host"_s, rule.host},
+                                {u"operation"_s, static_cast<int>(rule.operation)},
+                                {u"permission"_s, static_cast<int>(rule.permission)}});
+    return json;
+}
+
+QList<AclRule> rulesInJson(const QJsonValue& json) {
+    QList<AclRule> rules;
+    for (const QJsonValue each : json.toArray())
+        rules.append({static_cast<AclResource>(each[u"resource"].toInt()), each[u"name"].toString(),
+                      static_cast<AclPattern>(each[u"pattern"].toInt()), each[u"principal"].toString(),
+                      each[u"host"].toString(), static_cast<AclOperation>(each[u"operation"].toInt()),
+                      static_cast<AclPermission>(each[u"permission"].toInt())});
+    return rules;
+}
+
+/// In the order of Preset.
+QStringList presetNames() {
+    return {u"producer"_s, u"transactional-producer"_s, u"consumer"_s, u"admin"_s};
+}
+
+std::unexpected<Error> badAclArguments(const QString& why) {
+    return fail(ErrorCode::Invalid, Text::tr("ACLs"), why);
+}
+
+/// An ACL with everything but the resource and the operation.
+AclRule templateIn(const operations::Arguments& arguments) {
+    AclRule rule;
+    rule.principal = principalOf(arguments.text(u"principal"_s));
+    rule.host = arguments.has(u"host"_s) ? arguments.text(u"host"_s) : kWildcard;
+    rule.pattern = arguments.flag(u"prefixed"_s) ? AclPattern::Prefixed : AclPattern::Literal;
+    rule.permission = arguments.flag(u"deny"_s) ? AclPermission::Deny : AclPermission::Allow;
+    return rule;
+}
+
+Result<QList<AclRule>> presetRules(const operations::Arguments& arguments) {
+    const QString name = arguments.text(u"preset"_s);
+    const AclRule base = templateIn(arguments);
+    if (arguments.has(u"operation"_s) || base.permission == AclPermission::Deny)
+        return badAclArguments(Text::tr("a preset allows its own operations, so leave out --operation and --deny"));
+    PresetRequest request;
+    request.preset = static_cast<Preset>(presetNames().indexOf(name));
+    request.principal = base.principal;
+    request.host = base.host;
+    request.idempotentCluster = arguments.flag(u"idempotent"_s);
+    QList<AclResource> needed;
+    if (request.preset != Preset::Admin)
+        needed << AclResource::Topic;
+    if (request.preset == Preset::Consumer)
+        needed << AclResource::Group;
+    if (request.preset == Preset::TransactionalProducer)
+        needed << AclResource::TransactionalId;
+    const auto resources = resourcesIn(arguments);
+    for (const auto type : resourceTypes()) {
+        const bool given = std::ranges::count(resources, type, &NamedResource::type) > 0;
+        if (given != needed.contains(type))
+            return badAclArguments(
+                (given ? Text::tr("the preset %1 does not take --%2") : Text::tr("the preset %1 needs --%2"))
+                    .arg(name, resourceOption(type)));
+    }
+    // Each name is combined with the first of the other types, which together covers all of them.
+    QList<AclRule> rules;
+    for (qsizetype i = 0; i < std::max<qsizetype>(1, resources.size()); ++i) {
+        const auto patternOf = [&](AclResource type) {
+            const bool own = i < resources.size() && resources[i].type == type;
+            return Pattern{own ? resources[i].name : arguments.text(resourceOption(type)), base.pattern};
+        };
+        request.topic = patternOf(AclResource::Topic);
+        request.group = patternOf(AclResource::Group);
+        request.transactionalId = patternOf(AclResource::TransactionalId);
+        for (const auto& rule : rulesOf(request))
+            if (!rules.contains(rule))
+                rules.append(rule);
+    }
+    return rules;
+}
+
+/// One ACL for each resource and operation.
+Result<QList<AclRule>> namedRules(const operations::Arguments& arguments) {
+    const auto resources = resourcesIn(arguments);
+    const auto given = operationsIn(arguments);
+    if (given.isEmpty())
+        return badAclArguments(Text::tr("choose --operation or --preset"));
+    if (resources.isEmpty())
+        return badAclArguments(Text::tr("name a resource, such as --topic orders"));
+    const AclRule base = templateIn(arguments);
+    QList<AclRule> rules;
+    for (const auto& [type, name] : resources)
+        for (const auto operation : given)
+            rules.append({type, name, type == AclResource::Cluster ? AclPattern::Literal : base.pattern, base.principal,
+                          base.host, operation, base.permission});
+    return rules;
+}
+
+Result<operations::Change> makeAddAcls(const operations::Arguments& arguments, operations::Context&) {
+    const auto rules = TRY(arguments.has(u"preset"_s) ? presetRules(arguments) : namedRules(arguments));
+    for (const auto& rule : rules)
+        TRY(checkOperation(rule.operation, rule.resource));
+    if (arguments.flag(u"idempotent"_s) && !arguments.text(u"preset"_s).endsWith(u"producer"))
+        return badAclArguments(Text::tr("--idempotent belongs to the presets for producers"));
+    return AlterAcls{rules, {}};
+}
+
+Result<operations::Change> makeRemoveAcls(const operations::Arguments& arguments, operations::Context& context) {
+    if (arguments.has(u"operation"_s) && !arguments.has(u"preset"_s))
+        return AlterAcls{{}, TRY(namedRules(arguments))};
+    const AclRule base = templateIn(arguments);
+    const auto resources = resourcesIn(arguments);
+    QList<AclRule> preset;
+    if (arguments.has(u"preset"_s))
+        preset = TRY(presetRules(arguments));
+    else if (resources.isEmpty() != arguments.flag(u"all"_s))
+        return badAclArguments(Text::tr("either name a resource, such as --topic orders, or use --all"));
+    const auto matches = [&](const AclRule& rule) {
+        if (!preset.isEmpty())
+            return preset.contains(rule);
+        const bool onResource = std::ranges::any_of(resources, [&](const NamedResource& each) {
+            return each.type == rule.resource && each.name == rule.name &&
+                   (rule.pattern == base.pattern || each.type == AclResource::Cluster);
+        });
+        const bool onAny =
+            resources.isEmpty() && (base.pattern != AclPattern::Prefixed || rule.pattern == base.pattern);
+        // An ACL that denies goes only if it is asked for, or with all others: removing it may grant access.
+        const bool permission =
+            rule.permission == base.permission || (onAny && base.permission == AclPermission::Allow);
+        return rule.principal == base.principal && (onResource || onAny) && permission &&
+               (!arguments.has(u"host"_s) || rule.host == base.host);
+    };
+    auto rules = TRY(readAcls(context));
+    rules.removeIf([&matches](const AclRule& rule) { return !matches(rule); });
+    if (rules.isEmpty())
+        return fail(ErrorCode::NotFound, Text::tr("ACLs"), Text::tr("%1 has no such ACL").arg(shown(base.principal)));
+    return AlterAcls{{}, rules};
+}
+
+} // namespace
+
+operations::ChangeType AlterAcls::type() {
+    return {{{u"AlterAcls"_s, Text::tr("Change ACLs")}}, {.kafka = true}};
+}
+
+QJsonObject AlterAcls::toJson() const {
+    return {{u"kind"_s, u"AlterAcls"_s}, {u"add"_s, rulesJson(add)}, {u"remove"_s, rulesJson(remove)}};
+}
+
+Result<AlterAcls> AlterAcls::fromJson(const QJsonObject& json) {
+    return AlterAcls{rulesInJson(json[u"add"]), rulesInJson(json[u"remove"])};
+}
+
+QList<QStringList> AlterAcls::commands() const {
+    QList<QStringList> all;
+    for (const auto* rules : {&add, &remove})
+        for (const auto& set : groupedByTarget(*rules)) {
+            const AclRule& first = set.first();
+            if (resourceOption(first.resource).isEmpty())
+                return {}; // No command can name this type of resource.
+            QStringList words{u"acl"_s, rules == &add ? u"add"_s : u"remove"_s, first.principal,
+                              u"--"_s + resourceOption(first.resource)};
+            if (first.resource != AclResource::Cluster)
+                words << first.name;
+            if (first.pattern == AclPattern::Prefixed)
+                words << u"--prefixed"_s;
+            for (const auto& rule : set)
+                words << u"--operation"_s << nameOf(rule.operation);
+            if (first.permission == AclPermission::Deny)
+                words << u"--deny"_s;
+            if (first.host != kWildcard)
+                words << u"--host"_s << first.host;
+            all.append(words);
+        }
+    return all;
+}
+
+void declareAclCommands(operations::Registry& registry) {
+    using operations::Parameter;
+    QList<Parameter> parameters{
+        principalParameter(Text::tr("Whose ACLs: alice, User:alice, or User:* for everyone."), true)};
+    parameters << resourceParameters(true)
+               << Parameter{.name = u"prefixed"_s,
+                            .type = Parameter::Type::Flag,
+                            .help = Text::tr("The names are prefixes. Without this, the name * stands for all.")}
+               << operationParameter(Text::tr("The operation on each of the resources."))
+               << Parameter{.name = u"preset"_s,
+                            .help = Text::tr("The ACLs that this kind of client needs, instead of --operation."),
+                            .choices = presetNames()}
+               << Parameter{.name = u"idempotent"_s,
+                            .type = Parameter::Type::Flag,
+                            .help = Text::tr(
+                                "With a producer's preset: include IdempotentWrite, which Kafka before 2.8 asks for.")}
+               << Parameter{.name = u"deny"_s,
+                            .type = Parameter::Type::Flag,
+                            .help = Text::tr("The ACLs deny instead of allowing.")}
+               << Parameter{.name = u"host"_s, .help = Text::tr("The ACLs apply only to clients at this IP address.")};
+    registry.addChange<AlterAcls>();
+    registry.add({
+        .id = u"acl add"_s,
+        .title = Text::tr("Add ACLs"),
+        .parameters = parameters,
+        .examples = {{u"alice"_s, u"--preset"_s, u"consumer"_s, u"--topic"_s, u"payments"_s, u"--group"_s,
+                      u"billing"_s},
+                     {u"User:shop"_s, u"--topic"_s, u"orders."_s, u"--prefixed"_s, u"--operation"_s, u"Write"_s}},
+        .change = makeAddAcls,
+    });
+    parameters << Parameter{.name = u"all"_s,
+                            .type = Parameter::Type::Flag,
+                            .help =
+                                Text::tr("Remove the principal's ACLs on all resources, including those that deny.")};
+    registry.add({
+        .id = u"acl remove"_s,
+        .title = Text::tr("Remove ACLs"),
+        .description = Text::tr(
+            "Without --operation or --preset, it removes the principal's ACLs on the resource for every operation."),
+        .parameters = parameters,
+        .examples = {{u"alice"_s, u"--topic"_s, u"orders"_s, u"--operation"_s, u"Read"_s}, {u"alice"_s, u"--all"_s}},
+        .change = makeRemoveAcls,
+    });
+}
+
+} // namespace models::access

@@ -1,0 +1,320 @@
+#include "models/access/alter_acls.h"
+
+#include "models/access/access_reads.h"
+#include "models/access/effects.h"
+#include "models/access/text.h"
+#include "models/base/format.h"
+#include "models/changes/cluster_reads.h"
+#include "models/operations/shell_text.h"
+#include "models/wire/access_client.h"
+#include "models/wire/admin_client.h"
+
+#include <algorithm>
+
+namespace models::access {
+
+using namespace Qt::StringLiterals;
+using client::AclOperation;
+using client::AclPattern;
+using client::AclPermission;
+using client::AclResource;
+using client::AclRule;
+using operations::Plan;
+
+namespace {
+
+constexpr int kSentencesMax = 6;
+
+/// Each line of the plan covers the ACLs of one principal on one pattern.
+QString subjectOf(const AclRule& rule) {
+    const QString subject = Text::tr("%1 on %2", "principal, resource").arg(shown(rule.principal), resourceText(rule));
+    return rule.host == kWildcard ? subject : Text::tr("%1 from %2").arg(subject, shown(rule.host));
+}
+
+/// "Allow Read, Describe; Deny Write"
+QString grants(const QList<AclRule>& rules, const QString& subject) {
+    QMap<QString, QStringList> byVerb;
+    for (const auto& rule : rules)
+        if (subjectOf(rule) == subject)
+            byVerb[rule.permission == AclPermission::Deny ? Text::tr("Deny") : Text::tr("Allow")].append(
+                nameOf(rule.operation));
+    QStringList parts;
+    for (auto it = byVerb.begin(); it != byVerb.end(); ++it) {
+        it->removeDuplicates();
+        parts.append(it.key() + u' ' + it->join(u", "_s));
+    }
+    return parts.join(u"; "_s);
+}
+
+QString badRule(const AclRule& rule) {
+    const auto colon = rule.principal.indexOf(u':');
+    if (colon <= 0 || colon + 1 == rule.principal.size())
+        return Text::tr("a principal is a type and a name: User:alice");
+    if (rule.name.isEmpty())
+        return Text::tr("an ACL needs a resource name, or * for all");
+    if (rule.resource == AclResource::Cluster && rule.name != kClusterName)
+        return Text::tr("the cluster resource is named %1").arg(kClusterName);
+    if (rule.host.trimmed().isEmpty())
+        return Text::tr("an ACL needs a host, or * for all");
+    if (rule.pattern == AclPattern::Prefixed && rule.name == kWildcard)
+        return Text::tr(
+            "the prefix * matches only names that start with a star; to match all names, use the exact name *");
+    return {};
+}
+
+/// Whatever cannot be listed is left out. The ACLs are then judged by the names that they contain.
+KnownNames knownNames(operations::Context& context, wire::AdminClient& admin) {
+    KnownNames known;
+    for (const auto& topic : changes::metadataOf(context).value_or(client::ClusterMetadata()).topics)
+        known.topics.append(topic.name);
+    for (const auto& group : admin.groups().value_or(QList<client::GroupListing>()))
+        known.groups.append(group.id);
+    for (const auto& user : readUsers(context).value_or(QList<client::ScramUser>()))
+        known.principals.append(u"User:"_s + user.name);
+    return known;
+}
+
+QStringList principalsOf(const AlterAcls& change) {
+    QStringList all;
+    for (const auto& rule : change.add + change.remove)
+        all.append(rule.principal);
+    all.removeDuplicates();
+    return all;
+}
+
+QString titleOf(const AlterAcls& change) {
+    const auto principals = principalsOf(change);
+    const QString whom = principals.size() == 1
+                             ? shown(principals.first())
+                             : Text::tr("%n principal(s)", nullptr, static_cast<int>(principals.size()));
+    const auto count = static_cast<int>(std::max(change.add.size(), change.remove.size()));
+    if (change.remove.isEmpty())
+        return count == 1 ? Text::tr("Add ACL for %1").arg(whom) : Text::tr("Add ACLs for %1").arg(whom);
+    if (change.add.isEmpty())
+        return count == 1 ? Text::tr("Delete ACL of %1").arg(whom) : Text::tr("Delete ACLs of %1").arg(whom);
+    return Text::tr("Edit ACL of %1").arg(whom);
+}
+
+void noteFirstRules(const AlterAcls& change, const QList<AclRule>& before, Plan& plan) {
+    const Evaluator old(before);
+    QStringList first;
+    for (const auto& rule : change.add)
+        if (rule.pattern == AclPattern::Literal && rule.name != kWildcard &&
+            old.nothingWritten(rule.resource, rule.name))
+            first.append(resourceText(rule));
+    first.removeDuplicates();
+    if (!first.isEmpty())
+        plan.warnings.append(Text::tr("This is the first ACL for %1. If the brokers run with "
+                                      "allow.everyone.if.no.acl.found=true, everyone else loses access.")
+                                 .arg(first.mid(0, 3).join(u", "_s)));
+}
+
+QString doneTextOf(const AlterAcls& change) {
+    const auto principals = principalsOf(change);
+    const QString whom =
+        principals.size() > 1 ? Text::tr("%1 principals").arg(format::count(principals.size()))
+        : principals.first() == kAnyUser
+            ? Text::tr("everyone")
+            : shown(principals.first().startsWith(u"User:") ? principals.first().mid(5) : principals.first());
+    const auto acls = [](const QList<AclRule>& rules) {
+        return rules.size() == 1 ? Text::tr("1 ACL") : Text::tr("%1 ACLs").arg(format::count(rules.size()));
+    };
+    if (change.remove.isEmpty())
+        return Text::tr("Added %1 for %2").arg(acls(change.add), whom);
+    if (change.add.isEmpty())
+        return Text::tr("Deleted %1 of %2").arg(acls(change.remove), whom);
+    return Text::tr("Edited the ACLs of %1").arg(whom);
+}
+
+void describeEffects(const AlterAcls& change, const QList<AclRule>& before, const QList<AclRule>& after,
+                     operations::Context& context, wire::AdminClient& admin, Plan& plan) {
+    const auto known = knownNames(context, admin);
+    plan.consequences = sentencesOf(effectsOf(before, after, known), kSentencesMax);
+    QStringList unmatched;
+    for (const auto& rule : change.add) {
+        const auto& names = rule.resource == AclResource::Topic ? known.topics : known.groups;
+        const bool named = rule.resource == AclResource::Topic || rule.resource == AclResource::Group;
+        if (named && rule.pattern == AclPattern::Prefixed &&
+            std::ranges::none_of(names, [&](const QString& name) { return name.startsWith(rule.name); }))
+            unmatched.append(resourceText(rule));
+    }
+    unmatched.removeDuplicates();
+    if (!unmatched.isEmpty())
+        plan.consequences.append(Text::tr("No existing resource matches %1.").arg(unmatched.join(u", "_s)));
+    if (plan.consequences.isEmpty())
+        plan.consequences.append(Text::tr("Nobody's access changes."));
+    // An ACL for an exact name is judged by that name. Only patterns depend on what the login can list.
+    const auto hasPattern = [all = change.add + change.remove](AclResource resource) {
+        return std::ranges::any_of(all, [resource](const AclRule& rule) {
+            return rule.resource == resource && (isWildcard(rule) || rule.pattern == AclPattern::Prefixed);
+        });
+    };
+    const Certainty visible = weakest(hasPattern(AclResource::Topic) ? changes::topicVisibility(context) : Certainty(),
+                                      hasPattern(AclResource::Group) ? changes::groupVisibility(context) : Certainty());
+    if (!visible.isExact())
+        plan.warnings.append(Text::tr("The change may affect more than is listed, because %1.").arg(visible.reason));
+}
+
+/// Warns if the login takes away its own permission to change ACLs.
+void noteLockOut(const QString& user, const QList<AclRule>& before, const QList<AclRule>& after, Plan& plan) {
+    const Question question{u"User:"_s + user, u"-"_s, AclResource::Cluster, kClusterName};
+    const auto may = [&](const QList<AclRule>& rules) {
+        return Evaluator(rules).decide(question, AclOperation::Alter).verdict == Verdict::Allowed;
+    };
+    if (user.isEmpty() || !may(before) || may(after))
+        return;
+    plan.warnings.prepend(Text::tr("You are connected as %1 and would lose permission to change ACLs, unless that is a "
+                                   "super user.")
+                              .arg(shown(question.principal)));
+    plan.undoText = Text::tr("Only a super user, or another user who may change ACLs, can undo this.");
+    plan.safety = operations::Safety::Destructive; // The user may have no way back.
+}
+
+/// Returns one line of kafka-acls.sh for each set of ACLs that the tool can express.
+QStringList kafkaAclCommands(const QList<AclRule>& rules, const QString& verb, const operations::Context& context) {
+    using operations::shellLine;
+    static const QMap<AclResource, QString> resourceOptions{{AclResource::Topic, u"--topic"_s},
+                                                            {AclResource::Group, u"--group"_s},
+                                                            {AclResource::Cluster, u"--cluster"_s},
+                                                            {AclResource::TransactionalId, u"--transactional-id"_s},
+                                                            {AclResource::DelegationToken, u"--delegation-token"_s},
+                                                            {AclResource::User, u"--user-principal"_s}};
+    QStringList lines;
+    for (const auto& set : groupedByTarget(rules)) {
+        const AclRule& first = set.first();
+        if (!resourceOptions.contains(first.resource))
+            continue;
+        const QString permission = first.permission == AclPermission::Deny ? u"--deny"_s : u"--allow"_s;
+        QStringList words{verb, permission + u"-principal"_s, first.principal};
+        if (first.host != kWildcard)
+            words << permission + u"-host"_s << first.host;
+        for (const auto& rule : set)
+            words << u"--operation"_s << nameOf(rule.operation);
+        words << resourceOptions.value(first.resource);
+        if (first.resource != AclResource::Cluster)
+            words << first.name;
+        if (first.pattern == AclPattern::Prefixed)
+            words << u"--resource-pattern-type"_s << u"prefixed"_s;
+        if (verb == u"--remove")
+            words << u"--force"_s;
+        lines.append(context.kafkaCommand("kafka-acls.sh", shellLine(words)));
+    }
+    return lines;
+}
+
+} // namespace
+
+QList<QList<AclRule>> groupedByTarget(const QList<AclRule>& rules) {
+    QList<QList<AclRule>> sets;
+    QMap<AclRule, qsizetype> places;
+    for (const auto& rule : rules) {
+        AclRule target = rule;
+        target.operation = AclOperation::Any;
+        if (!places.contains(target)) {
+            places.insert(target, sets.size());
+            sets.emplace_back();
+        }
+        sets[places.value(target)].append(rule);
+    }
+    return sets;
+}
+
+Result<Plan> AlterAcls::plan(operations::Context& context) const {
+    const QString title = titleOf(*this);
+    if (add.isEmpty() && remove.isEmpty())
+        return fail(ErrorCode::Invalid, title, Text::tr("no ACL was specified"));
+    for (const auto& rule : add)
+        if (const QString bad = badRule(rule); !bad.isEmpty())
+            return fail(ErrorCode::Invalid, title, bad);
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    const auto before = TRY(readAcls(context));
+    AlterAcls real;
+    for (const auto& rule : remove) {
+        if (!before.contains(rule))
+            return fail(ErrorCode::NotFound, title, Text::tr("it no longer exists: %1").arg(sentenceOf(rule)));
+        if (!real.remove.contains(rule))
+            real.remove.append(rule);
+    }
+    for (const auto& rule : add)
+        if (!before.contains(rule) && !real.add.contains(rule))
+            real.add.append(rule);
+    if (real.add.isEmpty() && real.remove.isEmpty())
+        return fail(ErrorCode::AlreadyExists, title,
+                    add.size() == 1 ? Text::tr("this ACL already exists") : Text::tr("all these ACLs already exist"));
+    QList<AclRule> after = before;
+    for (const auto& rule : real.remove)
+        after.removeAll(rule);
+    for (const auto& rule : real.add)
+        after.append(rule);
+    std::sort(after.begin(), after.end());
+
+    Plan plan;
+    plan.change = real;
+    plan.title = title;
+    if (remove.isEmpty())
+        plan.action = add.size() == 1 ? Text::tr("Add ACL") : Text::tr("Add ACLs");
+    else if (add.isEmpty())
+        plan.action = remove.size() == 1 ? Text::tr("Delete ACL") : Text::tr("Delete ACLs");
+    else
+        plan.action = Text::tr("Edit ACL");
+    QStringList subjects, resources, facts{u"acls"_s};
+    for (const auto& rule : real.remove + real.add) {
+        subjects.append(subjectOf(rule));
+        resources.append(resourceText(rule));
+    }
+    subjects.removeDuplicates();
+    resources.removeDuplicates();
+    for (const auto& subject : subjects) {
+        plan.lines.append({subject, grants(before, subject), grants(after, subject)});
+        facts.append(subject + u'=' + plan.lines.last().before);
+    }
+    plan.target = resources.size() == 1 ? resources.first()
+                                        : Text::tr("%n resource(s)", nullptr, static_cast<int>(resources.size()));
+    const auto principals = principalsOf(real);
+    if (principals.size() == 1)
+        plan.subject = shown(principals.first());
+    plan.doneText = doneTextOf(real);
+    const bool denies = std::ranges::count(real.add, AclPermission::Deny, &AclRule::permission) > 0;
+    plan.safety = denies || !real.remove.isEmpty() ? operations::Safety::Disruptive : operations::Safety::Safe;
+    plan.hasSteps = real.add.size() + real.remove.size() > 1;
+    plan.undo = AlterAcls{real.remove, real.add};
+    plan.undoText = Text::tr("Can be undone.");
+    describeEffects(real, before, after, context, *admin, plan);
+    noteFirstRules(real, before, plan);
+    noteLockOut(loginUser(context), before, after, plan);
+    plan.expectation = operations::fingerprint(facts);
+    plan.command =
+        (kafkaAclCommands(real.add, u"--add"_s, context) + kafkaAclCommands(real.remove, u"--remove"_s, context))
+            .join(u'\n');
+    return plan;
+}
+
+Result<QString> AlterAcls::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
+    auto* client = TRY(accessClient(context));
+    TRY(client->createAcls(approved, add, kAccessTimeout));
+    const auto removed = client->deleteAcls(approved, remove, kAccessTimeout);
+    if (removed)
+        return QString();
+    Error error = removed.error();
+    if (!add.isEmpty())
+        error.why = Text::tr("the new ACL was added, but the old one could not be deleted: %1").arg(error.why);
+    return std::unexpected(error);
+}
+
+Result<operations::Verified> AlterAcls::verify(const Plan&, operations::Context& context) const {
+    const auto now = TRY(readAcls(context));
+    int there = 0, left = 0;
+    for (const auto& rule : add)
+        there += now.contains(rule) ? 1 : 0;
+    for (const auto& rule : remove)
+        left += now.contains(rule) && !add.contains(rule) ? 1 : 0;
+    QStringList seen;
+    if (!add.isEmpty())
+        seen.append(Text::tr("%n ACL(s) added", nullptr, there));
+    if (!remove.isEmpty())
+        seen.append(left == 0 ? Text::tr("%n ACL(s) deleted", nullptr, static_cast<int>(remove.size()))
+                              : Text::tr("%n ACL(s) not deleted", nullptr, left));
+    return operations::Verified{seen.join(u", "_s), there == add.size() && left == 0};
+}
+
+} // namespace models::access

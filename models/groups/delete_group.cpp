@@ -1,0 +1,130 @@
+#include "models/groups/delete_group.h"
+
+#include "models/base/format.h"
+#include "models/changes/batch_change.h"
+#include "models/changes/cluster_reads.h"
+#include "models/groups/offset_plans.h"
+#include "models/groups/text.h"
+#include "models/operations/operation.h"
+#include "models/operations/shell_text.h"
+#include "models/wire/admin_client.h"
+
+namespace models::groups {
+
+using namespace Qt::StringLiterals;
+
+operations::ChangeType DeleteGroup::type() {
+    return {{{u"DeleteGroup"_s, Text::tr("Delete group")}}, {.kafka = true}};
+}
+
+QJsonObject DeleteGroup::toJson() const {
+    return {{u"kind"_s, u"DeleteGroup"_s}, {u"group"_s, group}};
+}
+
+Result<DeleteGroup> DeleteGroup::fromJson(const QJsonObject& json) {
+    return DeleteGroup{json[u"group"].toString()};
+}
+
+QList<QStringList> DeleteGroup::commands() const {
+    return {{u"group"_s, u"delete"_s, group}};
+}
+
+Result<operations::Plan> DeleteGroup::plan(operations::Context& context) const {
+    const QString what = Text::tr("delete group %1").arg(group);
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    const auto described = TRY(admin->group(group));
+    if (described.state == u"Dead") // Kafka describes an unknown group like this.
+        return fail(ErrorCode::NotFound, what, Text::tr("there is no such group"));
+    if (!described.members.isEmpty())
+        return fail(
+            ErrorCode::Refused, what,
+            Text::tr("it has %n member(s): stop them first", nullptr, static_cast<int>(described.members.size())));
+    const bool share = described.type == u"share";
+    const auto committed = TRY(changes::groupOffsets(context, group, share));
+    const auto metadata = TRY(changes::metadataOf(context));
+
+    operations::Plan plan;
+    plan.title = Text::tr("Delete group %1").arg(group);
+    plan.action = Text::tr("Delete group");
+    plan.doneText = Text::tr("Deleted group %1").arg(group);
+    plan.titleOfMany = [](int count) { return Text::tr("Delete %n group(s)", nullptr, count); };
+    plan.linesOmitTarget = true;
+    plan.target = plan.subject = group;
+    plan.safety = operations::Safety::Destructive;
+    ResetOffsets back{group, ResetOffsets::To::Given, 0, {}, {}, {}, share};
+    QStringList facts{u"group"_s, group};
+    QStringList unreadable;
+    for (const auto& offset : committed) {
+        const QString partition = client::partitionName(offset.partition);
+        plan.lines.append({partition, format::count(offset.offset), {}});
+        facts.append(u"%1@%2"_s.arg(partition).arg(offset.offset));
+        if (offset.error)
+            unreadable.append(partition);
+        else if (offset.offset >= 0)
+            back.targets.append(offset);
+    }
+    plan.expectation = operations::fingerprint(facts);
+    plan.losses.append(share ? Text::tr("Deletes its start offsets, acknowledgements and delivery counts.")
+                             : Text::tr("Deletes its committed offsets."));
+    plan.consequences.append(Text::tr("Consumers that restart in this group begin as set by %1.")
+                                 .arg(share ? u"share.auto.offset.reset"_s : u"auto.offset.reset"_s));
+    if (!unreadable.isEmpty())
+        plan.warnings.append(Text::tr("These offsets could not be read, so undo cannot restore them: %1.")
+                                 .arg(changes::someOf(unreadable)));
+    assumeSameTopics(metadata, back.targets, plan);
+    if (const Certainty visible = assumeVisibility(context, plan); !visible.isExact())
+        plan.warnings.append(Text::tr("The group may have more offsets than are listed, because %1. They are deleted "
+                                      "too, and undo cannot restore them.")
+                                 .arg(visible.reason));
+    if (back.targets.isEmpty()) {
+        plan.undoText = Text::tr("Cannot be undone: there are no offsets to restore.");
+    } else {
+        plan.undo = std::move(back);
+        plan.undoText = share ? shareUndoText(0) : Text::tr("Undo restores these offsets.");
+    }
+    const char* tool = share                          ? "kafka-share-groups.sh"
+                       : described.type == u"streams" ? "kafka-streams-groups.sh"
+                                                      : "kafka-consumer-groups.sh";
+    plan.command = context.kafkaCommand(tool, u"--delete --group "_s + operations::shellQuoted(group));
+    return plan;
+}
+
+Result<QString> DeleteGroup::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    TRY(admin->deleteGroup(approved, group));
+    return QString();
+}
+
+Result<operations::Verified> DeleteGroup::verify(const operations::Plan&, operations::Context& context) const {
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    const auto listed = TRY(admin->groups());
+    const bool there = std::ranges::count(listed, group, &client::GroupListing::id) > 0;
+    return operations::Verified{there ? Text::tr("%1 still exists").arg(group) : Text::tr("Deleted %1").arg(group),
+                                !there};
+}
+
+void declareDeleteGroup(operations::Registry& registry) {
+    registry.addChange<DeleteGroup>();
+    registry.add({
+        .id = u"group delete"_s,
+        .title = Text::tr("Delete groups"),
+        .description = Text::tr("Deletes groups that have no members, with their offsets. Undo restores the offsets."),
+        .parameters = {{.name = u"group"_s,
+                        .help = Text::tr("The groups to delete."),
+                        .positional = true,
+                        .required = true,
+                        .repeated = true,
+                        .completion = operations::Parameter::Names::Groups}},
+        .examples = {{u"billing"_s}},
+        .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
+            QStringList names = arguments.texts(u"group"_s);
+            names.removeDuplicates();
+            QList<operations::Change> all;
+            for (const auto& name : std::as_const(names))
+                all.append(DeleteGroup{name});
+            return changes::makeBatch(all);
+        },
+    });
+}
+
+} // namespace models::groups

@@ -1,0 +1,20 @@
+#pragma once
+// What the plans that overwrite a group's offsets have in common.
+
+#include "models/base/certainty.h"
+#include "models/groups/reset_offsets.h"
+
+namespace models::groups {
+
+/// An offset means nothing in another topic of the same name, so the plan relies on the ID of each of these topics.
+void assumeSameTopics(const client::ClusterMetadata& metadata, const QList<client::CommittedOffset>& offsets,
+                      operations::Plan& plan);
+/// For a plan about all offsets of a group. Kafka silently leaves out those in topics that the login cannot see.
+/// Returns whether it sees all topics.
+Certainty assumeVisibility(operations::Context& context, operations::Plan& plan);
+/// Says that undo cannot bring back a share group's acknowledgements. `acknowledged` is 0 if their number is not known.
+QString shareUndoText(qint64 acknowledged);
+/// The values of --topic that select the partitions of a reset: "orders" or "orders:0,2". Empty for all topics.
+QStringList topicSelectors(const ResetOffsets& change);
+
+} // namespace models::groups

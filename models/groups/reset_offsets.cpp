@@ -1,0 +1,445 @@
+#include "models/groups/reset_offsets.h"
+
+#include "models/base/format.h"
+#include "models/changes/cluster_reads.h"
+#include "models/groups/group_table_model.h"
+#include "models/groups/offset_plans.h"
+#include "models/groups/text.h"
+#include "models/operations/shell_text.h"
+#include "models/wire/admin_client.h"
+#include "models/wire/maintenance_client.h"
+
+#include <QDateTime>
+#include <algorithm>
+
+namespace models::groups {
+
+using namespace Qt::StringLiterals;
+using changes::someOf;
+using client::partitionName;
+using client::TopicPartition;
+using operations::Plan;
+
+namespace {
+
+using To = ResetOffsets::To;
+
+/// A larger shift could overflow, and no partition is that long.
+constexpr qint64 kShiftMax = qint64{1} << 61;
+
+/// What a reset does to one partition.
+struct Move {
+    qint64 begin = -1;
+    qint64 end = -1;
+    std::optional<client::CommittedOffset> from;
+    client::CommittedOffset to;
+    bool cut = false; ///< The requested offset is out of range.
+    bool out = false; ///< The partition is left as it is.
+
+    [[nodiscard]] qint64 fromOffset() const { return from ? from->offset : -1; }
+    [[nodiscard]] qint64 within(qint64 offset) const { return std::clamp(offset, begin, std::max(begin, end)); }
+    /// The messages after its start offset that a share group has finished. Other groups report no lag.
+    [[nodiscard]] qint64 acknowledged() const {
+        return from && from->lag >= 0 ? std::max<qint64>(0, end - within(from->offset) - from->lag) : 0;
+    }
+    /// Before Kafka 4.2, a share group does not report its lag either.
+    [[nodiscard]] bool mayHaveAcknowledged() const {
+        return from && (from->lag < 0 ? from->offset < end : acknowledged() > 0);
+    }
+    // These two are upper bounds, because not every offset is a message.
+    [[nodiscard]] qint64 readAgain() const {
+        if (!from || to.offset < 0)
+            return 0;
+        return std::max<qint64>(0, within(from->offset) - within(to.offset)) +
+               std::min(acknowledged(), end - within(to.offset));
+    }
+    [[nodiscard]] qint64 skipped() const {
+        if (!from || to.offset < 0)
+            return 0;
+        const qint64 passed = std::max<qint64>(0, within(to.offset) - within(from->offset));
+        return from->lag >= 0 ? std::min(passed, from->lag) : passed;
+    }
+};
+using Moves = QMap<TopicPartition, Move>;
+
+QString membersText(const client::GroupDescription& group) {
+    QStringList names;
+    for (const auto& member : group.members.first(std::min<qsizetype>(3, group.members.size())))
+        names.append(Text::tr("%1 on %2").arg(member.clientId, hostText(member.host)));
+    const auto more = static_cast<int>(group.members.size() - names.size());
+    return names.join(u", "_s) + (more > 0 ? Text::tr(" and %n more", nullptr, more) : QString());
+}
+
+/// Kafka accepts no offsets for a group with members, because they would overwrite them.
+Result<void> checkEmpty(const client::GroupDescription& group, const QString& what) {
+    if (!group.members.isEmpty())
+        return fail(ErrorCode::Refused, what,
+                    Text::tr("it has %n member(s) (%1): stop all consumers before resetting offsets", nullptr,
+                             static_cast<int>(group.members.size()))
+                        .arg(membersText(group)));
+    if (!group.state.isEmpty() && group.state != u"Empty"_s && group.state != u"Dead"_s)
+        return fail(ErrorCode::Refused, what,
+                    Text::tr("the group is %1; offsets can only be reset while it has no members").arg(group.state));
+    return {};
+}
+
+/// Returns the partitions that the change covers, each with its current commit.
+Result<Moves> chosen(const ResetOffsets& change, const QList<client::CommittedOffset>& committed,
+                     const client::ClusterMetadata& metadata, const QString& what) {
+    Moves moves;
+    if (!change.targets.isEmpty()) {
+        for (const auto& target : change.targets)
+            moves[target.partition].to = target;
+    } else if (!change.partitions.isEmpty()) {
+        for (const auto& partition : change.partitions)
+            moves[partition];
+    } else if (!change.topic.isEmpty()) {
+        for (const auto& topic : metadata.topics)
+            if (topic.name == change.topic)
+                for (const auto& partition : topic.partitions)
+                    moves[{topic.name, partition.partition}];
+        if (moves.isEmpty())
+            return fail(ErrorCode::NotFound, what, Text::tr("there is no topic %1").arg(change.topic));
+    } else {
+        for (const auto& offset : committed)
+            if (offset.offset >= 0 || offset.error)
+                moves[offset.partition];
+    }
+    if (moves.isEmpty())
+        return fail(ErrorCode::NotFound, what, Text::tr("the group has no offsets; choose a topic to give it some"));
+    for (const auto& offset : committed) {
+        const auto move = moves.find(offset.partition);
+        if (move == moves.end())
+            continue;
+        if (offset.error) // Undo would mistake it for a partition without an offset.
+            return fail(offset.error->code, what,
+                        Text::tr("the offset of %1 could not be read: %2")
+                            .arg(partitionName(offset.partition), offset.error->why));
+        if (offset.offset >= 0)
+            move->from = offset;
+    }
+    const auto existing = changes::partitionStates(metadata);
+    for (auto it = moves.cbegin(); it != moves.cend(); ++it)
+        if (!existing.contains(it.key()))
+            return fail(ErrorCode::NotFound, what, Text::tr("there is no partition %1").arg(partitionName(it.key())));
+    return moves;
+}
+
+Result<void> readBounds(Moves& moves, wire::AdminClient& admin, const QString& what) {
+    QList<client::OffsetQuery> earliest, latest;
+    for (auto it = moves.cbegin(); it != moves.cend(); ++it) {
+        earliest.append({it.key(), client::OffsetAt::Earliest});
+        latest.append({it.key(), client::OffsetAt::Latest});
+    }
+    for (const bool first : {true, false}) {
+        auto answers = TRY(admin.offsets(first ? earliest : latest));
+        for (const auto& answer : answers)
+            (first ? moves[answer.partition].begin : moves[answer.partition].end) = answer.error ? -1 : answer.offset;
+    }
+    for (auto it = moves.cbegin(); it != moves.cend(); ++it)
+        if (it->begin < 0 || it->end < 0)
+            return fail(
+                ErrorCode::Unreachable, what,
+                Text::tr("the offsets of %1 are not available; it may have no leader").arg(partitionName(it.key())));
+    return {};
+}
+
+Result<void> decide(const ResetOffsets& change, Moves& moves, wire::AdminClient& admin) {
+    QHash<TopicPartition, qint64> byTime;
+    if (change.to == To::Time) {
+        QList<client::OffsetQuery> queries;
+        for (auto it = moves.cbegin(); it != moves.cend(); ++it)
+            queries.append({it.key(), client::OffsetAt::Timestamp, change.value});
+        auto answers = TRY(admin.offsets(queries));
+        for (const auto& answer : answers) {
+            if (answer.error)
+                return fail(answer.error->code, Text::tr("reset offsets of %1").arg(change.group),
+                            Text::tr("%1: %2").arg(partitionName(answer.partition), answer.error->why));
+            byTime.insert(answer.partition, answer.offset);
+        }
+    }
+    for (auto it = moves.begin(); it != moves.end(); ++it) {
+        qint64 wanted = -1;
+        switch (change.to) {
+        case To::Earliest:
+            wanted = it->begin;
+            break;
+        case To::Latest:
+            wanted = it->end;
+            break;
+        case To::Time:
+            wanted = byTime.value(it.key(), -1) < 0 ? it->end : byTime.value(it.key());
+            break;
+        case To::Offset:
+            wanted = change.value;
+            break;
+        case To::Shift:
+            wanted = it->fromOffset() + std::clamp(change.value, -kShiftMax, kShiftMax);
+            break;
+        case To::Given:
+            break;
+        }
+        if (change.to == To::Shift && !it->from) {
+            it->out = true; // There is no offset to shift.
+            continue;
+        }
+        it->to = {it.key(), std::clamp(wanted, it->begin, std::max(it->begin, it->end)), -1, {}, std::nullopt};
+        it->cut = it->to.offset != wanted;
+    }
+    return {};
+}
+
+QString noteOf(const Move& move) {
+    if (move.to.offset < 0 || !move.from)
+        return {};
+    QStringList parts;
+    if (move.readAgain() > 0)
+        parts.append(Text::tr("%1 read again").arg(format::count(move.readAgain())));
+    if (move.skipped() > 0)
+        parts.append(Text::tr("%1 skipped").arg(format::count(move.skipped())));
+    return parts.isEmpty() ? Text::tr("none skipped or read again") : parts.join(u", "_s);
+}
+
+/// Adds sentences about the effect of all moves together.
+void weigh(const Moves& moves, Plan& plan) {
+    qint64 again = 0, skipped = 0;
+    QStringList cut, unshifted, outside;
+    int forgotten = 0, fresh = 0;
+    for (auto it = moves.cbegin(); it != moves.cend(); ++it) {
+        if (it->out)
+            unshifted.append(partitionName(it.key()));
+        else if (it->cut)
+            cut.append(partitionName(it.key()));
+        else if (it->to.offset >= 0 && (it->to.offset < it->begin || it->to.offset > it->end))
+            outside.append(partitionName(it.key()));
+        again += it->readAgain();
+        skipped += it->skipped();
+        forgotten += !it->out && it->to.offset < 0;
+        fresh += !it->out && it->to.offset >= 0 && !it->from;
+    }
+    if (again > 0)
+        plan.consequences.append((again == 1 ? Text::tr("Up to %1 message will be read again.")
+                                             : Text::tr("Up to %1 messages will be read again."))
+                                     .arg(format::count(again)));
+    if (skipped > 0)
+        plan.consequences.append((skipped == 1
+                                      ? Text::tr("Up to %1 message will be skipped: this group will never read it.")
+                                      : Text::tr("Up to %1 messages will be skipped: this group will never read them."))
+                                     .arg(format::count(skipped)));
+    if (fresh > 0)
+        plan.consequences.append(Text::tr("Commits an offset for %n partition(s) that had none.", nullptr, fresh));
+    if (forgotten > 0)
+        plan.consequences.append(Text::tr(
+            "%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.",
+            nullptr, forgotten));
+    if (!cut.isEmpty())
+        plan.warnings.append(Text::tr("Out of range, so set to the nearest offset: %1.").arg(someOf(cut)));
+    if (!outside.isEmpty())
+        plan.warnings.append(
+            Text::tr("These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.")
+                .arg(someOf(outside)));
+    if (!unshifted.isEmpty())
+        plan.warnings.append(Text::tr("No committed offset to shift, so left unchanged: %1.").arg(someOf(unshifted)));
+}
+
+/// Whether the plan has to set this partition's offset.
+bool needsSetting(const Move& move, const ResetOffsets& change, bool share) {
+    if (move.out)
+        return false;
+    if (move.fromOffset() != move.to.offset)
+        return true;
+    // Setting a share group's start offset also forgets the acknowledgements after it. Once a plan has decided to do
+    // that, it stands.
+    return share && change.to != To::Given && (!change.targets.isEmpty() || move.mayHaveAcknowledged());
+}
+
+void planUndo(const ResetOffsets& done, const Moves& moves, Plan& plan) {
+    ResetOffsets back{done.group, To::Given, 0, {}, {}, {}, done.share};
+    qint64 acknowledged = 0;
+    for (const auto& target : done.targets) {
+        const Move move = moves.value(target.partition);
+        acknowledged += move.acknowledged();
+        if (move.fromOffset() != target.offset)
+            back.targets.append(
+                move.from.value_or(client::CommittedOffset{target.partition, client::kUnknown, -1, {}, std::nullopt}));
+    }
+    if (back.targets.isEmpty()) {
+        plan.undoText = Text::tr("Cannot be undone: Kafka cannot restore acknowledgements.");
+    } else if (done.share && std::ranges::any_of(back.targets, [](const auto& each) { return each.offset < 0; })) {
+        plan.undoText = Text::tr("Cannot be undone: some partitions have no start offset to return to.");
+    } else {
+        plan.undo = std::move(back);
+        plan.undoText = done.share ? shareUndoText(acknowledged)
+                                   : Text::tr("Undo restores the current offsets if the group has not read since.");
+    }
+}
+
+QString kafkaResetCommand(const ResetOffsets& change, const operations::Context& context) {
+    using operations::shellQuoted;
+    if (change.share && change.to != To::Earliest && change.to != To::Latest && change.to != To::Time)
+        return {}; // Not every release of kafka-share-groups.sh has the other options.
+    QString options = u"--reset-offsets --group "_s + shellQuoted(change.group);
+    if (change.to != To::Given) {
+        const QStringList topics = topicSelectors(change);
+        for (const auto& topic : topics)
+            options += u" --topic "_s + shellQuoted(topic);
+        if (topics.isEmpty())
+            options += u" --all-topics"_s;
+    }
+    switch (change.to) {
+    case To::Earliest:
+        options += u" --to-earliest"_s;
+        break;
+    case To::Latest:
+        options += u" --to-latest"_s;
+        break;
+    case To::Time:
+        options +=
+            u" --to-datetime "_s + QDateTime::fromMSecsSinceEpoch(change.value, Qt::UTC).toString(Qt::ISODateWithMs);
+        break;
+    case To::Offset:
+        options += u" --to-offset "_s + QString::number(change.value);
+        break;
+    case To::Shift:
+        options += u" --shift-by "_s + QString::number(change.value);
+        break;
+    case To::Given: { // The tool cannot delete an offset in the same run.
+        QStringList lines;
+        for (const auto& target : change.targets)
+            if (target.offset >= 0)
+                lines.append(
+                    u"%1,%2,%3"_s.arg(target.partition.topic).arg(target.partition.partition).arg(target.offset));
+        if (lines.isEmpty())
+            return {};
+        options += u" --from-file <(printf '%s\\n' "_s + operations::shellLine(lines) + u')';
+        break;
+    }
+    }
+    return context.kafkaCommand(change.share ? "kafka-share-groups.sh" : "kafka-consumer-groups.sh",
+                                options + u" --execute"_s);
+}
+
+/// Returns the first error among the partitions.
+Result<void> checkEach(const Result<QList<client::CommittedOffset>>& answers) {
+    if (!answers)
+        return std::unexpected(answers.error());
+    // UNKNOWN_MEMBER_ID, REBALANCE_IN_PROGRESS, NON_EMPTY_GROUP and GROUP_SUBSCRIBED_TO_TOPIC
+    static const QList<int> inUse{25, 27, 68, 86};
+    for (const auto& answer : *answers) {
+        if (!answer.error)
+            continue;
+        const Error& error = *answer.error;
+        const QString partition = partitionName(answer.partition);
+        if (inUse.contains(error.kafkaCode))
+            return fail(ErrorCode::Refused, partition, Text::tr("the group has active members (%1)").arg(error.why),
+                        error.kafkaCode);
+        return fail(error.code, partition, partition + u": "_s + error.why, error.kafkaCode);
+    }
+    return {};
+}
+
+} // namespace
+
+Result<Plan> ResetOffsets::plan(operations::Context& context) const {
+    const QString what = Text::tr("reset offsets of %1").arg(group);
+    if (group.isEmpty())
+        return fail(ErrorCode::Invalid, Text::tr("reset offsets"), Text::tr("a group needs a name"));
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    const auto described = admin->group(group);
+    if (!described && described.error().code != ErrorCode::NotFound)
+        return std::unexpected(described.error());
+    if (described)
+        TRY(checkEmpty(*described, what));
+    const bool alive = described && described->state != u"Dead";
+    ResetOffsets done = *this;
+    done.targets.clear();
+    done.share = alive ? described->type == u"share" : share;
+    const auto committed = TRY(changes::groupOffsets(context, group, done.share));
+    const bool known = alive || std::ranges::any_of(committed, [](const auto& offset) { return offset.offset >= 0; });
+    // As with kafka-consumer-groups.sh, setting offsets in a named topic creates the group.
+    if (!known && targets.isEmpty() && topic.isEmpty() && partitions.isEmpty())
+        return fail(ErrorCode::NotFound, what,
+                    Text::tr("there is no such group; choose a topic to create the group with offsets for that topic"));
+
+    const auto metadata = TRY(changes::metadataOf(context));
+    auto moves = TRY(chosen(*this, committed, metadata, what));
+    TRY(readBounds(moves, *admin, what));
+    if (targets.isEmpty())
+        TRY(decide(*this, moves, *admin));
+
+    Plan plan;
+    plan.title = Text::tr("Reset offsets of %1").arg(group);
+    plan.action = Text::tr("Reset offsets");
+    plan.doneText = Text::tr("Reset the offsets of %1").arg(group);
+    plan.target = plan.subject = group;
+    // The fingerprint covers the commits. The ends may move on, because the targets are decided here.
+    QStringList facts{u"reset"_s, group};
+    for (const auto& [partition, move] : std::as_const(moves).asKeyValueRange()) {
+        if (!needsSetting(move, *this, done.share))
+            continue;
+        plan.lines.append({partitionName(partition), move.from ? format::count(move.from->offset) : QString(),
+                           move.to.offset < 0 ? QString() : format::count(move.to.offset), noteOf(move)});
+        facts.append(u"%1@%2"_s.arg(partitionName(partition)).arg(move.fromOffset()));
+        done.targets.append(move.to);
+    }
+    if (done.targets.isEmpty())
+        return fail(ErrorCode::AlreadyExists, what, Text::tr("every partition is already at that offset"));
+    if (!known)
+        plan.consequences.append(Text::tr("Creates the group, which does not exist yet."));
+    weigh(moves, plan);
+    if (const auto same = static_cast<int>(moves.size() - done.targets.size()); same > 0)
+        plan.consequences.append(Text::tr("No change for %n partition(s).", nullptr, same));
+    if (done.share)
+        plan.consequences.append(
+            Text::tr("The group forgets its delivery counts, and which later messages were acknowledged."));
+    if (done.share &&
+        std::ranges::any_of(moves, [](const Move& move) { return move.mayHaveAcknowledged() && move.from->lag < 0; }))
+        plan.warnings.append(Text::tr("The cluster does not report this group's lag, so the numbers ignore messages "
+                                      "that were acknowledged after the start offset."));
+    assumeSameTopics(metadata, done.targets, plan);
+    if (to != To::Given && topic.isEmpty() && partitions.isEmpty())
+        if (const Certainty visible = assumeVisibility(context, plan); !visible.isExact())
+            plan.warnings.append(
+                Text::tr("The group may have offsets in other topics, which are not reset, because %1.")
+                    .arg(visible.reason));
+    plan.safety = operations::Safety::Disruptive;
+    const auto forgotten = std::ranges::count_if(done.targets, [](const auto& each) { return each.offset < 0; });
+    plan.hasSteps = forgotten > 0 && forgotten < done.targets.size();
+    planUndo(done, moves, plan);
+    plan.expectation = operations::fingerprint(facts);
+    plan.command = kafkaResetCommand(done, context);
+    plan.change = std::move(done);
+    return plan;
+}
+
+Result<QString> ResetOffsets::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    if (share) {
+        TRY(admin->maintenance().setStartOffsets(approved, group, targets));
+        return QString();
+    }
+    QList<client::CommittedOffset> set, forget;
+    for (const auto& target : targets)
+        (target.offset < 0 ? forget : set).append(target);
+    if (!set.isEmpty())
+        TRY(checkEach(admin->commitOffsets(approved, group, set)));
+    if (!forget.isEmpty())
+        TRY(checkEach(admin->deleteOffsets(approved, group, forget)));
+    return QString();
+}
+
+Result<operations::Verified> ResetOffsets::verify(const Plan&, operations::Context& context) const {
+    const auto committed = TRY(changes::groupOffsets(context, group, share));
+    QHash<TopicPartition, qint64> now;
+    for (const auto& offset : committed)
+        now.insert(offset.partition, offset.offset);
+    int right = 0;
+    for (const auto& target : targets)
+        right += now.value(target.partition, client::kUnknown) == target.offset;
+    const auto all = static_cast<int>(targets.size());
+    return operations::Verified{right == all ? Text::tr("%n partition(s) as planned", nullptr, all)
+                                             : Text::tr("%1 of %2 partitions as planned").arg(right).arg(all),
+                                right == all};
+}
+
+} // namespace models::groups

@@ -1,0 +1,176 @@
+// Asks for groups, their offsets and their unread messages.
+#include "models/session/poll_thread.h"
+
+#include "models/session/cluster_health.h"
+#include "models/session/event_diff.h"
+
+namespace models::session {
+
+using namespace std::chrono_literals;
+using client::OffsetAt;
+
+namespace {
+
+constexpr int kGroupsPerRound = 50;
+
+bool standsStill(const Assessment& assessment) {
+    return assessment.verdict == Verdict::Stall || assessment.verdict == Verdict::Stop;
+}
+
+void noteOpenTransactions(Group& group, const QHash<client::TopicPartition, qint64>& stableOffsets) {
+    for (auto& each : group.partitions) {
+        const qint64 stable = standsStill(each.judgement) ? stableOffsets.value(each.partition, -1) : -1;
+        // The marker of the transaction before may lie in between.
+        if (stable < 0 || stable >= each.end || stable < each.position() || stable > each.position() + 1)
+            continue;
+        each.judgement.openTransactionAt = stable;
+        if (group.judgement.partition == each.partition)
+            group.judgement.openTransactionAt = stable;
+    }
+}
+
+} // namespace
+
+void PollThread::pollGroups() {
+    if (usesWireClient()) {
+        pollGroupsPerBroker();
+        return;
+    }
+    m_groups.inFlight = true;
+    whenDone(m_handle->listGroups(), [](PollThread* self, const Result<client::GroupListings>& answer) {
+        self->m_groups = {Clock::now() + std::chrono::milliseconds(self->groupsMs()), false};
+        const QString part = QStringLiteral("groups");
+        if (!answer) {
+            if (answer.error().code != ErrorCode::Cancelled)
+                self->m_groupErrors.insert(part, answer.error());
+            self->publishGroups();
+            return;
+        }
+        self->m_groupErrors.remove(part);
+        if (answer->partial)
+            self->m_groupErrors.insert(part, *answer->partial);
+        self->m_view.setGroups(answer->groups, !answer->partial);
+        self->publishGroups();
+        self->m_membersInFlight = true;
+        self->whenDone(self->m_handle->describeGroups(self->m_view.groupIds()),
+                       [](PollThread* again, const Result<QList<client::GroupDescription>>& described) {
+                           again->m_membersInFlight = false;
+                           if (described)
+                               again->m_view.setGroupDescriptions(*described);
+                           if (described)
+                               again->m_groupErrors.remove(QStringLiteral("members"));
+                           else if (described.error().code != ErrorCode::Cancelled)
+                               again->m_groupErrors.insert(QStringLiteral("members"), described.error());
+                       });
+        self->pollCommitted();
+    });
+}
+
+void PollThread::pollGroupsPerBroker() {
+    m_groups.at = Clock::now() + std::chrono::milliseconds(groupsMs());
+    for (const int broker : m_brokers.keys()) {
+        if (m_groupsInFlight.contains(broker))
+            continue;
+        m_groupsInFlight.insert(broker);
+        askBroker(
+            broker,
+            [broker](wire::WireClient& client, const wire::Address& address) {
+                return client.groups(address, broker, 3s);
+            },
+            [broker](PollThread* self, const Result<wire::CoordinatedGroups>& answer) {
+                self->m_groupsInFlight.remove(broker);
+                noteError(self->m_groupErrors, QStringLiteral("groups of broker %1").arg(broker), answer);
+                if (answer) {
+                    self->m_view.setCoordinatedGroups(broker, *answer, wallMs());
+                    self->m_groupsReceived = true;
+                }
+                if (self->m_groupsInFlight.isEmpty() && self->m_groupsReceived)
+                    self->publishGroups();
+            });
+    }
+    pollBacklogs();
+    pollStableOffsets();
+    // A broker that hangs must not keep the news of the others: what came is shown one beat later.
+    if (!m_groupsInFlight.isEmpty() && m_groupsReceived)
+        publishGroups();
+}
+
+void PollThread::pollCommitted() {
+    // librdkafka asks for one group at a time, so a round takes some of them and the next goes on from there.
+    const auto ids = m_view.groupIds();
+    const int count = std::min<int>(kGroupsPerRound, static_cast<int>(ids.size()));
+    for (int i = 0; i < count; ++i) {
+        const QString id = ids[(m_nextGroup + i) % ids.size()];
+        if (m_committedInFlight.contains(id))
+            continue;
+        m_committedInFlight.insert(id);
+        whenDone(m_handle->committedOffsets(id),
+                 [id](PollThread* self, const Result<QList<client::CommittedOffset>>& answer) {
+                     self->m_committedInFlight.remove(id);
+                     if (answer || answer.error().code != ErrorCode::Cancelled)
+                         self->m_view.setCommitted(id, answer, wallMs());
+                     if (self->m_committedInFlight.isEmpty())
+                         self->publishGroups();
+                 });
+    }
+    m_nextGroup = ids.isEmpty() ? 0 : (m_nextGroup + count) % static_cast<int>(ids.size());
+}
+
+void PollThread::publishGroups() {
+    auto round = std::make_shared<ClusterSession::Round>();
+    m_view.setClusterDenied(includesDenial(m_brokerErrors));
+    auto groups = std::make_shared<GroupsSnapshot>(m_view.groups(wallMs(), monotonicNs()));
+    for (auto& group : groups->groups)
+        noteOpenTransactions(group, m_stableOffsets);
+    if (m_state != SessionState::Connected)
+        markStale(*groups, unansweredSince(m_lastAnswerWallMs));
+    round->events = groupEventsBetween(m_groupsBefore.get(), *groups, wallMs());
+    m_groupsBefore = round->groups = std::move(groups);
+    round->groupErrors = listed(m_groupErrors);
+    publish(std::move(round));
+}
+
+void PollThread::pollBacklogs() {
+    const auto due = m_view.takeBacklogQueries(m_backlogInFlight, wallMs());
+    for (auto it = due.cbegin(); it != due.cend(); ++it) {
+        const int leader = it.key();
+        if (!m_brokers.contains(leader))
+            continue;
+        m_backlogInFlight.insert(leader);
+        whenDone(m_backlogClient->backlog(m_brokers[leader], *it, 5s),
+                 [leader](PollThread* self, const Result<QList<wire::BacklogPart>>& answer) {
+                     self->m_backlogInFlight.remove(leader);
+                     if (answer)
+                         self->m_view.setBacklog(*answer, wallMs());
+                 });
+    }
+}
+
+void PollThread::pollStableOffsets() {
+    if (!m_groupsBefore || !m_topicsBefore)
+        return;
+    QSet<client::TopicPartition> still;
+    for (const auto& group : m_groupsBefore->groups)
+        for (const auto& each : group.partitions)
+            if (standsStill(each.judgement))
+                still.insert(each.partition);
+    m_stableOffsets.removeIf([&still](auto it) { return !still.contains(it.key()); });
+    std::map<int, QList<client::OffsetQuery>> byLeader;
+    for (const auto& partition : std::as_const(still))
+        if (const auto* topic = m_topicsBefore->find(partition.topic))
+            byLeader[topic->partitions.value(partition.partition).leader].append({partition, OffsetAt::Latest});
+    for (const auto& [leader, queries] : byLeader) {
+        const auto ask = [queries](wire::WireClient& client, const wire::Address& address) {
+            return client.listOffsets(address, queries, 3s, true);
+        };
+        const auto take = [leader](PollThread* self, const Result<QList<client::OffsetResult>>& answer) {
+            self->m_stableInFlight.remove(leader);
+            for (const auto& each : answer.value_or(QList<client::OffsetResult>()))
+                self->m_stableOffsets.insert(each.partition, each.offset);
+        };
+        if (leader >= 0 && !m_stableInFlight.contains(leader) && askBroker(leader, ask, take))
+            m_stableInFlight.insert(leader);
+    }
+}
+
+} // namespace models::session

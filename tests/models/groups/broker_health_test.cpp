@@ -1,0 +1,53 @@
+// `broker health` on real brokers that are killed one after the other.
+#include "models/session/observer.h"
+#include "models/topics/create_topic.h"
+#include "models/workbench/all_operations.h"
+#include "tests/support/operation_rig.h"
+#include "tests/support/process_cluster.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace models;
+using namespace Qt::StringLiterals;
+
+class BrokerHealthTest : public QObject {
+    Q_OBJECT
+private slots:
+    void isOkOnlyWhileEverythingAnswers() {
+        tests::ProcessCluster cluster;
+        QVERIFY(cluster.start());
+        const client::ClientConfig config{QString::fromStdString(cluster.bootstrap()), {}, {}};
+        tests::OperationRig rig(config);
+        rig.registry = workbench::allOperations();
+        const auto observer = std::make_shared<session::Observer>(config);
+        rig.provide(observer);
+        QVERIFY(rig.run(topics::CreateTopic{{u"strict"_s, 3, 3, {{u"min.insync.replicas"_s, u"3"_s}}}}));
+        const auto look = [&rig] {
+            return QJsonValue(
+                toJson(rig.query("broker health").value_or(operations::Answer{.sections = {}, .ok = false})));
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(look()[u"ok"].toBool(), 60'000);
+        QCOMPARE(look()[u"cluster"][u"quorum"].toString(), u"has-leader"_s);
+
+        // The very next look notices, although the metadata still lists the broker.
+        cluster.killNode(3);
+        const auto afterKill = look();
+        QVERIFY(!afterKill[u"ok"].toBool());
+        QCOMPARE(afterKill[u"cluster"][u"brokersDown"][u"value"].toInt(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(look()[u"cluster"][u"underMinIsr"][u"value"].toInt(), 3, 60'000);
+
+        cluster.killNode(2);
+        const auto withoutQuorum = look();
+        QCOMPARE(withoutQuorum[u"cluster"][u"health"].toString(), u"bad"_s);
+        QVERIFY(withoutQuorum[u"cluster"][u"offline"][u"certainty"].toString() != u"exact");
+
+        cluster.killNode(1);
+        QVERIFY(rig.query("broker health").error().code == ErrorCode::Unreachable);
+        observer->cancel();
+        QVERIFY(rig.query("broker health").error().code == ErrorCode::Cancelled);
+    }
+};
+
+SAMSA_TEST(BrokerHealthTest)
+#include "broker_health_test.moc"
