@@ -147,7 +147,7 @@ private slots:
         const AclRule rule{AclResource::Topic, u"orders"_s, client::AclPattern::Literal, u"User:alice"_s, u"*"_s, AclOperation::Read, AclPermission::Allow};
         QTRY_VERIFY_WITH_TIMEOUT(table->selectKey(models::access::keyOf(rule)), 20'000);
         QVERIFY(trigger(admin.context, "access.delete"));
-        QVERIFY(admin.approve(u"Delete ACL of User:alice"_s, u"Delete ACL"_s, u"User:alice"_s));
+        QVERIFY(admin.approve(u"Delete ACL of User:alice"_s, u"Delete ACL"_s));
         QTRY_VERIFY_WITH_TIMEOUT(!seesOrders(u"alice"_s), 20'000);
 
         QCOMPARE(admin.context.notices.last().actionText, u"Undo"_s);
