@@ -5,7 +5,7 @@
 
 namespace models::maintenance {
 
-/// One that its coordinator has lost: the abort marker is written straight to the partition.
+/// Aborts a transaction that its coordinator has lost, by writing the abort marker straight to the partition.
 struct AbortHangingTransaction {
     client::PartitionProducer producer;
     SAMSA_CHANGE(AbortHangingTransaction);

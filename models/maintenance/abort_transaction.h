@@ -5,10 +5,13 @@
 
 namespace models::maintenance {
 
-/// Through its coordinator, which fences the producer.
+/// Aborts a transaction through its coordinator, which fences the producer.
 struct AbortTransaction {
     client::Transaction transaction;
     SAMSA_CHANGE(AbortTransaction);
 };
+
+/// The parts of a plan that every abort has. `key` is the transaction's transactionKey().
+operations::Plan abortPlan(const QString& target, const QString& key);
 
 } // namespace models::maintenance

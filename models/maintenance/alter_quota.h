@@ -5,6 +5,7 @@
 
 namespace models::maintenance {
 
+/// Sets or removes limits of one quota. Its other limits stay.
 struct AlterQuota {
     client::QuotaEntity entity;
     client::QuotaChanges limits;

@@ -1,5 +1,6 @@
 #include "models/maintenance/broker_report.h"
 
+#include "models/maintenance/cluster_lookup.h"
 #include "models/maintenance/text.h"
 #include "models/wire/maintenance_client.h"
 
@@ -34,19 +35,38 @@ BrokerReport reportBrokers(wire::MaintenanceClient& cluster, const client::Clust
         auto& broker = report.brokers[node.id];
         broker.node = node;
         broker.up = true;
+        const auto answered = [](const auto& result) {
+            return result || result.error().code == ErrorCode::NotAuthorized;
+        };
+        broker.silent = !answered(report.directories.value(node.id)) && !answered(features.value(node.id)) &&
+                        !answered(configs.value(QString::number(node.id)));
         broker.features = features.value(node.id).value_or(client::FeatureLevels());
-        for (const auto& entry : configs.value(QString::number(node.id)).value_or(QList<client::ConfigEntry>())) {
+        const auto settings = configs.value(QString::number(node.id));
+        broker.settingsDenied = !settings && settings.error().code == ErrorCode::NotAuthorized;
+        for (const auto& entry : settings.value_or(QList<client::ConfigEntry>())) {
             const QString value = entry.value.value_or(QString());
             if (entry.name == kLeaderThrottle || entry.name == kFollowerThrottle) {
                 if (entry.source == client::ConfigSource::DynamicBroker)
-                    broker.throttle = value;
+                    broker.throttle = broker.rates[entry.name] = value;
             } else if (!value.isEmpty() && (entry.name == u"advertised.listeners" ||
                                             (entry.name == u"listeners" && broker.listeners.isEmpty()))) {
                 broker.listeners = value;
             }
         }
     }
+    if (!report.moves && isSilence(report.moves.error()))
+        report.metadataCertainty = Certainty::unknown(Text::tr("the controller does not answer"));
     const auto moves = report.moves.value_or(client::OngoingMoves());
+    QStringList movingTopics;
+    for (const auto& partition : moves.keys())
+        movingTopics.append(partition.topic);
+    movingTopics.removeDuplicates();
+    const QStringList lists{kLeaderReplicas, kFollowerReplicas};
+    const auto topicConfigs = cluster.topicConfigs(movingTopics, lists).value_or(wire::MaintenanceClient::Configs());
+    for (const auto& [topic, entries] : topicConfigs.asKeyValueRange())
+        for (const auto& entry : entries.value_or(QList<client::ConfigEntry>()))
+            if (lists.contains(entry.name))
+                report.throttledReplicas[topic].insert(entry.name, entry.value.value_or(QString()));
     for (const auto& topic : metadata.topics)
         for (const auto& partition : topic.partitions) {
             const auto move = moves.constFind({topic.name, partition.partition});
@@ -62,6 +82,10 @@ BrokerReport reportBrokers(wire::MaintenanceClient& cluster, const client::Clust
             }
         }
     return report;
+}
+
+QList<client::LogDirectory> directoriesOf(const BrokerReport& report, int broker) {
+    return report.directories.value(broker).value_or(QList<client::LogDirectory>());
 }
 
 QHash<client::TopicPartition, qint64> partitionSizes(const client::LogDirectories& directories) {

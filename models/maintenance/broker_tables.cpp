@@ -1,6 +1,6 @@
 #include "models/maintenance/broker_tables.h"
 
-#include "models/maintenance/placement.h"
+#include "models/maintenance/cells.h"
 #include "models/maintenance/text.h"
 
 #include <set>
@@ -14,10 +14,6 @@ namespace {
 constexpr double kNearlyFull = 0.9;
 constexpr qint64 kSilentVoterMs = 5000; ///< voters fetch at least twice a second
 const QString kMetadataVersion = u"metadata.version"_s;
-
-QList<client::LogDirectory> directoriesOf(const BrokerReport& report, int broker) {
-    return report.directories.value(broker).value_or(QList<client::LogDirectory>());
-}
 
 qint64 usedBytes(const client::LogDirectory& directory) {
     qint64 bytes = 0;
@@ -36,47 +32,35 @@ PlainCell brokerState(const BrokerReport& report, const BrokerFacts& broker, ses
                       bool metadataIsCurrent) {
     const auto directories = directoriesOf(report, broker.node.id);
     if (state == session::BrokerState::Down)
-        return stateCell(Text::tr("down"), CellState::Error);
+        return codeCell("down", Text::tr("down"), CellState::Error);
     if (state == session::BrokerState::NotResponding)
-        return stateCell(Text::tr("not responding"), CellState::Error);
+        return codeCell("not-responding", Text::tr("not responding"), CellState::Error);
     if (state == session::BrokerState::Unknown)
-        return stateCell(Text::tr("unknown"), CellState::Quiet);
+        return codeCell("unknown", Text::tr("unknown"), CellState::Quiet);
     if (std::ranges::any_of(directories, &client::LogDirectory::offline))
-        return stateCell(Text::tr("directory offline"), CellState::Error);
+        return codeCell("directory-offline", Text::tr("directory offline"), CellState::Error);
     if (broker.outOfSync > 0 && metadataIsCurrent)
-        return stateCell(Text::tr("%1 out of sync").arg(format::count(broker.outOfSync)), CellState::Warning);
+        return codeCell("out-of-sync", Text::tr("%1 out of sync").arg(format::count(broker.outOfSync)),
+                        CellState::Warning);
     if (std::ranges::any_of(directories, [](const auto& each) { return fullness(each) >= kNearlyFull; }))
-        return stateCell(Text::tr("disk nearly full"), CellState::Warning);
-    return stateCell(Text::tr("up"), CellState::Quiet);
-}
-
-/// The replica in use, not a copy of it: its directory and size. The size is -1 if the broker did not answer.
-std::pair<QString, qint64> storedOn(const BrokerReport& report, int broker, const client::TopicPartition& partition) {
-    const auto directories = directoriesOf(report, broker);
-    for (const auto& directory : directories)
-        if (const auto found = directory.replicas.constFind(partition);
-            found != directory.replicas.cend() && !found->future)
-            return {directory.path, found->bytes};
-    return {{}, directories.isEmpty() ? -1 : 0};
+        return codeCell("disk-nearly-full", Text::tr("disk nearly full"), CellState::Warning);
+    return codeCell("up", Text::tr("up"), CellState::Quiet);
 }
 
 } // namespace
 
-session::BrokerState stateOf(const BrokerReport& report, const BrokerFacts& broker,
-                             const session::BrokersSnapshot* seen) {
+session::BrokerState stateOf(const BrokerFacts& broker, const session::BrokersSnapshot* seen) {
     if (const auto* known = seen != nullptr ? seen->find(broker.node.id) : nullptr)
         return known->state;
     if (!broker.up)
         return session::BrokerState::Down;
-    const auto answer = report.directories.value(broker.node.id);
-    const bool silent =
-        !answer && (answer.error().code == ErrorCode::TimedOut || answer.error().code == ErrorCode::Unreachable);
-    return silent ? session::BrokerState::NotResponding : session::BrokerState::Up;
+    return broker.silent ? session::BrokerState::NotResponding : session::BrokerState::Up;
 }
 
 PlainTable brokerTable(const BrokerReport& report, const session::BrokersSnapshot* seen) {
-    const bool metadataIsCurrent =
-        seen == nullptr || (seen->certainty.isExact() && seen->quorum.state != session::QuorumState::Lost);
+    const bool metadataIsCurrent = seen == nullptr
+                                       ? report.metadataCertainty.isExact()
+                                       : seen->certainty.isExact() && seen->quorum.state != session::QuorumState::Lost;
     PlainTable table{{{u"id"_s, Text::tr("Broker")},
                       {u"state"_s, Text::tr("State")},
                       {u"rack"_s, Text::tr("Rack")},
@@ -94,7 +78,7 @@ PlainTable brokerTable(const BrokerReport& report, const session::BrokersSnapsho
         const QString address = node.host.isEmpty() ? QString() : node.host + u':' + QString::number(node.port);
         table.rows.append({QString::number(node.id),
                            {idCell(node.id),
-                            brokerState(report, broker, stateOf(report, broker, seen), metadataIsCurrent),
+                            brokerState(report, broker, stateOf(broker, seen), metadataIsCurrent),
                             {node.rack},
                             {releaseOf(broker.features[kMetadataVersion].supportedMax)},
                             countCell(metadataIsCurrent ? broker.leaders : -1),
@@ -169,11 +153,13 @@ PlainTable quorumTable(const BrokerReport& report) {
         table.rows.append(
             {(each.voter ? u"voter "_s : u"observer "_s) + QString::number(each.id),
              {idCell(each.id),
-              {each.leader  ? Text::tr("leader")
-               : each.voter ? Text::tr("voter")
-                            : Text::tr("observer")},
-              silent ? stateCell(Text::tr("not fetching"), each.voter ? CellState::Error : CellState::Warning)
-                     : stateCell(each.leader ? Text::tr("active controller") : Text::tr("following"), CellState::Quiet),
+              each.leader  ? codeCell("leader", Text::tr("leader"))
+              : each.voter ? codeCell("voter", Text::tr("voter"))
+                           : codeCell("observer", Text::tr("observer")),
+              silent ? codeCell("not-fetching", Text::tr("not fetching"),
+                                each.voter ? CellState::Error : CellState::Warning)
+                     : codeCell(each.leader ? "active" : "following",
+                                each.leader ? Text::tr("active controller") : Text::tr("following"), CellState::Quiet),
               countCell(each.lag),
               each.leader || each.silentMs < 0
                   ? countCell(-1)
@@ -209,57 +195,6 @@ PlainTable featureTable(const BrokerReport& report) {
                             stateCell(notes.join(u", "), CellState::Quiet)}});
     }
     return table;
-}
-
-MoveProgress moveProgress(const BrokerReport& report) {
-    MoveProgress progress{{{{u"partition"_s, Text::tr("Partition")},
-                            {u"from"_s, Text::tr("From")},
-                            {u"to"_s, Text::tr("To")},
-                            {u"left"_s, Text::tr("Left to copy"), true},
-                            {u"copied"_s, Text::tr("Copied"), true},
-                            {u"state"_s, Text::tr("State")}}}};
-    const auto add = [&](const MoveOrigin& origin, const QList<PlainCell>& head, qint64 total, qint64 left,
-                         const PlainCell& state) {
-        const QString key = client::partitionName(origin.partition) + u' ' + QString::number(origin.broker);
-        progress.origins.insert(key, origin);
-        progress.bytesLeft = left < 0 || progress.bytesLeft < 0 ? -1 : progress.bytesLeft + left;
-        const double share = left < 0     ? -1
-                             : total == 0 ? 1
-                                          : 1 - static_cast<double>(left) / static_cast<double>(total);
-        progress.table.rows.append({key, head + QList{bytesCell(left), shareCell(share), state}});
-    };
-    const auto moves = report.moves.value_or(client::OngoingMoves());
-    for (const auto& [partition, move] : moves.asKeyValueRange()) {
-        const auto now = report.moving.value(partition);
-        const qint64 size = storedOn(report, now.leader, partition).second;
-        qint64 total = 0, left = 0;
-        auto state = stateCell(Text::tr("copying"), CellState::Busy);
-        for (const int id : move.to) {
-            if (!report.brokers[id].up)
-                state = stateCell(Text::tr("broker %1 is down").arg(id), CellState::Warning);
-            if (move.from.contains(id))
-                continue;
-            const qint64 copied = now.inSync.contains(id) ? size : storedOn(report, id, partition).second;
-            total += size;
-            left = left < 0 || size < 0 || copied < 0 ? -1 : left + std::max<qint64>(0, size - copied);
-        }
-        if (now.leader < 0)
-            state = stateCell(Text::tr("no leader"), CellState::Error);
-        const QString name = client::partitionName(partition);
-        add({partition}, {{name}, {brokerList(move.from)}, {brokerList(move.to)}}, total, left, state);
-    }
-    for (const int id : report.directories.keys())
-        for (const auto& directory : directoriesOf(report, id))
-            for (const auto& [partition, copy] : directory.replicas.asKeyValueRange()) {
-                if (!copy.future)
-                    continue;
-                const auto [path, size] = storedOn(report, id, partition);
-                const QString name = client::partitionName(partition);
-                add({partition, id, path}, {{name}, {path}, {directory.path}}, size,
-                    std::max<qint64>(0, size - copy.bytes),
-                    stateCell(Text::tr("copying on broker %1").arg(id), CellState::Busy));
-            }
-    return progress;
 }
 
 } // namespace models::maintenance

@@ -10,25 +10,12 @@ namespace models::maintenance {
 /// Keys: the broker's id. `seen` says which brokers answer and whether the metadata is current; it may be null.
 PlainTable brokerTable(const BrokerReport& report, const session::BrokersSnapshot* seen);
 /// The session's verdict where it knows the broker, or else what the report shows.
-session::BrokerState stateOf(const BrokerReport& report, const BrokerFacts& broker,
-                             const session::BrokersSnapshot* seen);
+session::BrokerState stateOf(const BrokerFacts& broker, const session::BrokersSnapshot* seen);
 /// Keys: "ID:PATH".
 PlainTable directoryTable(const BrokerReport& report);
 /// Keys: the partition's name.
 PlainTable replicaTable(const client::LogDirectory& directory);
 PlainTable quorumTable(const BrokerReport& report);
 PlainTable featureTable(const BrokerReport& report);
-
-struct MoveOrigin {
-    client::TopicPartition partition;
-    int broker = -1; ///< this and the directory only for a move between directories
-    QString directory = {};
-};
-struct MoveProgress {
-    PlainTable table;
-    QMap<QString, MoveOrigin> origins = {}; ///< by row key
-    qint64 bytesLeft = 0;                   ///< -1 = not known
-};
-MoveProgress moveProgress(const BrokerReport& report);
 
 } // namespace models::maintenance

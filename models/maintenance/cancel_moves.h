@@ -5,8 +5,9 @@
 
 namespace models::maintenance {
 
+/// Cancels moves between brokers.
 struct CancelMoves {
-    QList<client::TopicPartition> partitions = {}; ///< empty: all that are moving
+    QList<client::TopicPartition> partitions = {}; ///< Empty means all that are moving.
     SAMSA_CHANGE(CancelMoves);
 };
 

@@ -7,7 +7,7 @@ namespace models::maintenance {
 
 struct ElectLeaders {
     bool unclean = false;
-    QList<client::TopicPartition> partitions = {}; ///< empty: all that need it
+    QList<client::TopicPartition> partitions = {}; ///< Empty means all that need an election.
     SAMSA_CHANGE(ElectLeaders);
 };
 

@@ -116,7 +116,7 @@ bool Placement::handOver(Partition& partition, int broker) {
 
 Result<void> Placement::moveOnto(int broker, const QStringList& topics) {
     if (!m_racks.contains(broker))
-        return fail(ErrorCode::Invalid, {}, Text::tr("the broker is down; start it first"));
+        return fail(ErrorCode::Invalid, {}, Text::tr("the broker is down or does not exist"));
     auto candidates = partitionsOf(topics);
     qint64 total = 0;
     for (const auto* partition : candidates)
@@ -167,7 +167,10 @@ Result<void> Placement::assign(const client::Assignment& targets) {
                         Text::tr("%1 needs a list of different brokers").arg(client::partitionName(name)));
         for (const int id : replicas)
             if (!m_racks.contains(id) && !found->second.replicas.contains(id))
-                return fail(ErrorCode::Invalid, {}, Text::tr("broker %1 is down; start it first").arg(id));
+                return fail(ErrorCode::Invalid, {},
+                            Text::tr("%1 cannot go to broker %2, which is down or does not exist")
+                                .arg(client::partitionName(name))
+                                .arg(id));
         place(found->second, replicas);
     }
     return {};

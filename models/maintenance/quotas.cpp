@@ -1,5 +1,6 @@
 #include "models/maintenance/quotas.h"
 
+#include "models/maintenance/cells.h"
 #include "models/maintenance/text.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/typed_number.h"
@@ -53,6 +54,13 @@ QString entityKey(const client::QuotaEntity& entity) {
     return parts.join(u'&');
 }
 
+QJsonObject entityJson(const client::QuotaEntity& entity) {
+    QJsonObject json;
+    for (const auto& [type, name] : entity.asKeyValueRange())
+        json.insert(type, name ? QJsonValue(*name) : QJsonValue());
+    return json;
+}
+
 QString quotaUser(const QString& typed) {
     const QString name = typed.trimmed();
     return name.startsWith(u"User:") && name.size() > 5 ? name.mid(5) : name;
@@ -74,7 +82,10 @@ QString limitText(const QString& key, double value) {
 }
 
 Result<qint64> parseByteRate(const QString& typed) {
-    const qint64 bytes = topics::settingValue(kAnySize, withoutRateUnit(typed)).value_or(QString()).toLongLong();
+    bool isPlain = false;
+    qint64 bytes = typed.toLongLong(&isPlain);
+    if (!isPlain)
+        bytes = topics::settingValue(kAnySize, withoutRateUnit(typed)).value_or(QString()).toLongLong();
     if (bytes <= 0 || typed.contains(u'%'))
         return fail(ErrorCode::Invalid, {}, Text::tr("Enter a rate above zero, such as 10 MB/s."));
     return bytes;
@@ -121,7 +132,7 @@ PlainTable quotaTable(const QList<client::Quota>& all) {
     for (const auto& kind : kinds)
         table.columns.append({kind.key, kind.title, true, kind.key});
     for (const auto& quota : all) {
-        PlainRow row{entityKey(quota.entity), {{entityText(quota.entity)}}};
+        PlainRow row{entityKey(quota.entity), {withJson({entityText(quota.entity)}, entityJson(quota.entity))}};
         for (const auto& kind : kinds) {
             const double value = quota.limits.value(kind.key, -1);
             row.cells.append({value < 0 ? QString() : limitText(kind.key, value), value});
@@ -138,17 +149,19 @@ PlainTable effectiveQuotaTable(const QList<client::Quota>& all, const QuotaSubje
     for (const auto& kind : quotaKinds()) {
         const auto matching = matchingQuotas(all, subject, kind.key);
         if (matching.isEmpty()) {
-            table.rows.append({kind.key,
-                               {{kind.title},
-                                stateCell(Text::tr("none"), CellState::Quiet),
-                                stateCell(Text::tr("no quota matches"), CellState::Quiet)}});
+            table.rows.append(
+                {kind.key,
+                 {withJson({kind.title}, kind.key), withJson(stateCell(Text::tr("none"), CellState::Quiet), {}),
+                  stateCell(Text::tr("no quota matches"), CellState::Quiet)}});
             continue;
         }
         QString why = Text::tr("set for %1").arg(entityText(matching[0].entity));
         if (matching.size() > 1)
             why = Text::tr("%1; overrides %2 for %3")
                       .arg(why, limitText(kind.key, matching[1].limits[kind.key]), entityText(matching[1].entity));
-        table.rows.append({kind.key, {{kind.title}, {limitText(kind.key, matching[0].limits[kind.key])}, {why}}});
+        const double limit = matching[0].limits[kind.key];
+        table.rows.append(
+            {kind.key, {withJson({kind.title}, kind.key), withJson({limitText(kind.key, limit)}, limit), {why}}});
     }
     return table;
 }

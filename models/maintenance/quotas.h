@@ -22,6 +22,8 @@ QList<QuotaKind> quotaKinds();
 QString entityText(const client::QuotaEntity& entity);
 /// Different for different entities, whatever their names are.
 QString entityKey(const client::QuotaEntity& entity);
+/// {"user": "alice", "client-id": null}, where null is the default. The audit log stores this form.
+QJsonObject entityJson(const client::QuotaEntity& entity);
 /// "10 MiB/s", "50 %"; exact.
 QString limitText(const QString& key, double value);
 /// Reads what limitText() writes, and plain numbers.

@@ -9,14 +9,15 @@ namespace models::maintenance {
 struct ThrottleSetting {
     client::ConfigResource resource;
     QString name;
-    QString ours;   ///< a broker's rate, or the replicas that were added to a topic's list
-    QString before; ///< the rate that was replaced; empty = none
+    QString ours;   ///< A broker's rate, or the replicas that were added to a topic's list.
+    QString before; ///< The rate that was replaced; empty if there was none.
+    bool operator==(const ThrottleSetting&) const = default;
 };
 
 /// Limits the moves that are under way. 0 removes every replication throttle.
 struct ThrottleMoves {
     qint64 bytesPerSecond = 0;
-    /// With 0: takes back only these, and only while no partition is moving.
+    /// If these are given with a rate of 0, only they are removed, and only while no partition is moving.
     QList<ThrottleSetting> own = {};
     SAMSA_CHANGE(ThrottleMoves);
 };

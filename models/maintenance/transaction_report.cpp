@@ -1,7 +1,10 @@
 #include "models/maintenance/transaction_report.h"
 
+#include "models/maintenance/cells.h"
 #include "models/maintenance/text.h"
 #include "models/wire/maintenance_client.h"
+
+#include <QJsonArray>
 
 namespace models::maintenance {
 
@@ -21,6 +24,13 @@ qint64 longestTimeoutMs(wire::MaintenanceClient& cluster, const QList<client::No
 
 qint64 ageMs(qint64 thenMs, qint64 nowMs) {
     return thenMs < 0 ? -1 : std::max<qint64>(0, nowMs - thenMs);
+}
+
+PlainCell partitionsCell(const QList<client::TopicPartition>& partitions) {
+    QJsonArray json;
+    for (const auto& each : partitions)
+        json.append(QJsonObject{{u"topic"_s, each.topic}, {u"partition"_s, each.partition}});
+    return withJson({partitionList(partitions)}, json);
 }
 
 } // namespace
@@ -109,14 +119,15 @@ PlainTable transactionTable(const TransactionReport& report, qint64 nowMs) {
     for (const auto& [producer, id, hanging] : report.strays)
         table.rows.append(
             {transactionKey(producer),
-             {id.isEmpty() ? stateCell(Text::tr("not known"), CellState::Quiet) : PlainCell{id},
-              hanging ? stateCell(Text::tr("hanging"), CellState::Error)
-                      : stateCell(Text::tr("possibly hanging"), CellState::Warning),
-              durationCell(ageMs(producer.lastTimestampMs, nowMs)),
-              countCell(-1),
-              idCell(producer.id),
-              {Text::tr("%1, from offset %2")
-                   .arg(partitionList({producer.partition}), format::count(producer.transactionStart))}}});
+             {id.isEmpty() ? withJson(stateCell(Text::tr("not known"), CellState::Quiet), {}) : PlainCell{id},
+              hanging ? codeCell("hanging", Text::tr("hanging"), CellState::Error)
+                      : codeCell("possibly-hanging", Text::tr("possibly hanging"), CellState::Warning),
+              durationCell(ageMs(producer.lastTimestampMs, nowMs)), countCell(-1), idCell(producer.id),
+              withJson({Text::tr("%1, from offset %2")
+                            .arg(partitionList({producer.partition}), format::count(producer.transactionStart))},
+                       QJsonArray{QJsonObject{{u"topic"_s, producer.partition.topic},
+                                              {u"partition"_s, producer.partition.partition},
+                                              {u"startOffset"_s, producer.transactionStart}}})}});
     auto oldestFirst = report.transactions;
     std::ranges::stable_sort(oldestFirst, {}, &client::Transaction::startMs);
     for (const auto& each : oldestFirst) {
@@ -126,14 +137,18 @@ PlainTable transactionTable(const TransactionReport& report, qint64 nowMs) {
         const QString state = each.state == u"Ongoing"         ? Text::tr("open")
                               : each.state == u"PrepareCommit" ? Text::tr("committing")
                                                                : Text::tr("aborting");
-        table.rows.append({transactionKey(each),
-                           {{each.id},
-                            age > each.timeoutMs ? stateCell(Text::tr("%1, overdue").arg(state), CellState::Warning)
-                                                 : stateCell(state, CellState::Quiet),
-                            durationCell(age),
-                            durationCell(each.timeoutMs),
-                            idCell(each.producerId),
-                            {partitionList(each.partitions)}}});
+        const char* code = each.state == u"Ongoing"         ? "open"
+                           : each.state == u"PrepareCommit" ? "committing"
+                                                            : "aborting";
+        table.rows.append(
+            {transactionKey(each),
+             {{each.id},
+              age > each.timeoutMs ? codeCell(code, Text::tr("%1, overdue").arg(state), CellState::Warning)
+                                   : codeCell(code, state, CellState::Quiet),
+              durationCell(age),
+              durationCell(each.timeoutMs),
+              idCell(each.producerId),
+              partitionsCell(each.partitions)}});
     }
     return table;
 }
@@ -166,7 +181,7 @@ PlainTable producerTable(const TransactionReport& report, qint64 nowMs) {
                             {ids.value(id)},
                             idCell(each.epoch),
                             age < 0 ? countCell(-1) : PlainCell{format::age(age), static_cast<double>(age)},
-                            {partitionList(each.partitions)}}});
+                            partitionsCell(each.partitions)}});
     }
     return table;
 }

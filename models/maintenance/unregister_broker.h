@@ -5,6 +5,7 @@
 
 namespace models::maintenance {
 
+/// Removes a broker that is down from the cluster's metadata.
 struct UnregisterBroker {
     int broker = -1;
     SAMSA_CHANGE(UnregisterBroker);

@@ -1,6 +1,7 @@
 #pragma once
 // The requests behind Kafka's operator tools: brokers, replicas, quotas and transactions. Part of an AdminClient.
 // Blocking, for worker threads. A change that fails with TimedOut may have been carried out.
+// Tests override the virtual methods.
 
 #include "models/client/admin_types.h"
 #include "models/client/approved_plan.h"
@@ -19,21 +20,25 @@ public:
 
     explicit MaintenanceClient(RequestRouter& router)
         : m_router(router) {}
+    MaintenanceClient(const MaintenanceClient&) = default;
+    MaintenanceClient& operator=(const MaintenanceClient&) = delete;
+    virtual ~MaintenanceClient() = default;
 
     // maintenance_brokers.cpp. Several brokers are asked at the same time, so one that hangs costs one timeout.
     /// Including those that are down. Unsupported before Kafka 4.0.
-    Result<QList<client::Node>> registeredBrokers();
+    virtual Result<QList<client::Node>> registeredBrokers();
     /// `only`: the replicas to report; none = all.
-    client::LogDirectories logDirectories(const QList<client::Node>& brokers, const std::optional<Partitions>& only);
-    QMap<int, Result<client::FeatureLevels>> features(const QList<client::Node>& brokers);
-    Result<QList<client::QuorumMember>> quorum();
+    virtual client::LogDirectories logDirectories(const QList<client::Node>& brokers,
+                                                  const std::optional<Partitions>& only);
+    virtual QMap<int, Result<client::FeatureLevels>> features(const QList<client::Node>& brokers);
+    virtual Result<QList<client::QuorumMember>> quorum();
     /// By broker id or topic name; only the settings in `names`.
-    Configs brokerConfigs(const QList<client::Node>& brokers, const QStringList& names);
-    Result<Configs> topicConfigs(const QStringList& topics, const QStringList& names);
+    virtual Configs brokerConfigs(const QList<client::Node>& brokers, const QStringList& names);
+    virtual Result<Configs> topicConfigs(const QStringList& topics, const QStringList& names);
     Result<void> unregisterBroker(const Approved& plan, int broker);
 
     // maintenance_replicas.cpp
-    Result<client::OngoingMoves> moves();
+    virtual Result<client::OngoingMoves> moves();
     /// An empty list of replicas cancels the partition's move.
     Result<void> reassign(const Approved& plan, const client::Assignment& targets);
     Result<void> moveToDirectories(const Approved& plan, int broker,
@@ -41,7 +46,7 @@ public:
     Result<void> electLeaders(const Approved& plan, const Partitions& partitions, bool unclean);
     /// The broker's reason if it takes no settings of its own, as in Redpanda. None if it does, or if that cannot be
     /// found out. Changes nothing.
-    std::optional<QString> whyNotConfigurable(int broker);
+    virtual std::optional<QString> whyNotConfigurable(int broker);
     /// Sets or resets settings of many topics with few requests.
     Result<void> alterTopics(const Approved& plan, const QMap<QString, QList<client::ConfigChange>>& changes);
 
@@ -49,13 +54,13 @@ public:
     Result<QList<client::Quota>> quotas();
     Result<void> alterQuota(const Approved& plan, const client::QuotaEntity& entity,
                             const client::QuotaChanges& limits);
-    Result<void> removeMember(const Approved& plan, const QString& group, const client::GroupMember& member);
+    virtual Result<void> removeMember(const Approved& plan, const QString& group, const client::GroupMember& member);
 
     // share_streams_groups.cpp
-    Result<QList<client::CommittedOffset>> startOffsets(const QString& shareGroup);
+    virtual Result<QList<client::CommittedOffset>> startOffsets(const QString& shareGroup);
     /// Creates the share group if it does not exist.
-    Result<void> setStartOffsets(const Approved& plan, const QString& shareGroup,
-                                 const QList<client::CommittedOffset>& offsets);
+    virtual Result<void> setStartOffsets(const Approved& plan, const QString& shareGroup,
+                                         const QList<client::CommittedOffset>& offsets);
 
     // maintenance_transactions.cpp
     /// Of the partitions in `metadata`, or of `only` these.

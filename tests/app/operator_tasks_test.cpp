@@ -3,7 +3,13 @@
 //
 // With SAMSA_TEST_KAFKA_HOME, Kafka's own tools must say the same as the window. With SAMSA_TEST_ENGINE=apache as well,
 // the brokers are that Kafka's. `tests/compatibility/run --only tasks` does both.
+#include "models/access/alter_acls.h"
+#include "models/changes/batch_change.h"
 #include "models/client/properties_file.h"
+#include "models/groups/reset_offsets.h"
+#include "models/maintenance/cancel_moves.h"
+#include "models/maintenance/move_partitions.h"
+#include "models/topics/create_topic.h"
 #include "tests/app/counting_user.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
@@ -14,7 +20,12 @@
 #include <QTranslator>
 
 using namespace models;
-using namespace models::changes;
+using models::access::AlterAcls;
+using models::changes::Applied, models::changes::makeBatch;
+using models::groups::ResetOffsets;
+using models::maintenance::CancelMoves, models::maintenance::MovePartitions;
+using models::operations::Change, models::operations::Plan;
+using models::topics::CreateTopic;
 using namespace Qt::StringLiterals;
 using tests::Stuck;
 using User = tests::CountingUser;
@@ -347,7 +358,7 @@ private slots:
             const QString find = u"transactions @ find-hanging --topic payments --partition 0"_s;
             agrees(find, uR"(^payments\s+0\s+%1\s)"_s.arg(producer));
             user.choose("Open transactions", u"hanging"_s, {u"Abort transaction"_s});
-            user.confirm(u"payments-0"_s);
+            user.confirm(u"payments"_s);
             UNTIL(user.rows("Open transactions").isEmpty());
             done();
             agrees(find, uR"(Duration\(min\)\s*\z)"_s);
@@ -426,7 +437,7 @@ private slots:
             QList<Change> ten;
             for (int i = 0; i < 10; ++i)
                 ten.append(CreateTopic{{u"log-%1"_s.arg(i), 1, 2, {}}});
-            apply(together(ten));
+            apply(makeBatch(ten));
             user.open(u"Topics"_s);
             for (auto* table : m_desk->main().page()->findChildren<ui::widgets::TableView*>())
                 table->sortByColumn(0, Qt::AscendingOrder); // as before the other tasks

@@ -3,6 +3,7 @@
 #include "models/maintenance/move_partitions.h"
 #include "models/maintenance/quotas.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
 #include <QSpinBox>
@@ -34,6 +35,9 @@ MoveForm::MoveForm(const models::maintenance::MovePartitions& wish, const QList<
         broker->setCurrentIndex(std::max(0, broker->findData(wish.value)));
     auto* throttle =
         addLine(tr("Throttle per broker"), tr("no throttle"), models::maintenance::byteRateText(kUsualThrottle));
+    auto* replace = new QCheckBox(tr("Replace a lower throttle that is already set"), this);
+    addField({}, replace);
+    replace->setAccessibleName(replace->text());
 
     const auto follow = [=, this] {
         const bool byFactor = goals[goal->currentIndex()] == Goal::ReplicationFactor;
@@ -48,6 +52,7 @@ MoveForm::MoveForm(const models::maintenance::MovePartitions& wish, const QList<
         change.value = change.goal == Goal::ReplicationFactor ? factor->value() : broker->currentData().toInt();
         if (!throttle->text().trimmed().isEmpty())
             change.throttle = TRY(models::maintenance::parseByteRate(throttle->text()));
+        change.replaceThrottle = replace->isChecked();
         return change;
     };
     ask(read, done);

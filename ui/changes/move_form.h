@@ -6,15 +6,14 @@
 
 namespace ui::changes {
 
-/// Bytes per second and broker, unless the user enters another rate.
-inline constexpr qint64 kUsualThrottle = 50'000'000;
+using models::maintenance::kUsualThrottle;
 
 class MoveForm : public ChangeForm {
     Q_OBJECT
 public:
     /// Opens itself. `wish` gives the topics, and what the fields show at first. `done` runs once the move has started.
-    MoveForm(const models::maintenance::MovePartitions& wish, const QList<int>& brokers, ChangeFlow* flow, QWidget* near,
-             const std::function<void()>& done);
+    MoveForm(const models::maintenance::MovePartitions& wish, const QList<int>& brokers, ChangeFlow* flow,
+             QWidget* near, const std::function<void()>& done);
 };
 
 } // namespace ui::changes

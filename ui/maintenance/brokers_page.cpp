@@ -8,8 +8,8 @@
 #include "models/maintenance/throttle_moves.h"
 #include "models/maintenance/unregister_broker.h"
 #include "models/session/cluster_session.h"
-#include "models/wire/admin_client.h"
 #include "ui/changes/move_form.h"
+#include "ui/changes/operation_form.h"
 #include "ui/maintenance/forms.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
@@ -33,32 +33,18 @@ namespace {
 
 const QStringList kTabs{u"directories"_s, u"quorum"_s, u"features"_s, u"moves"_s};
 
-Poller::Question brokersFor(BrokersPage* page, bool hasQuorum) {
-    return [page, hasQuorum](models::wire::AdminClient& admin) -> models::Result<std::function<void()>> {
-        const auto metadata = TRY(admin.metadata());
-        return [page, content = BrokersPage::Content(reportBrokers(admin.maintenance(), metadata, hasQuorum))] {
-            page->setContent(content);
-        };
-    };
-}
-
 } // namespace
-
-BrokersPage::Content::Content(BrokerReport from)
-    : report(std::move(from))
-    , directories(directoryTable(report))
-    , progress(moveProgress(report)) {}
 
 BrokersPage::BrokersPage(shell::PageContext& context, models::session::ClusterSession* session,
                          models::changes::ChangeService* changes, QWidget* parent)
-    : PolledPage(u"brokers"_s, brokersFor(this, true), context, session, changes, parent) {
+    : PolledPage(u"brokers"_s, brokersQuery(), {}, context, session, changes, parent) {
     makeActions();
     auto* card = new widgets::Card(this);
     m_brokers = new PlainTableView(tr("Brokers"), brokerTable({}, nullptr), {{u"id"_s, 80}, {u"state"_s, 150}},
                                    u"listeners"_s, card);
     card->fill(m_brokers);
     cards()->addWidget(card, 2);
-    watch(m_brokers, {m_move, m_unregister});
+    watch(m_brokers, {m_move, m_balance, m_assign, m_reassign, m_unregister});
     makeDetails();
     connect(session, &models::session::ClusterSession::brokersChanged, this, &BrokersPage::takeBrokerStates);
     takeBrokerStates();
@@ -76,7 +62,7 @@ void BrokersPage::takeBrokerStates() {
         return;
     m_states = states;
     if (std::exchange(m_hasQuorum, hasQuorum) != hasQuorum)
-        setQuestion(brokersFor(this, hasQuorum));
+        setQuery(brokersQuery(hasQuorum));
     showQuorum();
     m_brokers->setRows(brokerTable(m_content.report, seen.data.get()));
     updateActions();
@@ -103,6 +89,16 @@ void BrokersPage::makeActions() {
     const auto changes = shell::Safety::Changes, destructive = shell::Safety::Destructive;
     m_move = addChange(u"move"_s, tr("Move partitions"), tr("Reassign partitions off a broker, or onto a new one"),
                        changes, [this] { movePartitions(); });
+    const auto form = [this](const QString& operation) {
+        return [this, operation] { ui::changes::openOperationForm(operation, {}, flow(), this); };
+    };
+    m_assign = addChange(u"assign"_s, tr("Place replicas by hand"), tr("Choose the brokers of partitions by hand"),
+                         changes, form(u"partition assign"_s));
+    m_reassign = addChange(u"reassign"_s, tr("Reassign from a file"),
+                           tr("Move partitions as a file of kafka-reassign-partitions.sh says"), changes,
+                           form(u"partition reassign"_s));
+    m_balance = addChange(u"balance"_s, tr("Balance by size"), tr("Even out the bytes that the brokers hold"), changes,
+                          form(u"partition balance"_s));
     m_elect = addChange(u"elect"_s, tr("Elect preferred leaders"),
                         tr("Return leadership to the first replica of each partition"), changes,
                         [this] { flow()->start(ElectLeaders{}); });
@@ -161,8 +157,8 @@ void BrokersPage::makeDetails() {
     m_directories = add(m_content.directories, {{u"broker"_s, 80}, {u"full"_s, 140}}, u"path"_s, {m_moveReplicas});
     m_quorum = add(quorumTable({}), {{u"id"_s, 80}, {u"state"_s, 150}}, u"endpoints"_s, {});
     m_features = add(featureTable({}), {{u"name"_s, 260}}, u"note"_s, {});
-    m_moves = add(m_content.progress.table, {{u"partition"_s, 170}, {u"state"_s, 160}}, u"state"_s,
-                  {m_throttle, m_unthrottle, m_cancel});
+    m_moves = add(m_content.progress.table, {{u"partition"_s, 170}, {u"timeLeft"_s, 150}, {u"state"_s, 160}},
+                  u"state"_s, {m_balance, m_assign, m_reassign, m_throttle, m_unthrottle, m_cancel});
     m_moves->setRowMenu([this](QMenu* menu, const QString&) { menu->addAction(m_cancelSelected); });
     m_features->setEmptyText(tr("The brokers report no feature levels."));
     connect(m_tabs, &widgets::SegmentedChoice::chosen, this, [this](int tab) {
@@ -181,6 +177,10 @@ void BrokersPage::showTab(int tab) {
 void BrokersPage::open(const shell::Location& place) {
     showTab(std::max(0, static_cast<int>(kTabs.indexOf(place.view.value(u"show"_s)))));
     PolledPage::open(place);
+}
+
+void BrokersPage::showAnswer(const models::operations::Answer& answer) {
+    setContent(std::any_cast<const Content&>(answer.detail));
 }
 
 void BrokersPage::setContent(const Content& content) {
@@ -218,12 +218,13 @@ void BrokersPage::updateActions() {
     const auto& report = m_content.report;
     const auto broker = selectedBroker();
     const auto topics = cluster()->topics();
-    allow(m_move, report.moves.has_value(), report.moves ? QString() : shell::whatFailed(report.moves.error()));
+    for (auto* action : {m_move, m_assign, m_reassign, m_balance})
+        allow(action, report.moves.has_value(), report.moves ? QString() : shell::whatFailed(report.moves.error()));
     allow(m_elect, topics && topics->notPreferred > 0, tr("Every preferred replica that is in sync already leads"));
     allow(m_electUnclean, topics && topics->offline > 0, tr("No partition is offline"));
     allow(m_unregister, broker && !broker->up, tr("Select a broker that is down"));
     if (!m_hasQuorum)
-        for (auto* action : {m_move, m_elect, m_electUnclean, m_unregister})
+        for (auto* action : {m_move, m_assign, m_reassign, m_balance, m_elect, m_electUnclean, m_unregister})
             allow(action, false, tr("The cluster has no quorum"));
     const QString directory = widgets::chosenKey(m_directories);
     const auto siblings = report.directories.value(directory.section(u':', 0, 0).toInt());
@@ -280,7 +281,7 @@ shell::PageHeader BrokersPage::header() const {
     int up = 0;
     int failing = 0;
     for (const auto& broker : brokers) {
-        const auto state = stateOf(m_content.report, broker, seen.data.get());
+        const auto state = stateOf(broker, seen.data.get());
         up += state == models::session::BrokerState::Up ? 1 : 0;
         failing += isFailing(state) ? 1 : 0;
     }
@@ -306,6 +307,8 @@ QStringList BrokersPage::status() const {
         parts.append(tr("limited access: replicas of hidden topics are not counted"));
     if (m_content.progress.bytesLeft > 0)
         parts.append(tr("%1 left to copy").arg(models::format::bytes(m_content.progress.bytesLeft)));
+    if (const auto& time = m_content.progress.timeLeft; time.basis != TimeLeft::Basis::Unknown)
+        parts.append(tr("%1 to go").arg(timeLeftText(time)));
     if (const auto rate = throttle())
         parts.append(
             rate->isEmpty()

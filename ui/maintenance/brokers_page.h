@@ -3,7 +3,8 @@
 // The view key "show" says which: "directories", "quorum", "features" or "moves".
 
 #include "models/maintenance/broker_tables.h"
-#include "ui/maintenance/polled_page.h"
+#include "models/maintenance/queries.h"
+#include "ui/changes/polled_page.h"
 
 class QStackedWidget;
 
@@ -13,16 +14,10 @@ class SegmentedChoice;
 
 namespace ui::maintenance {
 
-class BrokersPage : public PolledPage {
+class BrokersPage : public changes::PolledPage {
     Q_OBJECT
 public:
-    /// Made off the interface thread.
-    struct Content {
-        explicit Content(models::maintenance::BrokerReport from);
-        models::maintenance::BrokerReport report;
-        models::PlainTable directories;
-        models::maintenance::MoveProgress progress;
-    };
+    using Content = models::maintenance::BrokersDetail;
     BrokersPage(shell::PageContext& context, models::session::ClusterSession* session,
                 models::changes::ChangeService* changes, QWidget* parent);
 
@@ -39,6 +34,7 @@ private:
     void takeBrokerStates();
     void showQuorum();
     void showTab(int tab);
+    void showAnswer(const models::operations::Answer& answer) override;
     void updateActions() override;
     void movePartitions();
     void cancelMoves(const QStringList& keys);
@@ -46,7 +42,7 @@ private:
     [[nodiscard]] std::optional<QString> throttle() const;
     [[nodiscard]] shell::Location tabLocation(const QString& tab) const;
 
-    Content m_content{{}};
+    Content m_content{models::maintenance::BrokerReport()};
     QList<models::session::BrokerState> m_states; ///< As the table shows them.
     bool m_hasQuorum = true;
     widgets::PlainTableView* m_brokers;
@@ -58,6 +54,9 @@ private:
     QStackedWidget* m_details = nullptr;
     QList<std::pair<QWidget*, QWidget*>> m_tabButtons; ///< each with the table it belongs to
     shell::Action* m_move = nullptr;
+    shell::Action* m_assign = nullptr;
+    shell::Action* m_reassign = nullptr;
+    shell::Action* m_balance = nullptr;
     shell::Action* m_elect = nullptr;
     shell::Action* m_electUnclean = nullptr;
     shell::Action* m_unregister = nullptr;

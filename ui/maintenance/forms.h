@@ -1,6 +1,7 @@
 #pragma once
 // The forms of the Brokers and Quotas pages. Each opens over `near` and leads to a plan.
 
+#include "models/client/admin_types.h"
 #include "ui/changes/change_flow.h"
 
 namespace ui::maintenance {

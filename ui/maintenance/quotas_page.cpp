@@ -2,9 +2,8 @@
 
 #include "models/changes/batch_change.h"
 #include "models/maintenance/alter_quota.h"
+#include "models/maintenance/queries.h"
 #include "models/maintenance/quotas.h"
-#include "models/wire/admin_client.h"
-#include "models/wire/maintenance_client.h"
 #include "ui/maintenance/forms.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
@@ -17,20 +16,9 @@ using namespace Qt::StringLiterals;
 
 using namespace models::maintenance;
 
-namespace {
-
-Poller::Question quotasFor(QuotasPage* page) {
-    return [page](models::wire::AdminClient& admin) -> models::Result<std::function<void()>> {
-        const auto quotas = TRY(admin.maintenance().quotas());
-        return [page, quotas] { page->setContent(quotas); };
-    };
-}
-
-} // namespace
-
 QuotasPage::QuotasPage(shell::PageContext& context, models::session::ClusterSession* session,
                        models::changes::ChangeService* changes, QWidget* parent)
-    : PolledPage(u"quotas"_s, quotasFor(this), context, session, changes, parent)
+    : PolledPage(u"quotas"_s, listQuotas, {}, context, session, changes, parent)
     , m_search(new widgets::SearchField(tr("Filter quotas"), this)) {
     m_add = addChange(u"add"_s, tr("Add quota"), tr("Limit a user, a client ID or an IP address"),
                       shell::Safety::Changes, [this] { askForQuota({}, flow(), this); });
@@ -83,6 +71,10 @@ void QuotasPage::makeCheck() {
 void QuotasPage::check() {
     m_effective->setRows(effectiveQuotaTable(
         m_quotas, {quotaUser(m_user->text()), m_client->text().trimmed(), m_address->text().trimmed()}));
+}
+
+void QuotasPage::showAnswer(const models::operations::Answer& answer) {
+    setContent(std::any_cast<const QList<models::client::Quota>&>(answer.detail));
 }
 
 void QuotasPage::setContent(const QList<models::client::Quota>& quotas) {

@@ -1,7 +1,8 @@
 #pragma once
 // The client quotas of a cluster, and which of them apply to a given client.
 
-#include "ui/maintenance/polled_page.h"
+#include "models/client/admin_types.h"
+#include "ui/changes/polled_page.h"
 
 class QLineEdit;
 
@@ -11,7 +12,7 @@ class SearchField;
 
 namespace ui::maintenance {
 
-class QuotasPage : public PolledPage {
+class QuotasPage : public changes::PolledPage {
     Q_OBJECT
 public:
     QuotasPage(shell::PageContext& context, models::session::ClusterSession* session,
@@ -24,6 +25,7 @@ public:
 private:
     void makeCheck();
     void check();
+    void showAnswer(const models::operations::Answer& answer) override;
     void updateActions() override;
     void removeSelected();
     [[nodiscard]] QList<models::client::Quota> selected() const;

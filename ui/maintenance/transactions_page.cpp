@@ -3,7 +3,6 @@
 #include "models/maintenance/abort_hanging_transaction.h"
 #include "models/maintenance/abort_transaction.h"
 #include "models/session/cluster_session.h"
-#include "models/wire/admin_client.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
@@ -14,30 +13,9 @@ using namespace Qt::StringLiterals;
 
 using namespace models::maintenance;
 
-namespace {
-
-Poller::Question transactionsFor(TransactionsPage* page) {
-    return [page](models::wire::AdminClient& admin) -> models::Result<std::function<void()>> {
-        const auto metadata = TRY(admin.metadata());
-        const auto report = reportTransactions(admin.maintenance(), metadata);
-        if (report.missing && report.missing->code == models::ErrorCode::Unsupported && report.producers.isEmpty())
-            return std::unexpected(*report.missing);
-        return [page, content = TransactionsPage::Content(report, QDateTime::currentMSecsSinceEpoch())] {
-            page->setContent(content);
-        };
-    };
-}
-
-} // namespace
-
-TransactionsPage::Content::Content(TransactionReport from, qint64 nowMs)
-    : report(std::move(from))
-    , transactions(transactionTable(report, nowMs))
-    , producers(producerTable(report, nowMs)) {}
-
 TransactionsPage::TransactionsPage(shell::PageContext& context, models::session::ClusterSession* session,
                                    models::changes::ChangeService* changes, QWidget* parent)
-    : PolledPage(u"transactions"_s, transactionsFor(this), context, session, changes, parent)
+    : PolledPage(u"transactions"_s, listTransactions, {}, context, session, changes, parent)
     , m_search(new widgets::SearchField(tr("Filter by ID or topic"), this)) {
     m_abort = addChange(u"abort"_s, tr("Abort transaction"),
                         tr("Discard its messages, so that read_committed consumers can continue"),
@@ -63,6 +41,10 @@ TransactionsPage::TransactionsPage(shell::PageContext& context, models::session:
     watch(m_transactions, {m_abort});
     m_search->hide(); // the header shows it
     connect(m_search, &widgets::SearchField::leftDown, m_transactions, [this] { m_transactions->setFocus(); });
+}
+
+void TransactionsPage::showAnswer(const models::operations::Answer& answer) {
+    setContent(std::any_cast<const Content&>(answer.detail));
 }
 
 void TransactionsPage::setContent(const Content& content) {

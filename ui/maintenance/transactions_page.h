@@ -1,8 +1,8 @@
 #pragma once
 // Open and hanging transactions, and the producers that the partitions remember.
 
-#include "models/maintenance/transaction_report.h"
-#include "ui/maintenance/polled_page.h"
+#include "models/maintenance/queries.h"
+#include "ui/changes/polled_page.h"
 
 namespace ui::widgets {
 class SearchField;
@@ -10,16 +10,10 @@ class SearchField;
 
 namespace ui::maintenance {
 
-class TransactionsPage : public PolledPage {
+class TransactionsPage : public changes::PolledPage {
     Q_OBJECT
 public:
-    /// Made off the interface thread.
-    struct Content {
-        Content(models::maintenance::TransactionReport from, qint64 nowMs);
-        models::maintenance::TransactionReport report;
-        models::PlainTable transactions;
-        models::PlainTable producers;
-    };
+    using Content = models::maintenance::TransactionsDetail;
     TransactionsPage(shell::PageContext& context, models::session::ClusterSession* session,
                      models::changes::ChangeService* changes, QWidget* parent);
 
@@ -29,6 +23,7 @@ public:
     [[nodiscard]] QWidget* firstFocus() override { return m_transactions; }
 
 private:
+    void showAnswer(const models::operations::Answer& answer) override;
     void updateActions() override;
     [[nodiscard]] std::optional<models::operations::Change> abortOfSelected() const;
 

@@ -1,4 +1,5 @@
 #include "models/maintenance/broker_tables.h"
+#include "models/maintenance/move_progress.h"
 #include "models/maintenance/quotas.h"
 #include "models/maintenance/transaction_report.h"
 #include "models/topics/topic_prefixes.h"
@@ -66,6 +67,33 @@ private slots:
         QCOMPARE(moveProgress(report).bytesLeft, 750);
         report.directories[2] = fail(ErrorCode::TimedOut, {}, {});
         QCOMPARE(moveProgress(report).bytesLeft, -1);
+    }
+    void theTimeLeftIsMeasuredBoundedOrUnknown() {
+        BrokerReport report;
+        report.moves = client::OngoingMoves{{m_partition, {{1}, {2}}}};
+        report.moving[m_partition] = {0, 1, {2, 1}, {1}};
+        const auto store = [&](int id, qint64 bytes) {
+            report.brokers[id].up = true;
+            report.directories[id] = QList<client::LogDirectory>{{u"/d"_s, false, -1, -1, {{m_partition, {bytes}}}}};
+        };
+        store(1, 10'000);
+        store(2, 0);
+        ProgressMeter meter;
+        const auto timeAt = [&](qint64 nowMs) {
+            const auto time = moveProgress(report, &meter, nowMs).timeLeft;
+            return std::pair(time.basis, time.ms);
+        };
+        using enum TimeLeft::Basis;
+        report.brokers[2].rates[kFollowerThrottle] = u"200"_s;
+        QVERIFY(timeAt(0).first == Unknown); // The rate applies only to listed replicas.
+        report.throttledReplicas[m_partition.topic][kFollowerReplicas] = u"0:2"_s;
+        QVERIFY(timeAt(2000) == std::pair(Throttle, qint64{50'000}));
+        store(2, 1000);
+        QVERIFY(timeAt(10'000) == std::pair(Measured, qint64{90'000}));
+        store(2, 6000); // A burst does not make it faster than the throttle.
+        QVERIFY(timeAt(11'000) == std::pair(Throttle, qint64{20'000}));
+        report.brokers[2].up = false;
+        QVERIFY(timeAt(12'000).first == Unknown);
     }
     void laterDeliveriesOverrideEarlierOnes() {
         using enum wire::Deliveries::State;

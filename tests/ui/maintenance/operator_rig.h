@@ -36,7 +36,14 @@ public:
         : database(models::store::Database::open(folder.filePath(QStringLiteral("samsa.db"))).value())
         , audit(database)
         , session(config)
-        , changes(models::workbench::targetOf(&session), &audit) {
+        , changes(models::workbench::targetOf(
+                      &session,
+                      [this](models::operations::Backends& backends) {
+                          using models::store::Database;
+                          backends.provide<Database>(
+                              [shared = database]() -> models::Result<std::shared_ptr<Database>> { return shared; });
+                      }),
+                  &audit) {
         session.connectToCluster();
         QObject::connect(&changes, &models::changes::ChangeService::applied, &session,
                          [this](const auto& plan, const auto&) { applied.append(plan); });

@@ -1,6 +1,4 @@
 // An operator's changes, made on the pages. The cluster is three brokers of our own, or those of SAMSA_TEST_SERVERS.
-#include "models/changes/throttle_keeper.h"
-#include "models/changes/undo_record.h"
 #include "models/client/config_scope.h"
 #include "models/groups/delete_group.h"
 #include "models/groups/remove_member.h"
@@ -9,7 +7,7 @@
 #include "models/maintenance/abort_hanging_transaction.h"
 #include "models/maintenance/elect_leaders.h"
 #include "models/maintenance/move_partitions.h"
-#include "models/maintenance/throttle_moves.h"
+#include "models/maintenance/throttle_cleaner.h"
 #include "models/maintenance/unregister_broker.h"
 #include "models/topics/alter_config.h"
 #include "models/topics/create_topic.h"
@@ -18,6 +16,7 @@
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
 #include "models/wire/share_deliveries.h"
+#include "models/workbench/all_operations.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/maintenance/operator_rig.h"
@@ -30,7 +29,10 @@
 #include <QSignalSpy>
 
 using namespace models;
-using namespace models::changes;
+using namespace models::maintenance;
+using groups::DeleteGroup, groups::RemoveMember, groups::ResetOffsets;
+using operations::Change, operations::Plan;
+using topics::AlterConfig, topics::CreateTopic, topics::DeleteRecords, topics::DeleteTopic;
 using namespace Qt::StringLiterals;
 
 class OperatorTest : public QObject {
@@ -66,7 +68,9 @@ class OperatorTest : public QObject {
         return u"?"_s;
     }
     /// By way of the text that the audit log keeps.
-    bool undo(const Plan& plan) { return plan.undo && m_rig->apply(changeFromText(toText(*plan.undo)).value()); }
+    bool undo(const Plan& plan) {
+        return plan.undo && m_rig->apply(workbench::allOperations().changeFromJson(plan.undo->toJson()).value());
+    }
     bool selectTopics(const QString& filter, int count = 1) {
         m_rig->open<ui::topics::TopicsPage>(u"topics"_s);
         auto* table = m_rig->table("Topics");
@@ -137,7 +141,7 @@ private slots:
         QVERIFY(m_rig->trigger("cancel") && m_rig->confirm());
         EVENTUALLY(stateOf(topic).replicas == before);
         EVENTUALLY(m_rig->page->header().pills.value(1).text == u"throttle still set");
-        QCOMPARE(std::get<MovePartitions>(*m_rig->applied.last().undo).throttle, 1000);
+        QCOMPARE(m_rig->applied.last().undo.as<MovePartitions>()->throttle, 1000);
         QVERIFY(undo(m_rig->applied.last()));
         EVENTUALLY(m_rig->trigger("throttle"));
         m_rig->named<QLineEdit>("Throttle per broker")->setText(u"1 GB/s"_s);
@@ -167,28 +171,29 @@ private slots:
         const client::ConfigResource leader{client::ResourceKind::Broker, QString::number(stateOf(topic).leader)};
         QVERIFY(m_rig->apply(
             AlterConfig{{client::ResourceKind::Topic, topic}, {{ConfigChange::Op::Set, replicas, u"7:7"_s}}}));
-        const QString theirs = unique("theirs"); // throttled while no keeper listens, as by another tool
-        QVERIFY(create(theirs) &&
-                m_rig->apply(MovePartitions{MovePartitions::Goal::ReplicationFactor, 3, {theirs}, 777}));
-        EVENTUALLY(m_admin->maintenance().moves().value().isEmpty() && setting(leader, leaderRate) == u"777");
+        const QString theirs = unique("theirs"); // It is throttled by hand, as by another tool.
+        QVERIFY(create(theirs) && m_rig->apply(AlterConfig{{client::ResourceKind::Topic, theirs},
+                                                           {{ConfigChange::Op::Set, replicas, u"0:1"_s}}}));
+        QVERIFY(m_rig->apply(AlterConfig{
+            leader, {{ConfigChange::Op::Set, leaderRate, u"777"_s}, {ConfigChange::Op::Set, followerRate, u"777"_s}}}));
+        EVENTUALLY(setting(leader, leaderRate) == u"777");
 
-        const auto stopNoting = qScopeGuard([this] { m_rig->changes.setThrottleNote({}); });
-        auto keeper = std::make_unique<ThrottleKeeper>(&m_rig->session, &m_rig->changes, m_rig->database);
-        QVERIFY(m_rig->apply(MovePartitions{MovePartitions::Goal::ReplicationFactor, 2, {topic}, 1000}));
+        auto cleaner = std::make_unique<ThrottleCleaner>(&m_rig->session, &m_rig->changes, m_rig->database);
+        QVERIFY(m_rig->apply(MovePartitions{MovePartitions::Goal::ReplicationFactor, 2, {topic}, 1000, {}, true}));
         EVENTUALLY(setting(topic, replicas).startsWith(u"7:7,0:") && setting(leader, leaderRate) == u"1000");
         QVERIFY(!m_rig->apply(ThrottleMoves{0, {{leader, leaderRate, u"1000"_s, {}}}}));
         QVERIFY(m_rig->notices.last().contains(u"still moving"));
-        keeper.reset();
+        cleaner.reset();
         QVERIFY(m_rig->apply(ThrottleMoves{1'000'000'000}));
         EVENTUALLY(m_admin->maintenance().moves().value().isEmpty());
 
         m_rig->session.setReadOnly(true);
-        keeper = std::make_unique<ThrottleKeeper>(&m_rig->session, &m_rig->changes, m_rig->database);
-        EVENTUALLY(!keeper->findChild<QTimer*>()->isActive()); // it has looked, and waits
+        cleaner = std::make_unique<ThrottleCleaner>(&m_rig->session, &m_rig->changes, m_rig->database);
+        EVENTUALLY(cleaner->pendingText().endsWith(u"Unlock the cluster, and Samsa removes it."));
         QCOMPARE(setting(leader, followerRate), u"1000000000"_s);
-        QSignalSpy removed(keeper.get(), &ThrottleKeeper::removed);
+        QSignalSpy removed(cleaner.get(), &ThrottleCleaner::removed);
         m_rig->session.setReadOnly(false);
-        EVENTUALLY(removed.size() == 1);
+        EVENTUALLY(removed.size() == 1 && cleaner->pendingText().isEmpty());
         EVENTUALLY(setting(topic, replicas) == u"7:7" && setting(leader, leaderRate) == u"777");
         EVENTUALLY(setting(leader, followerRate) == u"777");
         QVERIFY(setting(theirs, replicas).startsWith(u"0:"));
@@ -282,7 +287,7 @@ private slots:
         EVENTUALLY(m_rig->row("Topics", copy + uR"(\|2\|2\|)"_s) >= 0 && setting(copy, retention) == u"5000000");
         QVERIFY(selectTopics(topic, 2) && m_rig->trigger("setting"));
         m_rig->named<QLineEdit>("Value")->setText(u"1 h"_s);
-        QVERIFY(m_rig->confirm(u"2"_s));
+        QVERIFY(m_rig->confirm(u"dev"_s));
         EVENTUALLY(setting(topic, retention) == u"3600000" && setting(copy, retention) == u"3600000");
         QVERIFY(undo(m_rig->applied.last()));
         EVENTUALLY(setting(topic, retention) == u"5000000" && setting(copy, retention) == u"5000000");
@@ -344,7 +349,7 @@ private slots:
         m_rig->open<ui::maintenance::TransactionsPage>(u"transactions"_s);
         EVENTUALLY(m_rig->select("Open transactions", name + uR"(\|hanging\|)"_s));
         QCOMPARE(offset(name, client::OffsetAt::Latest), 0);
-        QVERIFY(m_rig->trigger("abort") && m_rig->confirm(name + u"-0"_s));
+        QVERIFY(m_rig->trigger("abort") && m_rig->confirm(name));
         EVENTUALLY(offset(name, client::OffsetAt::Latest) == 2 && m_rig->row("Open transactions", name) < 0);
     }
 
@@ -430,7 +435,7 @@ private slots:
         EVENTUALLY(m_rig->apply(MovePartitions{MovePartitions::Goal::OffBroker, 3, {topic}}));
         EVENTUALLY(!stateOf(topic).replicas.contains(3) && stateOf(topic).inSync.size() == 2);
         EVENTUALLY(m_rig->select("Brokers", uR"(^3\|down)"_s) && m_rig->trigger("unregister"));
-        QVERIFY(m_rig->confirm(u"broker 3"_s));
+        QVERIFY(m_rig->confirm());
         EVENTUALLY(m_admin->maintenance().registeredBrokers().value().size() == 2);
     }
 };

@@ -1,10 +1,10 @@
 // Plans for a cluster that refuses settings for a named broker, as Redpanda does.
+#include "embedded-broker/protocol/messages/describe_configs_response.h"
 #include "embedded-broker/protocol/messages/incremental_alter_configs_request.h"
 #include "embedded-broker/protocol/messages/incremental_alter_configs_response.h"
 #include "embedded-broker/protocol/messages/list_partition_reassignments_response.h"
-#include "models/changes/maintenance_plans.h"
-#include "models/client/cluster_handle.h"
 #include "models/maintenance/move_partitions.h"
+#include "tests/support/operation_rig.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/wire_broker.h"
 
@@ -12,7 +12,7 @@
 
 using namespace broker::protocol;
 using namespace models;
-using namespace models::changes;
+using models::maintenance::MovePartitions;
 using namespace Qt::StringLiterals;
 
 class ThrottleRefusalTest : public QObject {
@@ -35,7 +35,7 @@ private slots:
         for (auto* each : {&first, &second}) {
             each->logs[0];
             each->leaders[0] = 1;
-            each->versions = {{3, {0, 9}}, {18, {0, 0}}, {44, {0, 1}}, {46, {0, 0}}};
+            each->versions = {{3, {0, 9}}, {18, {0, 0}}, {32, {1, 2}}, {44, {0, 1}}, {46, {0, 0}}};
             each->onMetadata = [](MetadataResponse& response) {
                 response.controllerId = 1;
                 auto& partition = response.topics.front().partitions.front();
@@ -44,6 +44,8 @@ private slots:
             each->onOther = [&](const RequestHead& head, Reader& reader) -> std::vector<std::byte> {
                 if (head.apiKey == ListPartitionReassignmentsResponse::kApiKey)
                     return tests::frameOf(ListPartitionReassignmentsResponse(), head.apiVersion, head.correlationId);
+                if (head.apiKey == DescribeConfigsResponse::kApiKey)
+                    return tests::frameOf(DescribeConfigsResponse(), head.apiVersion, head.correlationId);
                 const auto request = IncrementalAlterConfigsRequest::decode(reader, head.apiVersion).value();
                 ++(request.validateOnly && request.resources.at(0).configs.empty() ? probes : changes);
                 IncrementalAlterConfigsResponse response;
@@ -54,15 +56,12 @@ private slots:
             };
             each->start();
         }
-        const auto handle = client::ClusterHandle::open({QString::fromStdString(first.address()), {}, {}}, {});
-        QVERIFY(handle);
-        const auto operations = operationsOver(*handle);
+        const tests::OperationRig rig({QString::fromStdString(first.address()), {}, {}});
         const MovePartitions move{.throttle = 50'000'000, .targets = {{{u"orders"_s, 0}, {2}}}};
-        const auto plan = planOf(move, {*operations, *operations->maintenance()});
-        (*handle)->close();
+        const auto plan = rig.plan(move);
         QVERIFY2(plan, plan ? "" : qPrintable(plan.error().toString()));
-        QCOMPARE(std::get<MovePartitions>(plan->change).throttle, throttled ? move.throttle : 0);
-        QCOMPARE(std::get<MovePartitions>(*plan->undo).throttle, throttled ? move.throttle : 0);
+        QCOMPARE(plan->change.as<MovePartitions>()->throttle, throttled ? move.throttle : 0);
+        QCOMPARE(plan->undo.as<MovePartitions>()->throttle, throttled ? move.throttle : 0);
         QCOMPARE(plan->command.contains(u"--throttle"_s), throttled);
         QCOMPARE(plan->action, throttled ? u"Move partitions"_s : u"Move without a throttle"_s);
         QCOMPARE(plan->warnings.join(u' ').contains(u"named brokers are unsupported"_s), !throttled);

@@ -1,0 +1,154 @@
+#include "models/maintenance/elect_leaders.h"
+
+#include "models/changes/cluster_reads.h"
+#include "models/maintenance/cluster_lookup.h"
+#include "models/maintenance/partition_text.h"
+#include "models/maintenance/text.h"
+#include "models/operations/operation.h"
+#include "models/operations/shell_text.h"
+#include "models/wire/maintenance_client.h"
+
+namespace models::maintenance {
+
+using namespace Qt::StringLiterals;
+using namespace operations;
+
+namespace {
+
+/// Returns the broker that the election would choose, or -1 if it would change nothing.
+int electedFor(const client::PartitionState& state, bool unclean, const client::ClusterMetadata& metadata) {
+    if (!unclean) {
+        const int preferred = state.replicas.value(0, -1);
+        const bool possible = state.inSync.contains(preferred) && isListed(metadata, preferred);
+        return preferred != state.leader && possible ? preferred : -1;
+    }
+    for (const int id : state.replicas)
+        if (state.leader < 0 && isListed(metadata, id))
+            return id;
+    return -1;
+}
+
+Result<Change> electionFromArguments(const Arguments& arguments, Context& context) {
+    ElectLeaders change{arguments.flag(u"unclean"_s), TRY(parsePartitions(arguments.texts(u"partition"_s)))};
+    const QStringList topics = arguments.texts(u"topic"_s);
+    const auto metadata = TRY(changes::metadataOf(context));
+    TRY(requireTopics(metadata, topics, Text::tr("Elect leaders")));
+    for (const auto& topic : metadata.topics)
+        if (topics.contains(topic.name))
+            for (const auto& each : topic.partitions)
+                change.partitions.append({topic.name, each.partition});
+    return change;
+}
+
+} // namespace
+
+ChangeType ElectLeaders::type() {
+    return {{{u"ElectLeaders"_s, Text::tr("Elect leaders")}}, {.kafka = true}};
+}
+
+Result<ElectLeaders> ElectLeaders::fromJson(const QJsonObject& json) {
+    return ElectLeaders{json[u"unclean"].toBool(), partitionsFromJson(json[u"partitions"])};
+}
+
+QJsonObject ElectLeaders::toJson() const {
+    return {{u"kind"_s, u"ElectLeaders"_s}, {u"unclean"_s, unclean}, {u"partitions"_s, partitionsToJson(partitions)}};
+}
+
+QList<QStringList> ElectLeaders::commands() const {
+    QStringList words = QStringList{u"partition"_s, u"elect"_s} + partitionNames(partitions);
+    if (unclean)
+        words.append(u"--unclean"_s);
+    return {words};
+}
+
+Result<Plan> ElectLeaders::plan(Context& context) const {
+    const auto metadata = TRY(changes::metadataOf(context));
+    const auto states = changes::partitionStates(metadata);
+    Plan plan;
+    plan.title = plan.action = unclean ? Text::tr("Elect unclean leaders") : Text::tr("Elect preferred leaders");
+    ElectLeaders decided{unclean};
+    QJsonArray list;
+    QStringList facts{u"elect"_s};
+    QSet<client::TopicPartition> seen;
+    for (const auto& partition : partitions.isEmpty() ? states.keys() : partitions) {
+        const QString name = client::partitionName(partition);
+        if (!states.contains(partition))
+            return fail(ErrorCode::NotFound, plan.title, Text::tr("there is no partition %1").arg(name));
+        const auto state = states.value(partition);
+        const int elected = electedFor(state, unclean, metadata);
+        if (elected < 0 || seen.contains(partition))
+            continue;
+        seen.insert(partition);
+        decided.partitions.append(partition);
+        list.append(QJsonObject{{u"topic"_s, partition.topic}, {u"partition"_s, partition.partition}});
+        facts.append(name + u'@' + QString::number(elected));
+        plan.lines.append({name, state.leader < 0 ? Text::tr("no leader") : Text::tr("broker %1").arg(state.leader),
+                           Text::tr("broker %1").arg(elected)});
+    }
+    if (list.isEmpty())
+        return fail(ErrorCode::Invalid, plan.title,
+                    unclean ? Text::tr("no offline partition has a replica on a broker that is up")
+                            : Text::tr("every preferred replica that is in sync is already the leader"));
+    plan.target = changes::partitionCount(list.size());
+    plan.doneText = unclean ? Text::tr("Elected unclean leaders") : Text::tr("Elected preferred leaders");
+    if (unclean)
+        plan.losses.append(Text::tr("The new leaders are out of sync. Messages they lack will be permanently lost, "
+                                    "even acknowledged ones. If you can, start the brokers that are down instead."));
+    else
+        plan.consequences.append(
+            Text::tr("Changes the leader of %1. Clients switch over by themselves, and no data is copied.")
+                .arg(plan.target));
+    if (partitions.isEmpty())
+        warnOfHiddenTopics(context, plan);
+    assumeTopicsOf(decided.partitions, metadata, plan);
+    // This tool had its own name for the option until Kafka 4.2, and still accepts it.
+    plan.command = context
+                       .kafkaCommand("kafka-leader-election.sh",
+                                     u"--election-type %1 --path-to-json-file %2"_s.arg(
+                                         unclean ? u"unclean"_s : u"preferred"_s, partitionsFile(list)))
+                       .replace(u" --command-config "_s, u" --admin.config "_s);
+    plan.safety = unclean ? Safety::Destructive : Safety::Safe;
+    plan.undoText = Text::tr("Cannot be undone.");
+    plan.expectation = fingerprint(facts);
+    plan.change = decided;
+    return plan;
+}
+
+Result<QString> ElectLeaders::apply(const client::ApprovedPlan& approved, Context& context) const {
+    auto* cluster = TRY(maintenanceOf(context));
+    TRY(cluster->electLeaders(approved, partitions, unclean));
+    return QString();
+}
+
+Result<Verified> ElectLeaders::verify(const Plan& /*plan*/, Context& context) const {
+    const auto states = changes::partitionStates(TRY(changes::metadataOf(context)));
+    const auto led = std::ranges::count_if(partitions, [&](const auto& each) {
+        const auto state = states.value(each);
+        return state.leader >= 0 && (unclean || state.leader == state.replicas.value(0));
+    });
+    return Verified{Text::tr("%n new leader(s)", nullptr, static_cast<int>(led)), led == partitions.size()};
+}
+
+void declareElectLeaders(Registry& registry) {
+    registry.addChange<ElectLeaders>();
+    registry.add(
+        {.id = u"partition elect"_s,
+         .title = Text::tr("Elect partition leaders"),
+         .description = Text::tr("It returns leadership to the first replica of each partition."),
+         .parameters = {{.name = u"partition"_s,
+                         .help = Text::tr("Partitions such as orders-3. The default is all that need an election."),
+                         .positional = true,
+                         .repeated = true},
+                        {.name = u"topic"_s,
+                         .help = Text::tr("Include the partitions of this topic."),
+                         .repeated = true,
+                         .completion = Parameter::Names::Topics},
+                        {.name = u"unclean"_s,
+                         .type = Parameter::Type::Flag,
+                         .help =
+                             Text::tr("Give offline partitions a leader that is out of sync. Messages may be lost.")}},
+         .examples = {QStringList(), {u"--topic"_s, u"orders"_s}, {u"orders-0"_s, u"--unclean"_s}},
+         .change = electionFromArguments});
+}
+
+} // namespace models::maintenance
