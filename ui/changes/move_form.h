@@ -6,8 +6,7 @@
 
 namespace ui::changes {
 
-/// Bytes per second and broker, unless the user enters another rate.
-inline constexpr qint64 kUsualThrottle = 50'000'000;
+using models::maintenance::kUsualThrottle;
 
 class MoveForm : public ChangeForm {
     Q_OBJECT
