@@ -1,8 +1,7 @@
 // The window's program: reads its options, puts the window together, runs it.
+#include "app/common/quit_signals.h"
 #include "app/desktop/check.h"
 #include "app/desktop/picture.h"
-#include "app/desktop/quit_signals.h"
-#include "app/desktop/services.h"
 #include "app/desktop/state_socket.h"
 #include "app/desktop/turn_probe.h"
 #include "app/desktop/window.h"
@@ -10,6 +9,7 @@
 #include "embedded-broker/base/no_dump.h"
 #include "models/secrets/keychain.h"
 #include "models/store/state_paths.h"
+#include "models/workbench/services.h"
 #include "ui/shell/single_instance.h"
 #include "ui/shell/window_state.h"
 #include "ui/theme/appearance.h"
@@ -127,7 +127,7 @@ int runDesktop(int argc, char** argv) {
     ui::theme::Appearance appearance(choice.value_or(ui::theme::Choice::System));
 
     // A keychain's entries belong to this profile: one that was moved has its own.
-    app::desktop::Services services(models::secrets::systemKeychain(qEnvironmentVariableIsEmpty("SAMSA_HOME") ? QStringLiteral("samsa") : QStringLiteral("samsa ") + home));
+    models::workbench::Services services(models::secrets::userKeychain());
     app::desktop::Window window(services, state, appearance);
     QObject::connect(&instance, &ui::shell::SingleInstance::received, &window, [&window](const QString& text) {
         auto& main = window.main();
@@ -144,8 +144,8 @@ int runDesktop(int argc, char** argv) {
             return refuse(Main::tr("--size must be WIDTHxHEIGHT in pixels, not '%1'").arg(parser.value(size)));
         window.main().resize(wanted);
     }
-    const app::desktop::QuitSignals quitSignals;
-    QObject::connect(&quitSignals, &app::desktop::QuitSignals::asked, &window.main(), &ui::shell::MainWindow::closeNow);
+    const app::common::QuitSignals quitSignals;
+    QObject::connect(&quitSignals, &app::common::QuitSignals::asked, &window.main(), &ui::shell::MainWindow::closeNow);
     window.main().show();
     // Reading a picture loads what reads pictures: the window comes first.
     QTimer::singleShot(std::chrono::milliseconds(500), &window,

@@ -28,6 +28,13 @@ add_subdirectory(deadletters)
 add_subdirectory(alerts)
 add_subdirectory(settings)
 add_subdirectory(audit)
-samsa_cold(ui_access ui_audit ui_changes ui_connections ui_deadletters ui_groups ui_localcluster ui_overview ui_replay ui_schemas
+
+# The PageSpecs are a library of their own, so that a feature and its tests do not link all of models/workbench.
+set(features access alerts audit deadletters groups maintenance messages overview replay schemas settings topics)
+list(TRANSFORM features APPEND /page_specs.cpp OUTPUT_VARIABLE specs)
+list(TRANSFORM features PREPEND ui_ OUTPUT_VARIABLE libraries)
+samsa_ui_library(ui_page_specs SOURCES ${specs} LINKS models_workbench ${libraries})
+
+samsa_cold(ui_page_specs ui_access ui_audit ui_changes ui_connections ui_deadletters ui_groups ui_localcluster ui_overview ui_replay ui_schemas
   ui_settings ui_shell ui_topics)
 samsa_warm(ui_charts ui_theme ui_widgets)

@@ -17,8 +17,12 @@ constexpr qint64 kLoadMs = 20000; ///< of demo load before the picture
 constexpr int kBrokers = 3;
 } // namespace
 
-Check::Check(Services& services, Window& window, QString picture)
-    : m_services(services), m_window(window), m_picture(std::move(picture)), m_timer(new QTimer(this)), m_startedMs(QDateTime::currentMSecsSinceEpoch()) {
+Check::Check(models::workbench::Services& services, Window& window, QString picture)
+    : m_services(services)
+    , m_window(window)
+    , m_picture(std::move(picture))
+    , m_timer(new QTimer(this))
+    , m_startedMs(QDateTime::currentMSecsSinceEpoch()) {
     connect(m_timer, &QTimer::timeout, this, &Check::look);
     connect(&services.demo, &localcluster::DemoLoad::ended, this, [this](const QString& problem) {
         if (!m_over && !problem.isEmpty())

@@ -1,7 +1,7 @@
 #pragma once
 // What app/run does on a machine without a display: the window's main job for a short while, then a picture and what was seen.
 
-#include "app/desktop/services.h"
+#include "models/workbench/services.h"
 
 class QTimer;
 
@@ -13,7 +13,7 @@ class Window;
 class Check : public QObject {
     Q_OBJECT
 public:
-    Check(Services& services, Window& window, QString picture);
+    Check(models::workbench::Services& services, Window& window, QString picture);
 
 signals:
     void finished(bool good);
@@ -21,7 +21,7 @@ signals:
 private:
     void look();
     void end(bool good, const QString& why);
-    Services& m_services;
+    models::workbench::Services& m_services;
     Window& m_window;
     QString m_picture;
     QTimer* m_timer;

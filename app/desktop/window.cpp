@@ -1,10 +1,12 @@
 #include "app/desktop/window.h"
 
-#include "app/desktop/page_commands.h"
 #include "app/desktop/schema_drop.h"
 #include "app/desktop/time_places.h"
+#include "models/maintenance/throttle_cleaner.h"
 #include "ui/shell/error_text.h"
+#include "ui/shell/other_page_commands.h"
 #include "ui/shell/sidebar_health.h"
+#include "ui/widgets/dialog.h"
 
 #include <QMenu>
 #include <QTimer>
@@ -12,6 +14,7 @@
 namespace app::desktop {
 
 using namespace models;
+using models::workbench::Services;
 using ui::shell::Location;
 using ui::theme::Tone;
 
@@ -25,7 +28,7 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     ui::shell::WindowCommands commands;
     commands.startCluster = [this] { m_clusters->promptForNewCluster(); };
     if (services.connections)
-        commands.addConnection = [this] { m_desk->edit({}); };
+        commands.addConnection = [this] { m_connections->edit({}); };
     commands.startDemo = [this] { startDemo(); };
     commands.allClustersPage = QStringLiteral("audit");
     commands.setDark = [this, &state](bool dark) {
@@ -35,12 +38,13 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     m_main = std::make_unique<ui::shell::MainWindow>(m_actions, m_pages, state, &services.jobs, commands);
     m_main->setClusterMenu([this](QMenu* menu, const QString& key) { fillClusterMenu(menu, key); });
     new SchemaDrop(*m_main);
-    m_clusters = std::make_unique<ClusterDesk>(services, *m_main, state);
-    connect(m_clusters.get(), &ClusterDesk::started, this, &Window::arrive);
+    m_clusters = std::make_unique<LocalClusterActions>(services, *m_main, state);
+    connect(m_clusters.get(), &LocalClusterActions::started, this, &Window::arrive);
+    m_main->setCloseGuard([this] { return mayClose(); });
     m_replays = std::make_unique<InterruptedReplays>(services, *m_main);
     if (services.connections) {
-        m_desk = std::make_unique<ConnectionDesk>(services, *m_main, m_pages);
-        connect(m_desk.get(), &ConnectionDesk::changed, this, &Window::refreshSidebar);
+        m_connections = std::make_unique<ConnectionActions>(services, *m_main, m_pages);
+        connect(m_connections.get(), &ConnectionActions::changed, this, &Window::refreshSidebar);
     }
     m_actions.add({.id = QStringLiteral("file.forgetSearches"),
                    .text = tr("Clear recent searches"),
@@ -70,6 +74,8 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
         if (!showsAlertsOf(key))
             m_main->notify({problem, Tone::Bad, tr("Show"), show});
     });
+    connect(&services, &Services::alertsUnblocked, this,
+            [this](const QString&, const QString& problem) { m_main->withdrawNotice(problem); });
     connect(&services, &Services::throttleStuck, this, &Window::notifyStuckThrottle);
     connect(&services.demo, &localcluster::DemoLoad::ended, this, [this](const QString& problem) {
         if (!problem.isEmpty())
@@ -121,7 +127,7 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     });
     m_main->palette().addSource([this](const QString& words, int) { return messagesAt(m_main->place(), words); });
     m_main->palette().addCommands([this](const QString& words, int) {
-        return words.isEmpty() ? QList<ui::shell::PaletteItem>() : commandsOfOtherPages(*m_main, m_pages);
+        return words.isEmpty() ? QList<ui::shell::PaletteItem>() : ui::shell::commandsOfOtherPages(*m_main, m_pages);
     });
     refreshSidebar();
 }
@@ -134,6 +140,33 @@ void Window::notifyStuckThrottle(const QString& key, const QString& why) {
         m_main->go({key, QStringLiteral("brokers"), {}, {{QStringLiteral("show"), QStringLiteral("moves")}}});
     };
     m_main->notify({tr("Could not remove the throttle on %1: %2").arg(name, why), Tone::Bad, tr("Show"), show});
+}
+
+bool Window::mayClose() {
+    if (m_quitQuestion)
+        return false;
+    QStringList pending;
+    for (const auto& section : m_main->sections()) {
+        for (const auto& cluster : section.clusters) {
+            const auto* changes = m_services.changes(cluster.key);
+            const auto* cleaner = changes != nullptr ? changes->findChild<maintenance::ThrottleCleaner*>() : nullptr;
+            if (cleaner != nullptr && !cleaner->pendingText().isEmpty())
+                pending.append(tr("%1: %2").arg(cluster.name, cleaner->pendingText()));
+        }
+    }
+    if (pending.isEmpty())
+        return m_clusters->mayClose();
+    pending.append(tr("If you quit, replication stays throttled until Samsa runs again and can remove the throttle."));
+    auto* dialog = new ui::widgets::Dialog(tr("Quit while a throttle is set?"), pending.join(u'\n'), m_main.get());
+    m_quitQuestion = dialog;
+    dialog->addChoice(tr("Quit anyway"), ui::theme::ButtonKind::Normal, [this, dialog] {
+        dialog->dismiss();
+        if (m_clusters->mayClose())
+            m_main->closeNow();
+    });
+    dialog->addChoice(tr("Keep Samsa open"), ui::theme::ButtonKind::Primary, [dialog] { dialog->dismiss(); });
+    dialog->open();
+    return false;
 }
 
 void Window::start(const std::optional<Location>& place) {
@@ -219,6 +252,9 @@ void Window::arrive(const QString& name) {
 }
 
 void Window::notifyAlert(const QString& key, const alerts::Event& event) {
+    const QString id = key + u'/' + event.rule.id();
+    if (const QString outdated = m_firingNotices.take(id); !outdated.isEmpty())
+        m_main->withdrawNotice(outdated);
     if (event.delivery == alerts::Delivery::Silenced)
         return;
     const Location place = !event.rule.group.isEmpty() ? Location{key, QStringLiteral("groups"), event.rule.group, {}}
@@ -230,10 +266,12 @@ void Window::notifyAlert(const QString& key, const alerts::Event& event) {
         m_main->activateWindow();
     };
     const bool resolved = event.status == alerts::Status::Resolved;
+    const QString text = QStringLiteral("%1. %2").arg(event.title(), event.text);
+    if (!resolved)
+        m_firingNotices.insert(id, text);
     if (!showsAlertsOf(key))
-        m_main->notify({QStringLiteral("%1. %2").arg(event.title(), event.text), resolved ? Tone::Good : Tone::Warn,
-                        tr("Show"), show});
-    m_notifier.tell(key + u'/' + event.rule.id(), event.title(), event.text, !resolved, show);
+        m_main->notify({text, resolved ? Tone::Good : Tone::Warn, tr("Show"), show});
+    m_notifier.tell(id, event.title(), event.text, !resolved, show);
 }
 
 bool Window::showsAlertsOf(const QString& key) const {
@@ -242,21 +280,11 @@ bool Window::showsAlertsOf(const QString& key) const {
 
 void Window::refreshSidebar() {
     QList<ui::shell::SidebarSection> sections{{tr("On this machine"), {}}, {tr("Remote"), {}}};
-    const auto places = [this](const QString& key, session::ClusterSession* session) {
+    const auto places = [this](const QString& key) {
         QList<ui::shell::SidebarEntry> all;
-        for (const auto& entry : m_pages.entries()) {
-            if (entry.title.isEmpty())
-                continue;
-            QString count;
-            if (session && entry.kind == u"topics")
-                count = ui::shell::topicCount(*session);
-            else if (session && entry.kind == u"groups")
-                count = ui::shell::groupCount(*session);
-            if (session && entry.kind == u"alerts")
-                if (const int firing = m_services.alerts(key)->count(alerts::Status::Firing); firing > 0)
-                    count = tr("%1 firing").arg(firing);
-            all.append({{key, entry.kind, {}, {}}, entry.title, count});
-        }
+        for (const auto& page : m_pages.entries())
+            if (!page.title.isEmpty())
+                all.append({{key, page.kind, {}, {}}, page.title, page.count ? page.count(key) : QString()});
         return all;
     };
     for (const auto& cluster : m_services.local.clusters()) {
@@ -277,7 +305,7 @@ void Window::refreshSidebar() {
         auto* session = m_services.session(row.key);
         if (cluster.up && session != nullptr && session->state() != session::SessionState::Idle)
             ui::shell::showHealth(row, *session);
-        row.places = places(row.key, session);
+        row.places = places(row.key);
         sections[0].clusters.append(row);
     }
     if (m_services.connections) {
@@ -309,7 +337,7 @@ void Window::refreshSidebar() {
             row.stateText = row.note;
             if (state == session::SessionState::Connected || state == session::SessionState::Stale)
                 ui::shell::showHealth(row, *session);
-            row.places = places(row.key, session);
+            row.places = places(row.key);
             sections[1].clusters.append(row);
         }
     }
@@ -325,8 +353,8 @@ void Window::fillClusterMenu(QMenu* menu, const QString& key) {
     auto* session = m_services.session(key);
     if (!session)
         return;
-    if (m_desk)
-        m_desk->fillMenu(menu, key);
+    if (m_connections)
+        m_connections->fillMenu(menu, key);
     if (session->state() == session::SessionState::Idle)
         menu->addAction(tr("Connect"), this, [this, key] { m_services.connectTo(key); });
     else

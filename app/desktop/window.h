@@ -1,10 +1,10 @@
 #pragma once
 // The composition root of the window: services, pages, actions and the sidebar's values meet here and nowhere else.
 
-#include "app/desktop/cluster_desk.h"
-#include "app/desktop/connection_desk.h"
+#include "app/desktop/connection_actions.h"
 #include "app/desktop/interrupted_replays.h"
-#include "app/desktop/services.h"
+#include "app/desktop/local_cluster_actions.h"
+#include "models/workbench/services.h"
 #include "ui/shell/desktop_notifier.h"
 #include "ui/shell/main_window.h"
 #include "ui/theme/appearance.h"
@@ -16,7 +16,8 @@ namespace app::desktop {
 class Window : public QObject {
     Q_OBJECT
 public:
-    Window(Services& services, ui::shell::WindowState& state, ui::theme::Appearance& appearance, QObject* parent = nullptr);
+    Window(models::workbench::Services& services, ui::shell::WindowState& state, ui::theme::Appearance& appearance,
+           QObject* parent = nullptr);
     ~Window() override;
 
     [[nodiscard]] ui::shell::MainWindow& main() { return *m_main; }
@@ -34,23 +35,27 @@ private:
     void notifyAlert(const QString& key, const models::alerts::Event& event);
     void notifyStuckThrottle(const QString& key, const QString& why);
     [[nodiscard]] bool showsAlertsOf(const QString& key) const;
+    /// Returns false if it has asked the user a question, whose answer may close the window.
+    bool mayClose();
     void fillClusterMenu(QMenu* menu, const QString& key);
 
-    Services& m_services;
+    models::workbench::Services& m_services;
     ui::theme::Appearance& m_appearance;
     ui::shell::ActionRegistry m_actions;
     ui::shell::PageRegistry m_pages;
     std::unique_ptr<ui::shell::MainWindow> m_main;
     ui::shell::DesktopNotifier m_notifier;
-    std::unique_ptr<ConnectionDesk> m_desk; ///< null without a database
-    std::unique_ptr<ClusterDesk> m_clusters;
+    std::unique_ptr<ConnectionActions> m_connections; ///< Null without a database.
+    std::unique_ptr<LocalClusterActions> m_clusters;
     std::unique_ptr<InterruptedReplays> m_replays;
+    QPointer<QWidget> m_quitQuestion;
+    QHash<QString, QString> m_firingNotices; ///< The text of the notice of each firing alert, by cluster and rule.
     QTimer* m_sidebarTimer;
     QString m_demoCluster; ///< gets the demo load once it serves, and no other one does; empty = none
     double m_demoRate = 0; ///< of that load
 };
 
-/// The pages that there are, in the order of the sidebar. One line each.
-void registerPages(ui::shell::PageRegistry& pages, Services& services);
+/// The pages that there are, in the order of the sidebar.
+void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services);
 
 } // namespace app::desktop

@@ -41,7 +41,13 @@ QString withReason(const QString& text, const QString& reason) {
 }
 
 QString brokerGap(const QString& broker, const Error& error) {
-    return Text::tr("Cannot check broker %1: %2").arg(broker, error.why);
+    // A broker's refusal has no words, only a name such as CLUSTER_AUTHORIZATION_FAILED.
+    QString why = error.why;
+    if (error.code == ErrorCode::NotAuthorized)
+        why = Text::tr("this login needs the Describe permission on the cluster");
+    else if (error.kafkaCode != 0 && !why.contains(u' '))
+        why = Text::tr("it refused the request (%1)").arg(why.toLower().replace(u'_', u' '));
+    return Text::tr("Cannot check broker %1: %2").arg(broker, why);
 }
 
 Reading brokersReading(const Rule& rule, const session::ClusterHealth& health) {

@@ -1,9 +1,10 @@
 #include "models/alerts/webhook_sender.h"
 
 #include "models/base/moment.h"
-#include "models/tokens/https.h"
+#include "models/http/client.h"
 
 #include <QRegularExpression>
+#include <QUrl>
 #include <sys/eventfd.h>
 
 namespace models::alerts {
@@ -31,7 +32,7 @@ QString transportErrorText(ErrorCode code) {
 } // namespace
 
 Result<void> checkWebhookUrl(const QString& url) {
-    if (tokens::isSafeUrl(url))
+    if (http::isSafeUrl(url))
         return {};
     return fail(ErrorCode::Invalid, QStringLiteral("webhook"),
                 WebhookSender::tr("The URL must start with https://, or with http:// for localhost."));
@@ -99,11 +100,13 @@ void WebhookSender::send(const Event& event) {
 }
 
 WebhookSender::Attempt WebhookSender::post(const Webhook& webhook, const Event& event, int cancelFd) {
-    QByteArrayList headers;
+    QByteArrayList headers{"Content-Type: application/json"};
     for (const auto& header : webhook.headers)
         headers.append(header.toLatin1());
-    const auto response = tokens::postJson(webhook.url, payloadOf(event, webhook.format),
-                                           tokens::patient(kPostTimeout, cancelFd), headers);
+    http::Client receiver({.headers = headers, .confidential = true});
+    const auto response =
+        receiver.send({QUrl(webhook.url).toString(QUrl::FullyEncoded), "POST", payloadOf(event, webhook.format)},
+                      {std::chrono::steady_clock::now() + kPostTimeout, cancelFd});
     if (!response)
         return {transportErrorText(response.error().code), true};
     const int status = response->status;
@@ -116,7 +119,7 @@ WebhookSender::Attempt WebhookSender::post(const Webhook& webhook, const Event& 
         code.match(body).hasMatch() && !webhook.url.contains(body) && webhook.headers.isEmpty())
         error += QStringLiteral(" (%1)").arg(body);
     return {error, status >= 500 || status == 408 || status == 429,
-            static_cast<int>(std::clamp<qint64>(response->retryAfterSeconds, 0, kRetryAfterSecondsMax) * 1000)};
+            static_cast<int>(std::clamp<qint64>(response->retryAfter.count(), 0, kRetryAfterSecondsMax) * 1000)};
 }
 
 void WebhookSender::sendNext() {

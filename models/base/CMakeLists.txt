@@ -1,3 +1,3 @@
 samsa_qt_library(models_base
-  SOURCES arrange.cpp arranged_rows.cpp arranged_rows.h background.cpp certainty.cpp csv.cpp error.cpp format.cpp job.cpp job.h moment.cpp row_changes.cpp snapshot_table_model.cpp snapshot_table_model.h task.cpp
+  SOURCES arrange.cpp arranged_rows.cpp arranged_rows.h certainty.cpp csv.cpp error.cpp format.cpp job.cpp job.h moment.cpp row_changes.cpp snapshot_table_model.cpp snapshot_table_model.h task.cpp
   LINKS broker_base Qt6::Core)

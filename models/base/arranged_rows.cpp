@@ -1,7 +1,7 @@
 #include "models/base/arranged_rows.h"
 
-#include "models/base/background.h"
 #include "models/base/snapshot_table_model.h"
+#include "models/base/task.h"
 
 #include <numeric>
 
@@ -214,8 +214,9 @@ void ArrangedRows::start() {
     m_rerunPending = m_asked = m_hasNewRows = false;
     m_stale = m_stale && wish->keepShown;
     using Answer = std::shared_ptr<std::optional<Arranged>>;
-    inBackground<Answer>(
-        this, [wish, cancel = m_cancel] { return std::make_shared<std::optional<Arranged>>(arrange(*wish, cancel.get())); },
+    task::run(
+        this,
+        [wish, cancel = m_cancel] { return std::make_shared<std::optional<Arranged>>(arrange(*wish, cancel.get())); },
         [this, asked, stale, version = m_version](const Answer& answer) {
             m_running = false;
             const bool good = answer->has_value() && version == m_version;
@@ -226,7 +227,8 @@ void ArrangedRows::start() {
             m_stale = m_stale || (stale && !good);
             if (!good || m_rerunPending)
                 rearrange();
-        });
+        },
+        task::Lane::Ordered);
 }
 
 void ArrangedRows::take(const Arranged& made) {

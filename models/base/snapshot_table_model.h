@@ -3,9 +3,9 @@
 // removed, moved and changed, and never reset, so selection, scroll position and focus survive every refresh. Long lists are compared
 // on a thread of their own; the interface thread only swaps.
 
-#include "models/base/background.h"
 #include "models/base/row_changes.h"
 #include "models/base/row_facts.h"
+#include "models/base/task.h"
 
 #include <QAbstractTableModel>
 #include <QHash>
@@ -196,14 +196,15 @@ private:
         m_comparing = true;
         auto lists = std::make_shared<Lists>(Lists{m_keys, m_rows, keysOf(*m_next), *m_next});
         m_next.reset();
-        inBackground<std::shared_ptr<Change>>(
+        task::run(
             this, [lists] { return std::make_shared<Change>(compare(*lists)); },
             [this, version = m_version](const std::shared_ptr<Change>& change) {
                 m_comparing = false;
                 if (version == m_version) // else the rows were replaced meanwhile
                     become(std::move(*change));
                 compareElsewhere();
-            });
+            },
+            task::Lane::Ordered);
     }
 
     void become(Change change) {
@@ -227,7 +228,7 @@ private:
         // Now the keys are equal; changed rows are announced as ranges. A long list also takes long to be forgotten.
         m_rows.swap(change.rows);
         if (change.rows.size() > kRowsAtOnceMax)
-            tableWorker().start([old = std::exchange(change.rows, {})] {});
+            task::start([old = std::exchange(change.rows, {})] {}, task::Lane::Ordered);
         for (const auto& [first, last] : change.changed)
             emit dataChanged(index(first, 0), index(last, columnCount() - 1));
         emit rowsUpdated();

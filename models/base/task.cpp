@@ -20,13 +20,21 @@ QThreadPool& orderedPool() {
     return pool;
 }
 
+QThreadPool& poolOf(Lane lane) {
+    return lane == Lane::Ordered ? orderedPool() : *QThreadPool::globalInstance();
+}
+
 } // namespace
+
+void waitForIdle(Lane lane) {
+    poolOf(lane).waitForDone();
+}
 
 void start(std::function<void()> work, Lane lane) {
     if (lane == Lane::Blocking)
         startThread("task", std::move(work));
     else
-        (lane == Lane::Ordered ? orderedPool() : *QThreadPool::globalInstance()).start(std::move(work));
+        poolOf(lane).start(std::move(work));
 }
 
 void startThread(const char* name, std::function<void()> work) {

@@ -24,6 +24,9 @@ void start(std::function<void()> work, Lane lane = Lane::Pool);
 /// Starts a thread that ends by itself and that nobody joins. `work` must own everything that it touches.
 void startThread(const char* name, std::function<void()> work);
 
+/// Blocks until the Pool or Ordered lane has no work left. Results that it produced may still await delivery.
+void waitForIdle(Lane lane);
+
 /// The form of run() for work without a result.
 void runThen(QObject* context, std::function<void()> work, std::function<void()> done, Lane lane = Lane::Pool);
 

@@ -2,6 +2,7 @@
 
 #include "models/client/native.h"
 #include "models/client/route_settings.h"
+#include "models/client/service_settings.h"
 
 #include <QRegularExpression>
 
@@ -18,7 +19,9 @@ bool ClientConfig::isSecretName(const QString& name) {
     for (const auto& part : {"password", "secret", "passphrase", "token", "credential", "private.key"})
         if (lower.contains(QLatin1String(part)) && lower != QLatin1String("sasl.oauthbearer.token.endpoint.url"))
             return true;
-    return exact.contains(lower) || exact.contains(QString(lower).remove(QLatin1String("schema.registry.")));
+    return exact.contains(lower) || std::ranges::any_of(kServices, [&lower](const Service& service) {
+               return exact.contains(QString(lower).remove(service.prefix));
+           });
 }
 
 bool ClientConfig::isSafeForKinit(const QString& name, const QString& value) {

@@ -1,5 +1,6 @@
 #include "models/client/handle_core.h"
 
+#include "models/base/task.h"
 #include "models/client/foreign_answer.h"
 
 #include <QDateTime>
@@ -42,11 +43,11 @@ Result<std::shared_ptr<HandleCore>> HandleCore::open(const ClientConfig& config,
     rd_kafka_queue_forward(main.get(), core->m_queue);
     rd_kafka_set_log_queue(core->m_handle, core->m_queue);
     core->m_callThread = std::thread([core] { core->serveCalls(); });
-    std::thread([core]() mutable {
+    task::startThread("kafka-events", [core]() mutable {
         core->serveEvents();
         // The last reference may go here: the object must not be touched from another thread any more.
         core.reset();
-    }).detach();
+    });
     return core;
 }
 
@@ -168,7 +169,6 @@ void HandleCore::serveCalls() {
 }
 
 void HandleCore::serveEvents() {
-    pthread_setname_np(pthread_self(), "kafka-events");
     for (;;) {
         {
             const std::lock_guard lock(m_mutex);

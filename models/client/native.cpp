@@ -1,5 +1,6 @@
 #include "models/client/native.h"
 
+#include "models/base/task.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/registry_settings.h"
 #include "models/client/route_settings.h"
@@ -8,9 +9,7 @@
 #include <QRegularExpression>
 #include <condition_variable>
 #include <mutex>
-#include <pthread.h>
 #include <sys/eventfd.h>
-#include <thread>
 #include <unistd.h>
 #include <vector>
 
@@ -245,7 +244,7 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
     TRY(set(QStringLiteral("bootstrap.servers"), config.servers().join(u',')));
     for (const auto* properties : {&config.properties, &config.secrets, &extra})
         for (auto it = properties->cbegin(); it != properties->cend(); ++it) {
-            if ((ownTokens && isTokenSetting(it.key())) || isRouteSetting(it.key()) || isRegistrySetting(it.key()))
+            if ((ownTokens && isTokenSetting(it.key())) || isRouteSetting(it.key()) || isServiceSetting(it.key()))
                 continue;
             // Older librdkafka does not know these, but the registry's token endpoint may need them.
             if (isTokenTrustSetting(it.key()) && judge(it.key(), it.value()) == PropertyValidity::Unknown)
@@ -307,8 +306,7 @@ void announceDeparture() {
 
 void destroyElsewhere(rd_kafka_t* handle, std::function<void()> before) {
     auto& leaving = departures();
-    std::thread([handle, before = std::move(before), &leaving]() mutable {
-        pthread_setname_np(pthread_self(), "kafka-destroy");
+    task::startThread("kafka-destroy", [handle, before = std::move(before), &leaving]() mutable {
         if (before)
             before();
         before = {};
@@ -319,7 +317,7 @@ void destroyElsewhere(rd_kafka_t* handle, std::function<void()> before) {
         const std::lock_guard lock(leaving.mutex);
         --leaving.count;
         leaving.changed.notify_all();
-    }).detach();
+    });
 }
 
 } // namespace native

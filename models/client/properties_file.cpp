@@ -118,7 +118,7 @@ private:
     }
 
     static bool isKnown(const QString& name) {
-        return name == QLatin1String("bootstrap.servers") || isRegistrySetting(name) ||
+        return name == QLatin1String("bootstrap.servers") || isServiceSetting(name) ||
                native::judge(name, {}) != native::PropertyValidity::Unknown;
     }
 
@@ -139,7 +139,7 @@ private:
             } else if (const auto blank = kPlaceholder.match(it.value()); blank.hasMatch()) {
                 // Confluent Cloud's file has these until a key is created. The cluster can be used without its
                 // registry's.
-                if (isRegistrySetting(it.key()))
+                if (isServiceSetting(it.key()))
                     ignore(it.key());
                 else
                     problem(it.key(),
@@ -297,7 +297,7 @@ private:
               {"sasl.oauthbearer.client.credentials.client.secret", "sasl.oauthbearer.client.secret"}})
             set(to, take(from));
         for (auto it = m_java.cbegin(); it != m_java.cend(); ++it) {
-            const bool ours = it.key() == QLatin1String("bootstrap.servers") || isRegistrySetting(it.key()) ||
+            const bool ours = it.key() == QLatin1String("bootstrap.servers") || isServiceSetting(it.key()) ||
                               isRouteSetting(it.key()) || isTokenTrustSetting(it.key()) ||
                               it.key().startsWith(QLatin1String("aws."));
             if (ours || isKept(it.key(), it.value()))

@@ -2,11 +2,11 @@
 
 namespace models::client {
 
-RegistrySettings registryOf(const ClientConfig& config) {
-    const auto setting = [&config](const char* name) {
-        // With the prefix, as Kafka Connect and ksqlDB have them, or without.
+RegistrySettings serviceLoginOf(const ClientConfig& config, const Service& service) {
+    const QString prefix = service.prefix;
+    const auto setting = [&](const char* name) {
         for (const QString& key :
-             {QLatin1String(name) + QString(), QStringLiteral("schema.registry.") + QLatin1String(name)})
+             {(service.ownsUnprefixedLogin ? QString() : prefix) + QLatin1String(name), prefix + QLatin1String(name)})
             if (const QString value =
                     (ClientConfig::isSecretName(key) ? config.secrets : config.properties).value(key).trimmed();
                 !value.isEmpty())
@@ -14,7 +14,7 @@ RegistrySettings registryOf(const ClientConfig& config) {
         return QString();
     };
     RegistrySettings registry;
-    registry.url = config.properties.value(QStringLiteral("schema.registry.url")).trimmed();
+    registry.url = config.properties.value(prefix + QLatin1String("url")).trimmed();
     if (setting("basic.auth.credentials.source").compare(QLatin1String("SASL_INHERIT"), Qt::CaseInsensitive) == 0) {
         registry.user = config.properties.value(QStringLiteral("sasl.username"));
         registry.password = config.secrets.value(QStringLiteral("sasl.password"));
@@ -24,11 +24,6 @@ RegistrySettings registryOf(const ClientConfig& config) {
     }
     registry.token = setting("bearer.auth.token");
     return registry;
-}
-
-bool isRegistrySetting(const QString& property) {
-    return property.startsWith(QLatin1String("schema.registry.")) ||
-           property.startsWith(QLatin1String("basic.auth.")) || property.startsWith(QLatin1String("bearer.auth."));
 }
 
 } // namespace models::client

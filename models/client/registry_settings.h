@@ -3,6 +3,7 @@
 // not told.
 
 #include "models/client/client_config.h"
+#include "models/client/service_settings.h"
 
 namespace models::client {
 
@@ -13,10 +14,11 @@ struct RegistrySettings {
     bool operator==(const RegistrySettings&) const = default;
 };
 
-/// basic.auth.credentials.source may say that the login of the cluster is the registry's, too (SASL_INHERIT).
-RegistrySettings registryOf(const ClientConfig& config);
-
-/// True for schema.registry.*, basic.auth.* and bearer.auth.*.
-bool isRegistrySetting(const QString& property);
+/// Reads a service's URL and fixed login without touching any file. With basic.auth.credentials.source=SASL_INHERIT,
+/// the login is the cluster's.
+RegistrySettings serviceLoginOf(const ClientConfig& config, const Service& service);
+inline RegistrySettings registryOf(const ClientConfig& config) {
+    return serviceLoginOf(config, kSchemaRegistry);
+}
 
 } // namespace models::client

@@ -1,5 +1,6 @@
 #include "models/client/routed_sockets.h"
 
+#include "models/base/task.h"
 #include "models/client/native.h"
 #include "models/network/dial.h"
 
@@ -12,10 +13,8 @@
 #include <mutex>
 #include <netdb.h>
 #include <netinet/in.h>
-#include <pthread.h>
 #include <sys/eventfd.h>
 #include <sys/socket.h>
-#include <thread>
 #include <vector>
 
 using namespace std::chrono_literals;
@@ -110,13 +109,13 @@ struct RoutedSockets::State : std::enable_shared_from_this<State> {
         if (::dup3(near.get(), socket, O_CLOEXEC) < 0)
             return errno;
         pending[socket] = dial;
-        std::thread([self = shared_from_this(), dial, socket, alive] { self->go(*dial, socket, alive); }).detach();
+        task::startThread("kafka-dial",
+                          [self = shared_from_this(), dial, socket, alive] { self->go(*dial, socket, alive); });
         return 0;
     }
 
     /// On a thread of its own.
     void go(Dial& dial, int socket, int alive) {
-        ::pthread_setname_np(::pthread_self(), "kafka-dial");
         auto connection = network::dial(route, dial.host, dial.port, Clock::now() + kDialTimeout, dial.cancel.get());
         const std::lock_guard lock(mutex);
         const auto mine = pending.find(socket);

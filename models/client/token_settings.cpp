@@ -3,7 +3,6 @@
 #include "models/client/key_store.h"
 #include "models/client/route_settings.h"
 #include "models/tokens/aws_signature.h"
-#include "models/tokens/https.h"
 #include "models/tokens/oidc.h"
 
 #include <QCryptographicHash>
@@ -74,7 +73,7 @@ Result<std::shared_ptr<tokens::TokenSource>> ofMsk(const ClientConfig& config, c
 }
 
 /// Adds the PEM file or the directory at `location`. Returns false if it is neither.
-bool addAuthoritiesAt(const QString& location, tokens::ExtraAuthorities& authorities) {
+bool addAuthoritiesAt(const QString& location, http::Authorities& authorities) {
     if (location.isEmpty() || location == QLatin1String("probe")) // librdkafka's word for the system's store
         return true;
     if (QFileInfo(location).isDir()) {
@@ -91,9 +90,9 @@ bool addAuthoritiesAt(const QString& location, tokens::ExtraAuthorities& authori
 }
 
 /// Reads files, so it runs when a token is fetched.
-Result<tokens::ExtraAuthorities> tokenAuthorities(const ClientConfig& config) {
+Result<http::Authorities> tokenAuthorities(const ClientConfig& config) {
     const Settings setting{config};
-    tokens::ExtraAuthorities authorities;
+    http::Authorities authorities;
     addAuthoritiesAt(setting("ssl.ca.location"), authorities); // the connection to the brokers reports a bad one
     if (!addAuthoritiesAt(setting("https.ca.location"), authorities))
         return fail(ErrorCode::TlsFailed, QStringLiteral("https.ca.location"),
@@ -119,7 +118,7 @@ Result<std::shared_ptr<tokens::TokenSource>> ofOidc(const ClientConfig& config, 
                                     setting("sasl.oauthbearer.scope"),
                                     std::move(extensions),
                                     std::move(route)};
-    if (!tokens::isSafeUrl(client.url))
+    if (!http::isSafeUrl(client.url))
         return fail(ErrorCode::Invalid, QStringLiteral("sasl.oauthbearer.token.endpoint.url"),
                     QStringLiteral("the token endpoint URL must start with https://"));
     if (client.clientId.isEmpty())

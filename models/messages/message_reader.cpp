@@ -1,10 +1,10 @@
 #include "models/messages/message_reader.h"
 
+#include "models/base/task.h"
 #include "models/wire/fetch_reader.h"
 
 #include <QDateTime>
 #include <algorithm>
-#include <pthread.h>
 
 namespace models::messages {
 namespace {
@@ -30,11 +30,10 @@ MessageReader::MessageReader(client::ClientConfig config, QString topic, bool co
 MessageReader::~MessageReader() = default;
 
 void MessageReader::start() {
-    std::thread([self = shared_from_this()]() mutable {
-        pthread_setname_np(pthread_self(), "message-reader");
+    task::startThread("message-reader", [self = shared_from_this()] {
         self->run();
         self->m_reader.reset();
-    }).detach();
+    });
 }
 
 void MessageReader::stop() {

@@ -1,12 +1,9 @@
 #include "models/messages/topic_decoding.h"
 
+#include "models/base/task.h"
 #include "models/client/registry_settings.h"
 #include "models/registry/registry.h"
 #include "models/serdes/connect_json.h"
-
-#include <QFuture>
-#include <QPromise>
-#include <QThreadPool>
 
 namespace models::messages {
 namespace {
@@ -14,18 +11,6 @@ namespace {
 constexpr int kLinesKept = 10'000;
 constexpr qsizetype kHead = 512;
 constexpr qsizetype kBytesMax = 1 << 20; ///< of a message that is decoded for one line
-
-/// Runs on a worker and answers here, as long as `context` lives.
-template <class T>
-void elsewhere(QObject* context, std::function<T()> work, std::function<void(const T&)> done) {
-    auto promise = std::make_shared<QPromise<T>>();
-    promise->future().then(context, std::move(done));
-    promise->start();
-    QThreadPool::globalInstance()->start([promise, work = std::move(work)] {
-        promise->addResult(work());
-        promise->finish();
-    });
-}
 
 bool namesSchema(const client::Record& record) {
     return std::any_of(record.headers.begin(), record.headers.end(), [](const client::Header& header) {
@@ -154,7 +139,7 @@ void TopicDecoding::makeLines() {
         m_building = false;
         return;
     }
-    elsewhere<Lines>(
+    task::run(
         this,
         [wanted, key = m_key, value = m_value] {
             Lines lines;

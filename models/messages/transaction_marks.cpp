@@ -1,13 +1,11 @@
 #include "models/messages/transaction_marks.h"
 
+#include "models/base/task.h"
 #include "models/wire/transaction_inspector.h"
 
 #include <QCoreApplication>
-#include <QPointer>
 #include <QTimer>
 #include <algorithm>
-#include <pthread.h>
-#include <thread>
 
 namespace models::messages {
 
@@ -89,40 +87,35 @@ void TransactionMarks::ask() {
     if (!m_inspector)
         m_inspector = std::make_shared<wire::TransactionInspector>(m_config);
     m_asking = true;
-    const QPointer<TransactionMarks> self(this);
-    // Its own thread: a cluster that does not answer would hold one of the few that decode values.
-    std::thread([self, look = m_inspector, topic = m_topic, ids = m_wanted, number = m_number] {
-        pthread_setname_np(pthread_self(), "transactions");
-        auto seen = look->at(topic, rangesOf(ids), kTimeout);
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [self, look, ids, number, seen = std::move(seen)] {
-                if (!self || self->m_inspector != look)
-                    return;
-                self->m_asking = false;
-                if (!seen)
-                    self->m_unsupported = seen.error().code == ErrorCode::Unsupported;
-                if (number == self->m_number && seen) {
-                    self->m_plain = seen->any || !seen->stableEnds.isEmpty() ? 0 : self->m_plain + 1;
-                    if (self->m_marks.size() > kMarksMax)
-                        self->m_marks.clear();
-                    bool news = false;
-                    const auto judged = judge(ids, *seen);
-                    for (auto it = judged.cbegin(); it != judged.cend(); ++it) {
-                        auto& mark = self->m_marks[it.key()];
-                        news = news || mark != it.value();
-                        mark = it.value();
-                    }
-                    self->m_wanted.removeIf([&judged](const Id& id) { return judged.contains(id); });
-                    if (news)
-                        emit self->changed();
+    task::run(
+        this,
+        [look = m_inspector, topic = m_topic, ids = m_wanted] { return look->at(topic, rangesOf(ids), kTimeout); },
+        [this, look = std::weak_ptr(m_inspector), ids = m_wanted, number = m_number](const auto& seen) {
+            if (!m_inspector || m_inspector != look.lock())
+                return;
+            m_asking = false;
+            if (!seen)
+                m_unsupported = seen.error().code == ErrorCode::Unsupported;
+            if (number == m_number && seen) {
+                m_plain = seen->any || !seen->stableEnds.isEmpty() ? 0 : m_plain + 1;
+                if (m_marks.size() > kMarksMax)
+                    m_marks.clear();
+                bool news = false;
+                const auto judged = judge(ids, *seen);
+                for (auto it = judged.cbegin(); it != judged.cend(); ++it) {
+                    auto& mark = m_marks[it.key()];
+                    news = news || mark != it.value();
+                    mark = it.value();
                 }
-                // Wished while this was asked; what could not be said now is asked again with the next wish.
-                if (seen && !self->m_wanted.isEmpty() && self->m_wanted != ids)
-                    self->m_timer->start(kSoonMs);
-            },
-            Qt::QueuedConnection);
-    }).detach();
+                m_wanted.removeIf([&judged](const Id& id) { return judged.contains(id); });
+                if (news)
+                    emit changed();
+            }
+            // Other messages were requested meanwhile. Those that stayed undecided wait for the next request.
+            if (seen && !m_wanted.isEmpty() && m_wanted != ids)
+                m_timer->start(kSoonMs);
+        },
+        task::Lane::Blocking);
 }
 
 QHash<TransactionMarks::Id, TransactionMark> TransactionMarks::judge(const QList<Id>& ids,

@@ -1,5 +1,7 @@
 #include "models/network/name_lookup.h"
 
+#include "models/base/task.h"
+
 #include <QHostAddress>
 #include <algorithm>
 #include <arpa/inet.h>
@@ -9,9 +11,7 @@
 #include <mutex>
 #include <netdb.h>
 #include <poll.h>
-#include <pthread.h>
 #include <sys/eventfd.h>
-#include <thread>
 #include <unistd.h>
 
 namespace models::network {
@@ -73,10 +73,7 @@ Result<QStringList> lookUp(const QString& host, std::chrono::steady_clock::time_
         return fail(ErrorCode::NotFound, host.left(255), QStringLiteral("this is not a valid host name"));
     auto question = std::make_shared<DnsQuery>();
     question->host = host.toStdString();
-    std::thread([question] {
-        pthread_setname_np(pthread_self(), "name-lookup");
-        ask(question);
-    }).detach();
+    task::startThread("name-lookup", [question] { ask(question); });
     for (;;) {
         const auto left =
             std::chrono::duration_cast<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now()).count();

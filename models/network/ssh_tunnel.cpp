@@ -1,5 +1,6 @@
 #include "models/network/ssh_tunnel.h"
 
+#include "models/base/task.h"
 #include "models/network/ssh_process.h"
 #include "models/network/waiting.h"
 
@@ -11,12 +12,10 @@
 #include <map>
 #include <mutex>
 #include <poll.h>
-#include <pthread.h>
 #include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <sys/wait.h>
-#include <thread>
 
 using namespace std::chrono_literals;
 
@@ -118,7 +117,7 @@ void SshTunnel::start() {
     leaving = false;
     words.clear();
     static const AtExit atExit;
-    std::thread([self = shared_from_this()] { self->serve(); }).detach();
+    task::startThread("ssh", [self = shared_from_this()] { self->serve(); });
 }
 
 void SshTunnel::removeFolder() {
@@ -130,7 +129,6 @@ void SshTunnel::removeFolder() {
 }
 
 void SshTunnel::serve() {
-    ::pthread_setname_np(::pthread_self(), "ssh");
     const auto began = Clock::now();
     const auto made = privateFolder();
     if (!made)

@@ -296,7 +296,7 @@ struct Registry::Private {
         return std::unexpected(error);
     }
 
-    Result<HttpResponse> get(const QString& url, const QString& what, Clock::time_point deadline) {
+    Result<http::Response> get(const QString& url, const QString& what, Clock::time_point deadline) {
         auto answer = http->send({.url = url}, deadline);
         if (!answer)
             return failAll(answer.error());

@@ -12,6 +12,7 @@ namespace models::registry {
 namespace {
 
 constexpr int kRetriesMax = 3;
+constexpr qsizetype kResponseBytesMax = 32 << 20;
 
 /// Confluent's client repeats a request after the same statuses.
 bool isTemporary(int status) {
@@ -43,11 +44,10 @@ QString transportProblem(const Error& error) {
 
 RegistryConnection::RegistryConnection(const client::ClientConfig& connection, std::chrono::milliseconds answerTimeout,
                                        std::chrono::milliseconds firstRetry, int cancelFd)
-    : m_config(registryConfigOf(connection))
-    , m_answerTimeout(answerTimeout)
+    : m_answerTimeout(answerTimeout)
     , m_firstRetry(firstRetry)
     , m_cancelFd(cancelFd)
-    , m_http(m_config) {}
+    , m_http(registryConfigOf(connection)) {}
 
 QString RegistryConnection::host() const {
     return QUrl(address()).adjusted(QUrl::RemoveUserInfo).authority();
@@ -58,7 +58,7 @@ QString RegistryConnection::apicurioAddress() const {
     return end < 0 ? QString() : address().left(end);
 }
 
-Result<HttpResponse> RegistryConnection::send(const Request& request, Clock::time_point deadline) {
+Result<http::Response> RegistryConnection::send(const Request& request, Clock::time_point deadline) {
     if (!isConfigured())
         return fail(ErrorCode::Invalid, {}, problemOfUrl({}));
     for (int retries = 0;; ++retries) {
@@ -77,26 +77,27 @@ Result<HttpResponse> RegistryConnection::send(const Request& request, Clock::tim
     }
 }
 
-Result<HttpResponse> RegistryConnection::sendToAnyAddress(const Request& request, Clock::time_point deadline) {
+Result<http::Response> RegistryConnection::sendToAnyAddress(const Request& request, Clock::time_point deadline) {
     const bool relative = request.url.startsWith(u'/');
-    std::optional<HttpResponse> failed;
+    std::optional<http::Response> failed;
     for (qsizetype tried = 1;; ++tried) {
-        auto response = m_http.ask(request.method, relative ? address() + request.url : request.url, request.body,
-                                   std::min(deadline, Clock::now() + m_answerTimeout), m_cancelFd);
+        auto response =
+            m_http.send({relative ? address() + request.url : request.url, request.method, request.body},
+                        {std::min(deadline, Clock::now() + m_answerTimeout), m_cancelFd, kResponseBytesMax});
         if ((response && response->status < 500) || request.isChange || !relative)
             return response;
         if (response)
             failed = *response;
-        m_current = (m_current + 1) % m_config.urls.size();
-        if (tried == m_config.urls.size()) // a server that answered is worth a repetition, even if another is down
-            return failed ? Result<HttpResponse>(*failed) : response;
+        m_current = (m_current + 1) % m_http.endpoint().urls.size();
+        if (tried ==
+            m_http.endpoint().urls.size()) // a server that answered is worth a repetition, even if another is down
+            return failed ? Result<http::Response>(*failed) : response;
     }
 }
 
-std::optional<Error> RegistryConnection::failureOf(const HttpResponse& response, const QString& what) const {
+std::optional<Error> RegistryConnection::failureOf(const http::Response& response, const QString& what) const {
     const int status = response.status;
     const QString code = QString::number(status);
-    const bool hasLogin = !m_config.user.isEmpty() || !m_config.token.isEmpty() || m_config.oauth;
     if (status >= 300 && status < 400 && !response.redirect.isEmpty()) {
         // The query of a redirect to a login page may hold a token.
         const QString target =
@@ -108,7 +109,7 @@ std::optional<Error> RegistryConnection::failureOf(const HttpResponse& response,
     }
     if (status == 401 || status == 403) {
         const auto kind = status == 401 ? ErrorCode::AuthenticationFailed : ErrorCode::NotAuthorized;
-        if (!hasLogin)
+        if (!m_http.endpoint().hasLogin())
             return Error{kind, what,
                          Text::tr("The schema registry %1 needs a login. Add it to the connection.").arg(host())};
         return Error{kind, what,
@@ -135,7 +136,7 @@ std::optional<Error> RegistryConnection::failureOf(const HttpResponse& response,
                  errorCode};
 }
 
-Error RegistryConnection::notARegistry(const HttpResponse& response, const QString& what) const {
+Error RegistryConnection::notARegistry(const http::Response& response, const QString& what) const {
     return {ErrorCode::Unsupported, what,
             Text::tr("%1 is not a schema registry (HTTP %2). Check the address, including its path.")
                 .arg(address(), QString::number(response.status))};

@@ -3,7 +3,8 @@
 // between the configured addresses, repeats a request while the registry is busy, and words the failures that all
 // requests share. One thread at a time.
 
-#include "models/registry/http_get.h"
+#include "models/http/client.h"
+#include "models/registry/registry_config.h"
 
 namespace models::registry {
 
@@ -24,26 +25,25 @@ public:
                        std::chrono::milliseconds firstRetry, int cancelFd);
 
     /// Returns the last response, whatever its status. The `why` of an error is a translated sentence.
-    Result<HttpResponse> send(const Request& request, Clock::time_point deadline);
+    Result<http::Response> send(const Request& request, Clock::time_point deadline);
     /// Explains a response that does not answer the request: a redirect, a refusal, or a busy or failing registry.
     /// `what` names what was asked for.
-    [[nodiscard]] std::optional<Error> failureOf(const HttpResponse& response, const QString& what) const;
-    [[nodiscard]] Error notARegistry(const HttpResponse& response, const QString& what) const;
+    [[nodiscard]] std::optional<Error> failureOf(const http::Response& response, const QString& what) const;
+    [[nodiscard]] Error notARegistry(const http::Response& response, const QString& what) const;
 
-    [[nodiscard]] bool isConfigured() const { return !m_config.isEmpty(); }
+    [[nodiscard]] bool isConfigured() const { return !m_http.endpoint().isEmpty(); }
     /// The address that answered last.
-    [[nodiscard]] QString address() const { return m_config.urls.value(m_current); }
+    [[nodiscard]] QString address() const { return m_http.endpoint().urls.value(m_current); }
     [[nodiscard]] QString host() const;
     /// Apicurio's address without the path of its Confluent-compatible API. Empty for other registries.
     [[nodiscard]] QString apicurioAddress() const;
 
 private:
-    Result<HttpResponse> sendToAnyAddress(const Request& request, Clock::time_point deadline);
+    Result<http::Response> sendToAnyAddress(const Request& request, Clock::time_point deadline);
 
-    const RegistryConfig m_config;
     const std::chrono::milliseconds m_answerTimeout, m_firstRetry;
     const int m_cancelFd;
-    HttpGet m_http;
+    http::Client m_http;
     qsizetype m_current = 0;
 };
 

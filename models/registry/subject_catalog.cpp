@@ -1,5 +1,6 @@
 #include "models/registry/subject_catalog.h"
 
+#include "models/base/task.h"
 #include "models/registry/subject_client.h"
 #include "models/registry/text.h"
 
@@ -53,7 +54,7 @@ void SubjectCatalog::leave() {
     if (!m_worker)
         return;
     m_worker->client.cancel();
-    QThreadPool::globalInstance()->start([old = std::exchange(m_worker, nullptr)]() mutable { old.reset(); });
+    task::start([old = std::exchange(m_worker, nullptr)]() mutable { old.reset(); });
 }
 
 template <class T>

@@ -1,5 +1,7 @@
 #include "models/tokens/oidc.h"
 
+#include "models/http/client.h"
+
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
@@ -11,7 +13,7 @@ namespace {
 constexpr qsizetype kTokenBytesMax = 64 << 10;
 
 /// What the provider says is wrong, short: it may be a page of HTML.
-QString reasonOf(const HttpResponse& answer) {
+QString reasonOf(const http::Response& answer) {
     const auto body = QJsonDocument::fromJson(answer.body).object();
     const QString error = body[QLatin1String("error")].toString().left(100), description = body[QLatin1String("error_description")].toString().left(400);
     const QString status = QStringLiteral("HTTP %1").arg(answer.status);
@@ -47,8 +49,19 @@ Result<Token> fetchToken(const OidcClient& client, const WaitLimit& patience) {
     if (!client.scope.isEmpty())
         form += "&scope=" + QUrl::toPercentEncoding(client.scope);
     const auto asked = QDateTime::currentDateTimeUtc();
-    const auto answer = TRY(
-        postForm(client.url, form, client.clientId, client.clientSecret, patience, client.route, client.authorities));
+    if (!http::isSafeUrl(client.url))
+        return fail(ErrorCode::Invalid, what, QStringLiteral("the token endpoint URL must start with https://"));
+    http::Client provider({.user = client.clientId,
+                           .password = client.clientSecret,
+                           .headers = {"Content-Type: application/x-www-form-urlencoded"},
+                           .tls = {.authorities = client.authorities},
+                           .route = client.route,
+                           .confidential = true});
+    const auto response = provider.send({QUrl(client.url).toString(QUrl::FullyEncoded), "POST", form},
+                                        {patience.deadline, patience.cancelFd});
+    if (!response)
+        return fail(response.error().code, what, response.error().why);
+    const auto& answer = *response;
     if (answer.status < 200 || answer.status > 299)
         return fail(answer.status >= 500 ? ErrorCode::Unreachable : ErrorCode::AuthenticationFailed, what,
                     reasonOf(answer));

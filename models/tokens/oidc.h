@@ -1,8 +1,7 @@
 #pragma once
 // A token by OAuth 2's client credentials (RFC 6749 4.4), as Kafka's own clients ask for it (KIP-768): the client's ID and secret as HTTP's Basic login.
 
-#include "models/network/route.h"
-#include "models/tokens/https.h"
+#include "models/http/endpoint.h"
 #include "models/tokens/token_source.h"
 
 namespace models::tokens {
@@ -13,7 +12,7 @@ struct OidcClient {
     QString scope;                     ///< empty = what the provider gives
     QMap<QString, QString> extensions; ///< go along with every token
     network::Route route{};            ///< to the provider
-    ExtraAuthorities authorities{};    ///< that may have signed the provider's certificate
+    http::Authorities authorities{};   ///< that may have signed the provider's certificate
 };
 
 /// Blocks. AuthenticationFailed with the provider's words where it refuses; Corrupt where what comes is no token, or does not say how long it lives.

@@ -24,6 +24,12 @@ constexpr auto kPieceTimeout =
     std::chrono::seconds(10); ///< for each piece of an answer that has begun: a slow line may take longer for all of it
 constexpr std::uint32_t kTlsAlert = 0x1503; ///< how a TLS server complains about a client that does not speak it
 
+/// The reason names the broker, because many callers show nothing but the reason.
+Error notResponding(const QString& peer) {
+    return {ErrorCode::TimedOut, QStringLiteral("request to the cluster"),
+            QStringLiteral("the broker at %1 is not responding").arg(peer), 0};
+}
+
 /// Of a change whose answer was lost.
 Error mayBeDone(const Error& error) {
     return {ErrorCode::TimedOut, error.what,
@@ -135,8 +141,10 @@ void BrokerConnection::within(std::chrono::milliseconds time) {
     m_around.loop->cancel(m_timer);
     m_timer = m_around.loop->at(Clock::now() + time, [this] {
         m_timer = 0;
-        fault(ErrorCode::TimedOut, m_stage == Stage::Dialing ? QString::fromLocal8Bit(std::strerror(ETIMEDOUT))
-                                                             : QStringLiteral("the broker is not responding"));
+        if (m_stage == Stage::Dialing)
+            fault(ErrorCode::TimedOut, QString::fromLocal8Bit(std::strerror(ETIMEDOUT)));
+        else
+            close(notResponding(m_peer));
     });
 }
 
@@ -417,7 +425,7 @@ void BrokerConnection::watchTime() {
         if (m_inFlight.empty())
             return;
         if (Clock::now() >= m_deadline)
-            fault(ErrorCode::TimedOut, QStringLiteral("the broker is not responding"));
+            close(notResponding(m_peer));
         else
             watchTime(); // it was for one that has been answered
     });

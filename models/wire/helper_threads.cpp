@@ -1,11 +1,11 @@
 #include "models/wire/helper_threads.h"
 
+#include "models/base/task.h"
+
 #include <chrono>
 #include <condition_variable>
 #include <deque>
 #include <mutex>
-#include <pthread.h>
-#include <thread>
 
 namespace models::wire {
 
@@ -19,7 +19,6 @@ struct HelperThreads::Shared {
 
     static void serve(const std::shared_ptr<Shared>& shared) {
         constexpr auto kIdleMax = std::chrono::seconds(2);
-        ::pthread_setname_np(::pthread_self(), "wire-helper");
         std::unique_lock lock(shared->mutex);
         for (;;) {
             ++shared->idle;
@@ -54,7 +53,7 @@ void HelperThreads::run(Work work) {
     m_shared->waiting.push_back(std::move(work));
     if (static_cast<int>(m_shared->waiting.size()) > m_shared->idle && m_shared->threads < kThreadsMax) {
         ++m_shared->threads;
-        std::thread([shared = m_shared] { Shared::serve(shared); }).detach();
+        task::startThread("wire-helper", [shared = m_shared] { Shared::serve(shared); });
     }
     m_shared->changed.notify_one();
 }

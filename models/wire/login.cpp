@@ -1,5 +1,6 @@
 #include "models/wire/login.h"
 
+#include "models/base/task.h"
 #include "models/wire/sasl.h"
 
 #include <QStringList>
@@ -7,9 +8,7 @@
 #include <functional>
 #include <mutex>
 #include <poll.h>
-#include <pthread.h>
 #include <sys/eventfd.h>
-#include <thread>
 #include <unistd.h>
 
 namespace models::wire {
@@ -125,8 +124,7 @@ Result<QByteArray> KerberosLogin::aside(Work work, Deadline deadline) {
         ~Shared() { ::close(fd); }
     };
     auto shared = std::make_shared<Shared>();
-    std::thread([shared, client = m_client, work = std::move(work)] {
-        ::pthread_setname_np(::pthread_self(), "kerberos");
+    task::startThread("kerberos", [shared, client = m_client, work = std::move(work)] {
         {
             auto answer = work(*client);
             const std::lock_guard lock(shared->mutex);
@@ -134,7 +132,7 @@ Result<QByteArray> KerberosLogin::aside(Work work, Deadline deadline) {
         }
         const std::uint64_t one = 1;
         [[maybe_unused]] const auto written = ::write(shared->fd, &one, sizeof one);
-    }).detach();
+    });
     const QString what = QStringLiteral("log in with Kerberos");
     for (;;) {
         const auto left =

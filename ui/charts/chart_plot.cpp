@@ -16,6 +16,7 @@ class ValueTicker : public QCPAxisTicker {
 public:
     ValueScale scale;
     Unit unit = Unit::Messages;
+    std::function<int()> labelsMax; ///< How many labels fit above one another.
 
     void generate(const QCPRange&, const QLocale& locale, QChar, int, QVector<double>& ticks, QVector<double>* subTicks, QVector<QString>* labels) override {
         ticks.clear();
@@ -23,7 +24,10 @@ public:
             subTicks->clear();
         if (labels)
             labels->clear();
-        for (double value = 0; value <= scale.top * 1.001 && ticks.size() < 20; value += scale.step) {
+        double step = scale.step;
+        while (step < scale.top && std::round(scale.top / step) + 1 > labelsMax())
+            step *= 2;
+        for (double value = 0; value <= scale.top * 1.001 && ticks.size() < 20; value += step) {
             ticks.append(value);
             if (labels)
                 labels->append(axisLabel(value, scale, unit, locale));
@@ -102,6 +106,13 @@ ChartPlot::ChartPlot(QWidget* parent) : QWidget(parent), m_surface(new Surface(t
     setAttribute(Qt::WA_TransparentForMouseEvents);
     // How high the plot is is known when it has been laid out, just before it is drawn.
     connect(m_surface, &QCustomPlot::afterLayout, this, [this] { m_surface->yAxis->setRange(0, rangeTop()); });
+    // Ticks are made before the layout, so the height of the plot is estimated from that of the widget.
+    m_surface->values->labelsMax = [this] {
+        const int line = QFontMetrics(m_surface->yAxis->tickLabelFont()).height();
+        const int plot = height() - m_surface->axisRect()->minimumMargins().top() -
+                         m_surface->xAxis->tickLabelPadding() - m_surface->xAxis->padding() - line;
+        return 1 + (plot - std::min(m_headroom, plot / 3)) / line;
+    };
     applyTheme();
 }
 

@@ -1,6 +1,7 @@
 #include "ui/deadletters/dead_letters_page.h"
 
 #include "models/base/format.h"
+#include "models/base/task.h"
 #include "models/replay/message_fetch.h"
 #include "models/serdes/decode.h"
 #include "models/session/cluster_session.h"
@@ -19,10 +20,8 @@
 #include <QJsonObject>
 #include <QMenu>
 #include <QPlainTextEdit>
-#include <QPromise>
 #include <QSet>
 #include <QSplitter>
-#include <QThreadPool>
 
 namespace ui::deadletters {
 
@@ -312,16 +311,14 @@ void DeadLettersPage::read() {
 }
 
 void DeadLettersPage::readMarks() {
-    auto promise = std::make_shared<QPromise<QList<SentBack>>>();
-    promise->start();
-    promise->future().then(this, [this, topic = m_place.name](const QList<SentBack>& sent) {
-        if (topic == m_place.name)
-            setLetters(m_letters, sent);
-    });
-    QThreadPool::globalInstance()->start(
-        [promise, database = m_tools.database, config = m_session->config().client, topic = m_place.name] {
-            promise->addResult(sentOf(database, config, topic));
-            promise->finish();
+    models::task::run(
+        this,
+        [database = m_tools.database, config = m_session->config().client, topic = m_place.name] {
+            return sentOf(database, config, topic);
+        },
+        [this, topic = m_place.name](const QList<SentBack>& sent) {
+            if (topic == m_place.name)
+                setLetters(m_letters, sent);
         });
 }
 

@@ -1,8 +1,8 @@
 #include "ui/messages/compare_dialog.h"
 
-#include "models/base/background.h"
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
+#include "models/base/task.h"
 #include "models/serdes/envelope.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
@@ -290,7 +290,7 @@ QString nameOf(const PinnedMessage& message, const PinnedMessage& other) {
 }
 
 void showComparison(const PinnedMessage& left, const PinnedMessage& right, QWidget* near) {
-    models::inBackground<Comparison>(
+    models::task::run(
         near,
         [left, right] { return models::messages::compare(left.record, right.record, left.decoders, right.decoders); },
         [left, right, near](const Comparison& comparison) {
@@ -304,7 +304,7 @@ void showChange(const std::shared_ptr<const models::serdes::Reading>& value, QWi
     const auto found = value ? models::serdes::changeEventOf(value->root) : std::nullopt;
     if (!found)
         return;
-    models::inBackground<Comparison>(
+    models::task::run(
         near,
         // The event points into `value`.
         [value, change = *found] {

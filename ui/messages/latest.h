@@ -1,9 +1,8 @@
 #pragma once
-// Work that would keep the window waiting, done elsewhere; only the newest answer counts. Interface thread.
+// Runs work of which only the newest result matters. Use it on the interface thread.
 
-#include <QFuture>
-#include <QPromise>
-#include <QThreadPool>
+#include "models/base/task.h"
+
 #include <atomic>
 #include <functional>
 #include <memory>
@@ -30,26 +29,21 @@ void Latest::run(QObject* context, qsizetype bytes, std::function<T()> work, std
         done(work());
         return;
     }
-    auto promise = std::make_shared<QPromise<std::shared_ptr<T>>>();
-    promise->future().then(context,
-                           [number, newest = m_number, done = std::move(done)](const std::shared_ptr<T>& made) {
-                               if (made && number == *newest)
-                                   done(std::move(*made));
-                           });
-    promise->start();
-    QThreadPool::globalInstance()->start([promise, number, newest = m_number, work = std::move(work)] {
-        promise->addResult(number == *newest ? std::make_shared<T>(work())
-                                             : nullptr); // whoever leafs through large messages wants the last one only
-        promise->finish();
-    });
+    models::task::run(
+        context,
+        [number, newest = m_number, work = std::move(work)] {
+            return number == *newest ? std::optional<T>(work()) : std::nullopt;
+        },
+        [number, newest = m_number, done = std::move(done)](std::optional<T> made) {
+            if (made && number == *newest)
+                done(std::move(*made));
+        });
 }
 
-/// What takes long to take apart, as a tree of hundreds of thousands of values, goes on a worker, whoever lets go of it
-/// last.
+/// Shares a value that takes long to destroy, such as a tree of many fields. Its destructor runs on a worker.
 template <class T>
-std::shared_ptr<const T> endingElsewhere(T value) {
-    return {new T(std::move(value)),
-            [](const T* made) { QThreadPool::globalInstance()->start([made] { delete made; }); }};
+std::shared_ptr<const T> destroyOnWorker(T value) {
+    return {new T(std::move(value)), [](const T* made) { models::task::start([made] { delete made; }); }};
 }
 
 } // namespace ui::messages

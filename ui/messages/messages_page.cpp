@@ -194,6 +194,7 @@ MessagesPage::MessagesPage(shell::PageContext& context, models::session::Cluster
     connect(session, &models::session::ClusterSession::topicsChanged, this, [this] {
         fillTopics();
         fillPartitions();
+        followTopic();
         emit headerChanged();
     });
     connect(session, &models::session::ClusterSession::stateChanged, this, [this] {
@@ -368,6 +369,8 @@ QSet<int> MessagesPage::chosenPartitions() const {
 
 void MessagesPage::leaveTopic() {
     m_reading.clear();
+    m_topicId.reset();
+    m_topicGone = false;
     m_window->close();
     m_view->clearSelection();
     m_partitions->setCurrentIndex(0);
@@ -378,6 +381,31 @@ void MessagesPage::leaveTopic() {
         m_where->clear();
         m_where->hide();
     }
+}
+
+void MessagesPage::followTopic() {
+    const auto topics = m_session->topics();
+    if (!topics || m_place.name.isEmpty())
+        return;
+    const auto* topic = topics->find(m_place.name);
+    const bool gone = topic == nullptr && m_topicId;
+    const bool recreated =
+        topic != nullptr &&
+        (m_topicGone || (m_topicId && !m_topicId->isEmpty() && !topic->id.isEmpty() && topic->id != *m_topicId));
+    if (!gone && !recreated) {
+        if (topic != nullptr && (!m_topicId || !topic->id.isEmpty()))
+            m_topicId = topic->id;
+        return;
+    }
+    leaveTopic();
+    m_wanted.reset();
+    m_search->clearResults();
+    m_search->setPartitions({});
+    m_marks->setTopic(m_session->config().client, {});
+    m_topicGone = gone;
+    if (recreated)
+        read();
+    refresh();
 }
 
 void MessagesPage::fillTopics() {
@@ -449,6 +477,10 @@ void MessagesPage::read() {
 
 void MessagesPage::readAt(const OpenAt& at) {
     m_reading = m_place.name;
+    m_topicGone = false;
+    const auto topics = m_session->topics();
+    if (const auto* topic = topics ? topics->find(m_place.name) : nullptr)
+        m_topicId = topic->id;
     openDecoding();
     m_marks->setTopic(m_session->config().client, m_place.name);
     m_window->setPartitions(chosenPartitions());
@@ -489,6 +521,16 @@ void MessagesPage::refresh() {
                                    tr("Loading the topics of %1").arg(m_session->name()), m_again);
         else if (!shell::showHiddenByAcls(state, *m_session))
             state->showEmpty(tr("No topics yet"), tr("Create a topic first."), nullptr, QStringLiteral("message"));
+        m_stack->showState();
+    } else if (m_topicGone) {
+        if (m_session->hasLimitedAccess())
+            state->showEmpty(tr("%1 is no longer visible").arg(m_place.name),
+                             tr("The topic was deleted, or this login may no longer see it."), nullptr,
+                             QStringLiteral("message"));
+        else
+            state->showEmpty(tr("%1 no longer exists").arg(m_place.name),
+                             tr("If the topic is created again, its messages appear here."), nullptr,
+                             QStringLiteral("message"));
         m_stack->showState();
     } else if (m_window->state() == MessageWindow::State::Failed) {
         state->showFailed(tr("Could not read the messages"), shell::whatFailed(m_window->error()),

@@ -16,6 +16,9 @@ class QComboBox;
 class QLineEdit;
 class QStackedWidget;
 
+namespace models::changes {
+class ChangeService;
+}
 namespace models::messages {
 class MessageWindow;
 class TopicDecoding;
@@ -43,6 +46,7 @@ struct MessagesTools {
     models::replay::SelectionStore* selections = nullptr;
     models::messages::CompareClipboard* comparing =
         nullptr; ///< null: messages of this page are compared with each other only
+    models::changes::ChangeService* changes = nullptr; ///< Its audit log records exports.
 };
 
 class MessagesPage : public shell::Page {
@@ -80,6 +84,8 @@ private:
     [[nodiscard]] shell::Location linkTo(const models::client::Record& record) const;
     void showProblem(const QString& problem); ///< under the bar; empty = none
     void refresh();
+    /// Drops the rows when their topic has been deleted or created again.
+    void followTopic();
     void fillTopics();
     void fillPartitions();
     void setCommitted(bool committed);
@@ -146,6 +152,9 @@ private:
     models::messages::CompareClipboard m_comparing;
     shell::Location m_place;
     qint64 m_timeMs = -1; ///< what "From time" was when it was last read: "2 h ago" is another moment later
+    /// The ID of the topic when it was last listed, which may be empty. None if it has not been listed.
+    std::optional<QString> m_topicId;
+    bool m_topicGone = false;
     QString m_reading; ///< topic that the window has open
     std::optional<QPair<int, qint64>> m_wanted; ///< partition and offset of the message that a link named
 };

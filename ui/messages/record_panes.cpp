@@ -278,8 +278,8 @@ void RecordPanes::fill() {
     m_latest.run<Readings>(
         this, plain ? size : std::max(size, Latest::kAtOnceMax + 1),
         [record, key = m_decoding->decoder(true), value = m_decoding->decoder(false)] {
-            return Readings{endingElsewhere(key->read(models::messages::PartOf(record, true).part(), kFieldsMax)),
-                            endingElsewhere(value->read(models::messages::PartOf(record, false).part(), kFieldsMax))};
+            return Readings{destroyOnWorker(key->read(models::messages::PartOf(record, true).part(), kFieldsMax)),
+                            destroyOnWorker(value->read(models::messages::PartOf(record, false).part(), kFieldsMax))};
         },
         [this](const Readings& readings) { fillTree(readings); });
 }

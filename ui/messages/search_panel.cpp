@@ -404,6 +404,11 @@ void SearchPanel::setPlace(const shell::Location& place) {
     refresh();
 }
 
+void SearchPanel::clearResults() {
+    m_search.clear();
+    refresh();
+}
+
 QString SearchPanel::recentKey() const { return QStringLiteral("search.recent.%1").arg(QLatin1String(kKinds[m_kind->currentIndex()].name)); }
 
 void SearchPanel::loadRecent() { m_field->setRecent(m_context.state(m_place, recentKey()).toStringList()); }

@@ -34,6 +34,8 @@ public:
 
     /// Another topic: a search of the one before ends.
     void setPlace(const shell::Location& place);
+    /// Ends the search and drops its results.
+    void clearResults();
     /// Only these partitions from the next search on; empty = all.
     void setPartitions(const QSet<int>& partitions) { m_partitions = partitions; }
     /// Only committed messages from the next search on.

@@ -35,6 +35,18 @@ QStringList steadyTop(const QStringList& shown, const QStringList& ranked, int c
     return top.mid(0, countMax);
 }
 
+QStringList withoutIdleGroups(const QStringList& ranked, const models::session::GroupsSnapshot& groups,
+                              QSet<QString>& active) {
+    QSet<QString> stillActive;
+    for (const auto& group : groups.groups)
+        if (!group.isIdle() || active.contains(group.id))
+            stillActive.insert(group.id);
+    active = stillActive;
+    QStringList reading = ranked;
+    reading.removeIf([&active](const QString& id) { return !active.contains(id); });
+    return reading.isEmpty() ? ranked : reading;
+}
+
 ChartRow::ChartRow(shell::PageContext& context, models::session::ClusterSession* session, charts::TimeAxis* axis, shell::Page* page)
     : QWidget(page), m_session(session) {
     auto* row = widgets::cardRow();
@@ -153,11 +165,14 @@ void ChartRow::choose(By by, bool bytes) {
 
 void ChartRow::refresh(qint64 nowMs) {
     const auto* store = m_session->metrics();
-    const auto lines = [store](const TimeChart* chart, Quantity quantity, Scope scope, const std::function<QString(const QString&)>& named) {
+    const auto lines = [this, store](const TimeChart* chart, Quantity quantity, Scope scope,
+                                     const std::function<QString(const QString&)>& named) {
         QStringList ranked = store->entities(quantity, scope);
         // Kafka's own topics are no traffic of the user's.
         if (scope == Scope::Topic)
             ranked.removeIf([](const QString& name) { return name.startsWith(QLatin1String("__")); });
+        if (const auto groups = m_session->groups(); groups && scope == Scope::Group)
+            ranked = withoutIdleGroups(ranked, *groups.data, m_activeGroups);
         QStringList shown;
         for (const auto& line : chart->lines())
             if (line.key.quantity == quantity && line.key.scope == scope)

@@ -9,6 +9,7 @@
 
 namespace models::session {
 class ClusterSession;
+struct GroupsSnapshot;
 }
 namespace ui::charts {
 class TimeChart;
@@ -52,12 +53,18 @@ private:
     widgets::Card* m_lagCard;
     widgets::PillLabel* m_verdict;
     QString m_verdictGroup;
+    QSet<QString> m_activeGroups; ///< The groups that have been seen reading.
     widgets::PlainLabel* m_verdictRest;
     QAction* m_choice;
     QList<shell::Action*> m_choices;
     By m_by = By::Topic;
     bool m_bytes = false;
 };
+
+/// Leaves the idle groups out of `ranked`, unless all are idle, because their old backlogs would flatten the other
+/// lines. A group that has been seen reading is added to `active`, and keeps its line when its consumers stop.
+QStringList withoutIdleGroups(const QStringList& ranked, const models::session::GroupsSnapshot& groups,
+                              QSet<QString>& active);
 
 /// The five largest, in an order that does not change while they stay large: `shown` before, all `ranked` by value.
 QStringList steadyTop(const QStringList& shown, const QStringList& ranked, int countMax = 5);

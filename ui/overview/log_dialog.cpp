@@ -1,5 +1,6 @@
 #include "ui/overview/log_dialog.h"
 
+#include "models/base/task.h"
 #include "ui/overview/text.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
@@ -7,10 +8,8 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QPlainTextEdit>
-#include <QPointer>
 #include <QScrollBar>
 #include <QTextDocument>
-#include <QThreadPool>
 #include <QTimer>
 #include <QVBoxLayout>
 #include <memory>
@@ -39,20 +38,14 @@ void showLog(const QString& title, const QString& file, std::function<QString()>
         text->setPlainText(lines);
         bar->setValue(atEnd ? bar->maximum() : before);
     };
-    // A file is read, and a disk may take its time: elsewhere, not among the tables' work, and never twice at once.
+    // A slow disk must not make reads pile up.
     auto reading = std::make_shared<bool>(false);
     const auto refresh = [dialog, show, reading, tail = std::move(tail)] {
         if (std::exchange(*reading, true))
             return;
-        QThreadPool::globalInstance()->start([shown = QPointer<QObject>(dialog), show, reading, tail] {
-            QMetaObject::invokeMethod(
-                QCoreApplication::instance(),
-                [shown, show, reading, lines = tail()] {
-                    *reading = false;
-                    if (shown)
-                        show(lines);
-                },
-                Qt::QueuedConnection);
+        models::task::run(dialog, tail, [show, reading](const QString& lines) {
+            *reading = false;
+            show(lines);
         });
     };
     refresh();

@@ -4,6 +4,7 @@
 #include "models/changes/change_service.h"
 #include "models/localcluster/broker_action.h"
 #include "models/localcluster/local_cluster_service.h"
+#include "models/maintenance/throttle_cleaner.h"
 #include "models/metrics/metrics_store.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
@@ -51,11 +52,13 @@ bool sameHeader(const shell::PageHeader& a, const shell::PageHeader& b) { return
 
 } // namespace
 
-OverviewPage::OverviewPage(shell::PageContext& context, models::session::ClusterSession* session, models::changes::ChangeService* changes,
-    models::localcluster::LocalClusterService* local, const QString& localName, QWidget* parent)
+OverviewPage::OverviewPage(shell::PageContext& context, models::session::ClusterSession* session,
+                           models::changes::ChangeService* changes, models::localcluster::LocalClusterService* local,
+                           const QString& localName, QWidget* parent)
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
+    , m_throttles(changes != nullptr ? changes->findChild<models::maintenance::ThrottleCleaner*>() : nullptr)
     , m_local(localName.isEmpty() ? nullptr : local)
     , m_localName(localName)
     , m_flow(new changes::ChangeFlow(changes, context, this))
@@ -118,6 +121,8 @@ OverviewPage::OverviewPage(shell::PageContext& context, models::session::Cluster
     connect(session, &ClusterSession::groupsChanged, this, later);
     connect(session, &ClusterSession::stateChanged, this, later);
     connect(session, &ClusterSession::readOnlyChanged, this, later);
+    if (m_throttles != nullptr)
+        connect(m_throttles, &models::maintenance::ThrottleCleaner::pendingChanged, this, later);
     if (m_local) {
         using models::localcluster::LocalClusterService;
         connect(m_local, &LocalClusterService::clustersChanged, this, later);
@@ -314,7 +319,7 @@ void OverviewPage::refreshCards(qint64 nowMs) {
     }
     for (const auto& facts : std::as_const(m_facts)) {
         if (auto* one = card(facts.id)) {
-            const auto refusal = m_changes && m_local ? m_changes->refusal(BrokerAction{BrokerAction::Kind::Kill, m_localName, facts.id}) : std::nullopt;
+            const auto refusal = m_changes && m_local ? m_changes->refusal({.localCluster = true}) : std::nullopt;
             one->setRefusal(refusal ? shell::whatFailed(*refusal) : QString());
             one->show(facts, nowMs);
         }
@@ -373,7 +378,7 @@ void OverviewPage::refreshActions() {
         action->setText(one ? text.arg(m_selected) : text.arg(QString()).simplified());
         QString reason = !one ? tr("Select a broker first") : refusal;
         if (reason.isEmpty() && wish != BrokerCommand::Log && m_changes)
-            if (const auto refused = m_changes->refusal(BrokerAction{kindOf(wish), m_localName, m_selected}))
+            if (const auto refused = m_changes->refusal({.localCluster = true}))
                 reason = shell::whatFailed(*refused);
         action->setRefusal(reason);
     };
@@ -462,6 +467,12 @@ shell::PageHeader OverviewPage::header() const {
         }
         }
     }
+    if (m_throttles != nullptr && !m_throttles->pendingText().isEmpty())
+        header.pills.append(
+            {tr("throttle still set"),
+             theme::Tone::Warn,
+             m_throttles->pendingText(),
+             {m_place.cluster, QStringLiteral("brokers"), {}, {{QStringLiteral("show"), QStringLiteral("moves")}}}});
     if (const auto cluster = m_local && !stopped ? m_local->cluster(m_localName) : std::nullopt;
         cluster && cluster->registry) {
         using models::localcluster::NodeState;

@@ -12,6 +12,9 @@ class ChangeService;
 namespace models::localcluster {
 class LocalClusterService;
 }
+namespace models::maintenance {
+class ThrottleCleaner;
+}
 namespace models::session {
 class ClusterSession;
 }
@@ -60,6 +63,7 @@ private:
 
     models::session::ClusterSession* m_session;
     models::changes::ChangeService* m_changes;
+    models::maintenance::ThrottleCleaner* m_throttles; ///< Null if the cluster has none.
     models::localcluster::LocalClusterService* m_local;
     QString m_localName;
     changes::ChangeFlow* m_flow;

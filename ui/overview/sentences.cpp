@@ -103,7 +103,7 @@ Sentence underReplicatedSentence(const models::session::TopicsSnapshot& topics, 
     return sentence;
 }
 
-/// What stands in for "all replicas in sync" while that is not known; nothing if it is.
+/// Names the first health figure that is unknown. The header shows this instead of "all replicas in sync".
 std::optional<Sentence> doubtSentence(const models::session::ClusterHealth& health) {
     for (const auto* figure : {&health.offline, &health.underMinIsr, &health.brokersDown}) {
         if (figure->value >= 0)
@@ -116,6 +116,20 @@ std::optional<Sentence> doubtSentence(const models::session::ClusterHealth& heal
         return Sentence{what, Tone::Neutral, models::explanation(figure->certainty)};
     }
     return std::nullopt;
+}
+
+Sentence notRespondingSentence(const QList<BrokerFacts>& brokers) {
+    constexpr qsizetype kBrokersNamedMax = 3;
+    QStringList ids;
+    for (const auto& broker : brokers)
+        if (broker.state == BrokerFacts::State::NotResponding)
+            ids.append(QString::number(broker.id));
+    if (ids.size() == 1)
+        return {Text::tr("broker %1 not responding").arg(ids.first()), Tone::Bad, {}};
+    const QString named = Text::tr("brokers %1 not responding").arg(ids.join(u", "));
+    if (ids.size() <= kBrokersNamedMax)
+        return {named, Tone::Bad, {}};
+    return {Text::tr("%n broker(s) not responding", nullptr, static_cast<int>(ids.size())), Tone::Bad, named};
 }
 
 } // namespace
@@ -169,7 +183,7 @@ QList<Sentence> healthSentences(const QList<BrokerFacts>& brokers, const models:
             {allLed && dead < all ? Text::tr("%1, every partition has a leader").arg(down) : down, Tone::Bad, {}});
     }
     if (silent > 0 && !stale)
-        sentences.append({Text::tr("%n broker(s) not responding", nullptr, silent), Tone::Bad, {}});
+        sentences.append(notRespondingSentence(brokers));
     const bool countsPartitions = topics != nullptr && !stale && dead < all;
     if (countsPartitions && topics->offline > 0)
         sentences.append(problemSentence(PartitionProblem::Offline, topics->offline, health.offline.certainty));

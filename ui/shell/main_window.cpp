@@ -205,7 +205,7 @@ void MainWindow::go(const Location& target) {
         return;
     }
     Location wanted = target; // its own: what asked may have shown it from a row that goes with the going
-    if (const auto* entry = m_pages.find(target.kind); entry->needsOne && target.name.isEmpty()) {
+    if (const auto* entry = m_pages.find(target.kind); entry->requiresName && target.name.isEmpty()) {
         // From a topic's page to its messages, not to those of whichever topic was read last.
         const Location here = place();
         const auto* from = m_pages.find(here.kind);
@@ -314,8 +314,14 @@ std::optional<Location> MainWindow::lastLocation() const {
 }
 
 void MainWindow::notify(const Notice& notice) {
+    m_noticeText = notice.text;
     m_noticeCluster = notice.cluster;
     m_notice->tell(notice.text, notice.tone, notice.actionText, notice.action);
+}
+
+void MainWindow::withdrawNotice(const QString& text) {
+    if (text == m_noticeText)
+        m_notice->hide();
 }
 
 void MainWindow::copy(const QString& text, const QString& what) {

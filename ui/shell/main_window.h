@@ -3,7 +3,7 @@
 // the values of the sidebar, nothing of Kafka.
 
 #include "ui/shell/overlays.h"
-#include "ui/shell/page.h"
+#include "ui/shell/page_registry.h"
 #include "ui/shell/palette.h"
 #include "ui/shell/sidebar.h"
 #include "ui/shell/window_state.h"
@@ -51,6 +51,8 @@ public:
     QObject* tickSource() override;
     void onTick(QWidget* receiver, std::function<void()> f) override;
 
+    /// Hides the notice with this text if it is still shown, because it is no longer true.
+    void withdrawNotice(const QString& text);
     void setSidebar(const QList<SidebarSection>& sections);
     [[nodiscard]] const QList<SidebarSection>& sections() const { return m_sidebar->sections(); }
     [[nodiscard]] Palette& palette() { return *m_palette; }
@@ -113,6 +115,7 @@ private:
     StatusLine* m_status = nullptr;
     Palette* m_palette = nullptr;
     widgets::NoticeBar* m_notice = nullptr;
+    QString m_noticeText;
     QString m_noticeCluster; ///< of what the notice says
     QTimer* m_tick = nullptr;
     QHash<QString, Page*> m_open; ///< cluster and kind -> page

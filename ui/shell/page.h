@@ -1,6 +1,7 @@
 #pragma once
-// A page fills the main area. It is made by a factory that app/ registers, told where to go by `open`, and speaks to the rest only
-// through its PageContext: Locations out, Actions in the registry, notices to the user. ui/README.md shows a whole one.
+// A page fills the main area. It is made by the factory of its PageSpec, told where to go by `open`, and speaks to the
+// rest only through its PageContext: Locations out, Actions in the registry, notices to the user. ui/README.md shows a
+// whole one.
 
 #include "ui/shell/action_registry.h"
 #include "ui/shell/location.h"
@@ -91,31 +92,6 @@ protected:
 
 private:
     PageContext& m_context;
-};
-
-/// Which pages there are. Filled by app/, in the order of the sidebar.
-class PageRegistry {
-public:
-    /// `cluster` is the key of the Location; one page per kind and cluster is made when first shown and kept while it is open.
-    using Factory = std::function<Page*(PageContext& context, const QString& cluster, QWidget* parent)>;
-    struct Entry {
-        QString kind;
-        QString title; ///< translated, as in the sidebar; empty = not listed there
-        Factory make;
-        QString about = {};  ///< what the Location's name is: "topic"; empty = its own
-        bool needsOne = false; ///< there is no list of them here: without a name it shows one anyway
-    };
-    void add(Entry entry) { m_entries.append(std::move(entry)); }
-    [[nodiscard]] const QList<Entry>& entries() const { return m_entries; }
-    [[nodiscard]] const Entry* find(const QString& kind) const {
-        for (const auto& entry : m_entries)
-            if (entry.kind == kind)
-                return &entry;
-        return nullptr;
-    }
-
-private:
-    QList<Entry> m_entries;
 };
 
 } // namespace ui::shell

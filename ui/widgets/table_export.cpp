@@ -1,7 +1,7 @@
 // Copying and exporting the rows of a TableView.
-#include "models/base/background.h"
 #include "models/base/csv.h"
 #include "models/base/snapshot_table_model.h"
+#include "models/base/task.h"
 #include "ui/widgets/column_menu.h"
 #include "ui/widgets/table_view.h"
 
@@ -11,9 +11,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QMessageBox>
-#include <QPointer>
 #include <QSaveFile>
-#include <QThreadPool>
 
 namespace ui::widgets {
 
@@ -142,7 +140,7 @@ void TableView::copy(Format format) {
     const auto rows = excerpt(true);
     const auto take = [](const QString& text) { QApplication::clipboard()->setText(text); };
     if (rows->rows.size() > models::SnapshotTableModelBase::kRowsAtOnceMax) {
-        models::inBackground<QString>(this, [rows, format] { return textOf(*rows, format); }, take);
+        models::task::run(this, [rows, format] { return textOf(*rows, format); }, take, models::task::Lane::Ordered);
         return;
     }
     // One row by Ctrl+C is for pasting somewhere: no header then.
@@ -159,18 +157,15 @@ void TableView::exportRows() {
         return;
     const auto& [path, kind] = *where;
     const Format format = kind == 1 ? Format::Json : kind == 2 ? Format::Markdown : Format::Csv;
-    // Not among the tables' own work, which waits for no disk.
-    QThreadPool::globalInstance()->start([self = QPointer<TableView>(this), rows = excerpt(false), format, path = path] {
-        const QByteArray problem = problemOfWriting(path, textOf(*rows, format).toUtf8());
-        if (problem.isEmpty())
-            return;
-        QMetaObject::invokeMethod(QCoreApplication::instance(), [self, path, problem] {
-            if (self)
-                QMessageBox::warning(self, tr("Export failed"),
+    models::task::run(
+        this,
+        [rows = excerpt(false), format, path = path] { return problemOfWriting(path, textOf(*rows, format).toUtf8()); },
+        [this, path = path](const QByteArray& problem) {
+            if (!problem.isEmpty())
+                QMessageBox::warning(this, tr("Export failed"),
                                      tr("Could not write the rows to %1: %2. Choose another folder.")
                                          .arg(path, QString::fromUtf8(problem)));
-        }, Qt::QueuedConnection);
-    });
+        });
 }
 
 } // namespace ui::widgets

@@ -35,6 +35,12 @@ private slots:
         const Disks full = roomy + Disks{{u"/b"_s, false, 100, 5}};
         QVERIFY(diskReading(rule, {}).awaited);
         QCOMPARE(diskReading(rule, {{u"1"_s, roomy}}).value, 10);
+        QCOMPARE(
+            diskReading(rule, {{u"1"_s, fail(ErrorCode::NotAuthorized, {}, u"CLUSTER_AUTHORIZATION_FAILED"_s, 31)}})
+                .text,
+            u"Cannot check broker 1: this login needs the Describe permission on the cluster");
+        QCOMPARE(diskReading(rule, {{u"1"_s, fail(ErrorCode::Refused, {}, u"KAFKA_STORAGE_ERROR"_s, 56)}}).text,
+                 u"Cannot check broker 1: it refused the request (kafka storage error)");
         for (const auto& gap :
              QList<Result<Disks>>{fail(ErrorCode::TimedOut, {}, {}), Disks{{u"/a"_s}}, Disks{{u"/a"_s, true}}}) {
             QVERIFY(!diskReading(rule, {{u"1"_s, roomy}, {u"2"_s, gap}}).value);

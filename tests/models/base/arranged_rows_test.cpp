@@ -2,6 +2,7 @@
 // comes late replaces what came after it.
 #include "models/base/arranged_rows.h"
 #include "models/base/snapshot_table_model.h"
+#include "models/base/task.h"
 #include "tests/support/test_registry.h"
 
 #include <QAbstractItemModelTester>
@@ -152,7 +153,7 @@ private slots:
         model.setRows(items(3));
         QSignalSpy updates(&model, &SnapshotTableModelBase::rowsUpdated);
         QCoreApplication::processEvents();
-        tableWorker().waitForDone();
+        task::waitForIdle(task::Lane::Ordered);
         QCoreApplication::processEvents();
         QCOMPARE(rows.rowCount(), 3);
         QCOMPARE(updates.size(), 0);
@@ -220,7 +221,7 @@ private slots:
             model.reset();
             QCoreApplication::processEvents();
         }
-        tableWorker().waitForDone();
+        task::waitForIdle(task::Lane::Ordered);
         QCoreApplication::processEvents();
     }
 

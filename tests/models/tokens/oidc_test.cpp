@@ -1,7 +1,6 @@
 // What is asked of an identity provider, and what is made of each answer.
 #include "models/tokens/oidc.h"
 
-#include "models/tokens/https.h"
 #include "tests/support/http_server.h"
 #include "tests/support/socks_server.h"
 #include "tests/support/test_registry.h"
@@ -117,9 +116,11 @@ private slots:
     }
 
     void nobodyIsAskedWhereOthersCouldListen() {
-        QVERIFY(isSafeUrl(QStringLiteral("https://id.example.org/token")) && isSafeUrl(QStringLiteral("http://localhost:8080/token")) && isSafeUrl(QStringLiteral("http://[::1]/t")));
+        QVERIFY(models::http::isSafeUrl(QStringLiteral("https://id.example.org/token")) &&
+                models::http::isSafeUrl(QStringLiteral("http://localhost:8080/token")) &&
+                models::http::isSafeUrl(QStringLiteral("http://[::1]/t")));
         for (const char* bad : {"http://id.example.org/token", "file:///etc/passwd", "ftp://localhost/", "", "https://", "id.example.org"}) {
-            QVERIFY2(!isSafeUrl(QLatin1String(bad)), bad);
+            QVERIFY2(!models::http::isSafeUrl(QLatin1String(bad)), bad);
             const auto token = fetched({QLatin1String(bad), QStringLiteral("me"), QLatin1String(kSecret), {}, {}});
             QVERIFY2(!token && token.error().code == ErrorCode::Invalid, bad);
         }

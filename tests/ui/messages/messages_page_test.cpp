@@ -180,6 +180,32 @@ private slots:
         QCOMPARE(choice("Partitions")->currentIndex(), 0);
     }
 
+    void rowsGoWithTheirTopic() {
+        const auto list = [this](const QString& id) {
+            session::TopicsSnapshot topics;
+            if (!id.isEmpty()) {
+                topics.topics.resize(1);
+                topics.topics[0].name = u"orders"_qs;
+                topics.topics[0].id = id;
+                topics.rowOfName.insert(u"orders"_qs, 0);
+            }
+            session::SessionFiller::show(*m_session, {}, topics, {}, 1);
+        };
+        open(u"orders"_qs);
+        QVERIFY(shows(u"orders"_qs));
+        m_silent = {u"orders"_qs};
+        list(u"first"_qs); // Learning the ID changes nothing.
+        QCOMPARE(rows()->rowCount(), kMessages);
+        list({});
+        QCOMPARE(rows()->rowCount(), 0);
+        m_silent.clear();
+        list(u"second"_qs);
+        QVERIFY(shows(u"orders"_qs));
+        m_silent = {u"orders"_qs};
+        list(u"third"_qs);
+        QCOMPARE(rows()->rowCount(), 0);
+    }
+
     /// Nobody named one: the topic that was read last, else the one that most is written to.
     void theFirstTopicIsOneThatMatters() {
         session::TopicsSnapshot topics;

@@ -85,7 +85,7 @@ private slots:
         auto said = sentencesOf(facts, brokers, &old);
         QCOMPARE(said.size(), 3);
         QVERIFY(said[0].pill == u"no quorum" && said[0].tone == Tone::Bad);
-        QCOMPARE(said[1].pill, QStringLiteral("2 broker(s) not responding"));
+        QCOMPARE(said[1].pill, QStringLiteral("brokers 1, 2 not responding"));
         QCOMPARE(said[2].pill, QStringLiteral("partition health unknown"));
         QCOMPARE(stateSentence(facts[0], kNow).pill, QStringLiteral("not responding"));
         QVERIFY(!facts[0].quorumLeader && !facts[2].leadership.isExact());
@@ -251,6 +251,20 @@ private slots:
         QCOMPARE(steadyTop({}, names("a b c d e f g")), names("a b c d e"));
         QCOMPARE(steadyTop(names("a b c d e"), names("f a b c e d g")), names("a b c d e"));
         QCOMPARE(steadyTop(names("a b c d e"), names("f g h i a b c d e")), names("a b c d f"));
+    }
+
+    void idleGroupsDoNotTakeOverTheLagChart() {
+        const QStringList ranked{QStringLiteral("abandoned"), QStringLiteral("billing")};
+        models::session::GroupsSnapshot groups;
+        groups.groups.resize(2);
+        groups.groups[0].id = ranked[0];
+        groups.groups[1].id = ranked[1];
+        QSet<QString> active;
+        QCOMPARE(withoutIdleGroups(ranked, groups, active), ranked);
+        groups.groups[1].members.resize(1);
+        QCOMPARE(withoutIdleGroups(ranked, groups, active), ranked.mid(1));
+        groups.groups[1].members.clear(); // Its consumer has just died, which is when its line matters most.
+        QCOMPARE(withoutIdleGroups(ranked, groups, active), ranked.mid(1));
     }
 };
 

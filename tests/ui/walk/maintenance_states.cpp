@@ -63,8 +63,10 @@ maintenance::TransactionReport someTransactions(qint64 nowMs) {
 
 void serveMaintenance(Stage& stage) {
     using namespace ui::maintenance;
-    if (auto* poller = stage.main().page()->findChild<maintenance::Poller*>())
-        poller->setQuestion([](wire::AdminClient&) -> Result<std::function<void()>> { return [] {}; });
+    if (auto* poller = stage.main().page()->findChild<models::changes::Poller*>())
+        poller->setQuery([](const operations::Arguments&, operations::Context&) -> Result<operations::Answer> {
+            return operations::Answer();
+        });
     const bool full = stage.state() == State::Full;
     if (!full && stage.state() != State::Empty)
         return;

@@ -2,7 +2,7 @@
 
 #include "models/access/access_service.h"
 #include "models/audit/audit_table_model.h"
-#include "models/base/background.h"
+#include "models/base/task.h"
 #include "models/messages/message_window.h"
 #include "models/metrics/metrics_store.h"
 #include "tests/support/heard.h"
@@ -111,7 +111,7 @@ QStringList Stage::data() const { return {longTopic(), longTopic().left(40), hos
 
 Stage::Stage(State state) : m_state(state) {
     qputenv("SAMSA_HOME", m_home.path().toLocal8Bit());
-    m_services = std::make_unique<app::desktop::Services>();
+    m_services = std::make_unique<models::workbench::Services>();
     // What the database holds (nothing) comes first: it replaces what is known by then.
     QSignalSpy loaded(m_services->connections.get(), &connections::ConnectionStore::loaded);
     if (!m_services->connections->isLoaded() && !loaded.wait(30'000))
@@ -487,7 +487,7 @@ void Stage::fillLocal() {
         brokers.brokers.append(broker);
     }
     localcluster::LocalFiller::show(m_services->local, cluster);
-    m_localCluster = app::desktop::Services::localKey(cluster.name);
+    m_localCluster = models::workbench::Services::localKey(cluster.name);
     auto* session = m_services->session(m_localCluster);
     SessionFiller::setState(*session, session::SessionState::Connecting);
     SessionFiller::giveHandle(*session);
@@ -543,7 +543,7 @@ void Stage::settle() {
     for (int i = 0; i < 4; ++i) {
         QCoreApplication::sendPostedEvents();
         QCoreApplication::processEvents();
-        tableWorker().waitForDone();
+        task::waitForIdle(task::Lane::Ordered);
     }
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     // What a timer wrote in the last of these turns has not been laid out yet. Each pass reaches one parent more.

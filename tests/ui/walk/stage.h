@@ -1,9 +1,9 @@
 #pragma once
 // The real window with the real pages on a cluster that is made up: one state at a time, nothing is asked of any network.
 
-#include "app/desktop/services.h"
 #include "app/desktop/window.h"
 #include "models/messages/message_reader.h"
+#include "models/workbench/services.h"
 #include "ui/shell/window_state.h"
 
 #include <QTemporaryDir>
@@ -31,7 +31,7 @@ public:
     void go(const QString& kind, const QString& name = {});
     /// The cluster that is marked production: locked, or unlocked for a while.
     void goProduction(bool unlocked);
-    [[nodiscard]] app::desktop::Services& services() { return *m_services; }
+    [[nodiscard]] models::workbench::Services& services() { return *m_services; }
     /// The same on a local cluster with a broker in every state: only there when Full.
     void goLocal(const QString& kind);
     void resize(const QSize& size);
@@ -51,7 +51,7 @@ private:
     void serveSchemas();
     State m_state;
     QTemporaryDir m_home;
-    std::unique_ptr<app::desktop::Services> m_services;
+    std::unique_ptr<models::workbench::Services> m_services;
     std::unique_ptr<ui::shell::WindowState> m_windowState;
     std::unique_ptr<ui::theme::Appearance> m_appearance;
     std::unique_ptr<app::desktop::Window> m_window;

@@ -13,9 +13,11 @@
 #include "ui/maintenance/brokers_page.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
+#include "ui/shell/other_page_commands.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/dialog.h"
+#include "ui/widgets/notice_bar.h"
 #include "ui/widgets/table_view.h"
 
 #include <QApplication>
@@ -382,12 +384,59 @@ private slots:
         Stage stage(State::Loading);
         ui::shell::PageRegistry pages;
         QTemporaryDir home;
-        app::desktop::Services services;
+        models::workbench::Services services;
         app::desktop::registerPages(pages, services);
         for (const auto& entry : pages.entries())
             if (!entry.title.isEmpty())
                 kinds.append(entry.kind);
         QVERIFY(kinds.size() >= 4);
+    }
+
+    void everyDeclaredCommandIsAnActionOfItsPage() {
+        Stage stage(State::Empty);
+        ui::shell::PageRegistry pages;
+        app::desktop::registerPages(pages, stage.services());
+        QStringList declared;
+        for (const auto& page : pages.entries()) {
+            for (const auto& command : page.commands) {
+                stage.go(page.kind);
+                const auto actions = stage.actions().actionsIn(page.kind);
+                const auto action = std::ranges::find(actions, command.id, &ui::shell::Action::id);
+                QVERIFY2(action != actions.end(), qPrintable(command.id));
+                QCOMPARE((*action)->text(), command.text);
+                declared.append(command.id);
+            }
+        }
+        for (const auto* id : {u"schemas.new", u"brokers.assign", u"brokers.reassign", u"brokers.balance"})
+            QVERIFY(declared.contains(QStringView(id)));
+
+        stage.go(u"overview"_s);
+        QCOMPARE(ui::shell::commandsOfOtherPages(stage.main(), pages).size(), declared.size());
+    }
+
+    void aNoticeGoesWhenItIsNoLongerTrue() {
+        Stage stage(State::Empty);
+        stage.go(u"overview"_s);
+        auto& services = stage.services();
+        const auto* notice = stage.main().findChild<ui::widgets::NoticeBar*>();
+        const auto report = [&](models::alerts::Kind kind, models::alerts::Status status) {
+            emit services.alertReported(
+                stage.cluster(),
+                models::alerts::makeEvent({}, models::alerts::defaultRule(kind), status, 1, u"text"_s, 1));
+        };
+        report(models::alerts::Kind::Disk, models::alerts::Status::Firing);
+        stage.go(u"alerts"_s); // This page shows the resolution itself, so no second notice replaces the first.
+        report(models::alerts::Kind::Certificate, models::alerts::Status::Resolved);
+        QVERIFY(notice->isVisible());
+        report(models::alerts::Kind::Disk, models::alerts::Status::Resolved);
+        QVERIFY(!notice->isVisible());
+
+        stage.go(u"overview"_s);
+        emit services.alertsBlocked(stage.cluster(), u"Unlock the vault."_s);
+        emit services.alertsUnblocked(stage.cluster(), u"Another problem."_s);
+        QVERIFY(notice->isVisible());
+        emit services.alertsUnblocked(stage.cluster(), u"Unlock the vault."_s);
+        QVERIFY(!notice->isVisible());
     }
 
     void everywhere_data() {

@@ -1,4 +1,4 @@
-#include "ui/maintenance/polled_page.h"
+#include "ui/changes/polled_page.h"
 
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
@@ -11,22 +11,22 @@
 #include <QMenu>
 #include <QTimer>
 
-namespace ui::maintenance {
+namespace ui::changes {
 
 using namespace Qt::StringLiterals;
 
 using models::session::ClusterSession;
 using models::session::SessionState;
 
-PolledPage::PolledPage(QString kind, models::maintenance::Poller::Question question, shell::PageContext& context,
-                       models::session::ClusterSession* session, models::changes::ChangeService* changes,
-                       QWidget* parent)
+PolledPage::PolledPage(QString kind, models::operations::Query query, models::operations::Arguments arguments,
+                       shell::PageContext& context, models::session::ClusterSession* session,
+                       models::changes::ChangeService* changes, QWidget* parent)
     : Page(context, parent)
     , m_kind(std::move(kind))
     , m_session(session)
     , m_changes(changes)
-    , m_flow(new changes::ChangeFlow(changes, context, this))
-    , m_poller(new models::maintenance::Poller(session, std::move(question), this)) {
+    , m_flow(new ChangeFlow(changes, context, this))
+    , m_poller(new models::changes::Poller(changes, std::move(query), std::move(arguments), this)) {
     auto* content = new QWidget(this);
     m_cards = widgets::pageLayout(content);
     m_stack = new widgets::StateStack(content, this);
@@ -46,9 +46,13 @@ PolledPage::PolledPage(QString kind, models::maintenance::Poller::Question quest
                                        .run = refresh},
                                       this);
     context.onTick(this, [this] { m_poller->poll(); });
-    connect(m_poller, &models::maintenance::Poller::finished, this, &PolledPage::updatePage);
-    connect(session, &ClusterSession::stateChanged, this, &PolledPage::updatePage);
-    connect(session, &ClusterSession::readOnlyChanged, this, &PolledPage::updatePage);
+    connect(m_poller, &models::changes::Poller::finished, this, &PolledPage::updatePage);
+    connect(m_poller, &models::changes::Poller::answered, this, &PolledPage::showAnswer);
+    connect(session, &ClusterSession::stateChanged, this, [this](SessionState state) {
+        if (state != SessionState::Connected)
+            m_poller->release();
+        updatePage();
+    });
     connect(changes, &models::changes::ChangeService::applied, this, [this] {
         if (isVisible())
             m_poller->refresh();
@@ -137,4 +141,4 @@ void PolledPage::setView(const QString& key, const QString& value) {
     emit locationChanged();
 }
 
-} // namespace ui::maintenance
+} // namespace ui::changes

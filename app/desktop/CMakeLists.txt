@@ -1,0 +1,14 @@
+# The window, which `samsa` opens when it gets no command.
+samsa_ui_library(app_desktop
+  SOURCES check.cpp connection_actions.cpp interrupted_replays.cpp local_cluster_actions.cpp pages.cpp picture.cpp
+          schema_drop.cpp state_socket.cpp time_places.cpp turn_probe.cpp welcome_page.cpp window.cpp
+  LINKS app_cli app_common models_workbench ui_changes ui_connections ui_localcluster ui_page_specs ui_shell)
+
+find_package(Fontconfig REQUIRED)
+add_executable(samsa-window ../window_main.cpp ../desktop_main.cpp)
+target_link_libraries(samsa-window PRIVATE project_warnings app_desktop samsa_translations Fontconfig::Fontconfig)
+# The loader looks up thirty thousand symbols in one library after another, so the libraries that have most come first.
+target_link_options(samsa-window PRIVATE "LINKER:--push-state,--no-as-needed,$<TARGET_FILE:Qt6::Widgets>,$<TARGET_FILE:Qt6::Gui>,$<TARGET_FILE:Qt6::Core>,-lstdc++,-lc,$<TARGET_FILE:OpenSSL::Crypto>,--pop-state")
+samsa_delay_load(samsa-window rdkafka rd_kafka_ curl curl_)
+add_dependencies(samsa samsa-window)
+samsa_cold(app_desktop samsa-window)

@@ -1,0 +1,44 @@
+#pragma once
+// Sends requests to one endpoint and keeps the connection open between them. Use it from one thread at a time.
+
+#include "models/http/endpoint.h"
+
+#include <memory>
+
+namespace models::http {
+
+struct Request {
+    QString url; ///< Absolute and percent-encoded.
+    const char* method = "GET";
+    QByteArray body = {};
+};
+
+struct Response {
+    int status = 0;
+    QByteArray body;
+    std::chrono::seconds retryAfter{0}; ///< Zero if the header is missing.
+    QString redirect;                   ///< The address in the Location header.
+};
+
+class Client {
+public:
+    explicit Client(Endpoint endpoint);
+    ~Client();
+    Client(const Client&) = delete;
+    Client& operator=(const Client&) = delete;
+
+    /// Blocks, and returns the response whatever its status. It follows no redirect, so the login goes to the URL and
+    /// nowhere else. The `what` of an error is the host, because the rest of a URL may be secret.
+    Result<Response> send(const Request& request, const Limits& limits);
+
+    [[nodiscard]] const Endpoint& endpoint() const { return m_endpoint; }
+
+private:
+    Result<Response> sendOnce(const Request& request, const Limits& limits);
+
+    const Endpoint m_endpoint;
+    struct Curl;
+    std::unique_ptr<Curl> m_curl;
+};
+
+} // namespace models::http

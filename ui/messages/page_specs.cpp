@@ -1,0 +1,22 @@
+#include "ui/messages/page_specs.h"
+
+#include "ui/messages/messages_page.h"
+
+namespace ui::messages {
+
+using namespace Qt::StringLiterals;
+
+QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
+    const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
+        return new MessagesPage(
+            context, session,
+            {&services.jobs, &services.selections, &services.comparing, services.changes(session->key())}, parent);
+    };
+    return {{.kind = u"messages"_s,
+             .title = MessagesPage::tr("Messages"),
+             .make = shell::clusterPage(services, make),
+             .about = shell::kAboutTopic,
+             .requiresName = true}};
+}
+
+} // namespace ui::messages

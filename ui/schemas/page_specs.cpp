@@ -1,0 +1,18 @@
+#include "ui/schemas/page_specs.h"
+
+#include "ui/schemas/schemas_page.h"
+
+namespace ui::schemas {
+
+using namespace Qt::StringLiterals;
+
+QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
+    return {{.kind = u"schemas"_s,
+             .title = SchemasPage::tr("Schemas"),
+             .make = shell::clusterPage<SchemasPage>(services),
+             .commands = {{u"schemas.new"_s, SchemasPage::tr("Register schema…")},
+                          {u"schemas.levelOfAll"_s, SchemasPage::tr("Default compatibility…")},
+                          {u"schemas.add"_s, SchemasPage::tr("New version…"), true}}}};
+}
+
+} // namespace ui::schemas

@@ -1,0 +1,48 @@
+#pragma once
+// What the window knows of a page before it has been made. Each feature exports its PageSpecs from page_specs.h.
+
+#include "ui/shell/page.h"
+
+namespace ui::shell {
+
+/// An action of a page that the palette also offers while another page is shown.
+struct PageCommand {
+    QString id;   ///< The ID of the action, such as "topics.create".
+    QString text; ///< The text of the action.
+    bool needsSelection = false;
+};
+
+struct PageSpec {
+    /// `cluster` is the key of a Location. It returns null if there is no such cluster. The window makes one page for
+    /// each kind and cluster when that is first shown, and keeps it.
+    using Factory = std::function<Page*(PageContext& context, const QString& cluster, QWidget* parent)>;
+
+    QString kind;
+    QString title; ///< The translated name in the sidebar. A page without one is not listed there.
+    Factory make;
+    QString about = {};        ///< What a Location's name is, if pages share it. Usually empty or kAboutTopic.
+    bool requiresName = false; ///< The page has no list, so it always shows one named thing.
+    std::function<QString(const QString& cluster)> count = {}; ///< What the sidebar shows after the title.
+    QList<PageCommand> commands = {};
+};
+
+inline const QString kAboutTopic = QStringLiteral("topic");
+
+/// All pages, in the order of the sidebar.
+class PageRegistry {
+public:
+    void add(PageSpec spec) { m_entries.append(std::move(spec)); }
+    void addAll(const QList<PageSpec>& specs) { m_entries += specs; }
+    [[nodiscard]] const QList<PageSpec>& entries() const { return m_entries; }
+    [[nodiscard]] const PageSpec* find(const QString& kind) const {
+        for (const auto& spec : m_entries)
+            if (spec.kind == kind)
+                return &spec;
+        return nullptr;
+    }
+
+private:
+    QList<PageSpec> m_entries;
+};
+
+} // namespace ui::shell
