@@ -1,5 +1,6 @@
 #include "ui/audit/page_specs.h"
 
+#include "models/workbench/all_operations.h"
 #include "ui/audit/audit_page.h"
 
 namespace ui::audit {
@@ -18,10 +19,11 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         const auto& config = session->config().client;
         return config.servers() + QStringList{config.bootstrapServers};
     };
-    const AuditTools tools{services.audit.get(), changes, [&services](const QString& key) { services.connectTo(key); },
-                           servers};
-    const auto make = [tools](shell::PageContext& context, const QString&, QWidget* parent) {
-        return new AuditPage(context, tools, parent);
+    const auto connectTo = [&services](const QString& key) { services.connectTo(key); };
+    // The registry of operations is built when it is first needed, and not at the window's start.
+    const auto make = [=, &services](shell::PageContext& context, const QString&, QWidget* parent) {
+        return new AuditPage(
+            context, {services.audit.get(), changes, connectTo, servers, &models::workbench::allOperations()}, parent);
     };
     return {{.kind = u"audit"_s, .title = AuditPage::tr("Audit log"), .make = make}};
 }

@@ -16,8 +16,8 @@ class QComboBox;
 class QLineEdit;
 class QStackedWidget;
 
-namespace models::changes {
-class ChangeService;
+namespace models::audit {
+class AuditLog;
 }
 namespace models::messages {
 class MessageWindow;
@@ -46,7 +46,7 @@ struct MessagesTools {
     models::replay::SelectionStore* selections = nullptr;
     models::messages::CompareClipboard* comparing =
         nullptr; ///< null: messages of this page are compared with each other only
-    models::changes::ChangeService* changes = nullptr; ///< Its audit log records exports.
+    models::audit::AuditLog* audit = nullptr; ///< Records exports. Null if there is no database.
 };
 
 class MessagesPage : public shell::Page {
@@ -104,6 +104,8 @@ private:
     [[nodiscard]] models::messages::PinnedMessage named(int row) const;
     [[nodiscard]] bool isKept(const models::client::Record& record) const;
     void exportMessages();
+    /// Adds an audit entry for each topic. `counts` says how many of its messages were written.
+    void recordExport(const QMap<QString, qint64>& counts, const QString& path);
     [[nodiscard]] qint64 chosenCount() const; ///< what is selected, or all that are listed where one or none is
     // ---- while a search is shown: messages_page_search.cpp ------------------------------------------------------------------------
     void makeSearch();

@@ -1,5 +1,7 @@
 // What is done with many messages at once: those that are selected, or all that are listed are exported or sent again.
+#include "models/audit/record_read.h"
 #include "models/base/format.h"
+#include "models/changes/principal.h"
 #include "models/deadletters/dead_letter.h"
 #include "models/messages/message_export.h"
 #include "models/messages/message_window.h"
@@ -234,18 +236,22 @@ void MessagesPage::exportMessages() {
         return;
     const qint64 missing = several ? view->selectedCount() - records.size() : 0;
     const auto& [path, kind] = *where;
+    QMap<QString, qint64> counts;
+    for (qsizetype i = 0; i < records.size(); ++i)
+        ++counts[topics.value(sources.value(i)).name];
     m_tools.jobs->start<qint64>(
         tr("Export messages in %1").arg(topics.size() == 1 ? topics.first().name : tr("%1 topics").arg(topics.size())),
         [records, sources, topics, path = path, format = kFormats[kind]](models::JobControl& control) {
             return models::messages::exportMessages(records, sources, topics, path, format, control);
         },
         this,
-        [this, path = path, missing](const models::Result<qint64>& written) {
+        [this, path = path, missing, counts](const models::Result<qint64>& written) {
             if (!written) {
                 if (written.error().code != models::ErrorCode::Cancelled)
                     context().notify({shell::failureSentence(written.error()), theme::Tone::Bad});
                 return;
             }
+            recordExport(counts, path);
             QString text =
                 tr("Saved %1 message(s) to %2", nullptr, widgets::many(*written)).arg(format::count(*written), path);
             if (missing > 0)
@@ -254,6 +260,24 @@ void MessagesPage::exportMessages() {
                                                .arg(format::count(missing));
             context().notify({text, missing > 0 ? theme::Tone::Warn : theme::Tone::Good});
         });
+}
+
+void MessagesPage::recordExport(const QMap<QString, qint64>& counts, const QString& path) {
+    if (m_tools.audit == nullptr)
+        return;
+    for (const auto& [topic, count] : counts.asKeyValueRange()) {
+        const QString detail =
+            tr("Saved %1 message(s) to %2", nullptr, widgets::many(count)).arg(format::count(count), path);
+        models::audit::recordRead(*m_tools.audit, m_session->key(), m_session->name(), QStringLiteral("ExportMessages"),
+                                  topic, detail, QStringLiteral("window"),
+                                  models::changes::principalOf(m_session->config().client))
+            .then(this, [this](const models::Result<qint64>& entry) {
+                if (!entry)
+                    context().notify({tr("The messages were saved, but the audit log could not record it: %1")
+                                          .arg(entry.error().why),
+                                      theme::Tone::Warn});
+            });
+    }
 }
 
 } // namespace ui::messages

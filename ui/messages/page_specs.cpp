@@ -8,9 +8,9 @@ using namespace Qt::StringLiterals;
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
-        return new MessagesPage(
-            context, session,
-            {&services.jobs, &services.selections, &services.comparing, services.changes(session->key())}, parent);
+        return new MessagesPage(context, session,
+                                {&services.jobs, &services.selections, &services.comparing, services.audit.get()},
+                                parent);
     };
     return {{.kind = u"messages"_s,
              .title = MessagesPage::tr("Messages"),

@@ -60,8 +60,8 @@ Tone toneOf(GroupHealth standing) {
     switch (standing) {
     case GroupHealth::Rewound:
     case GroupHealth::LagGrowing:
-        return Tone::Warn;
     case GroupHealth::Stopped:
+        return Tone::Warn;
     case GroupHealth::Stalled:
         return Tone::Bad;
     case GroupHealth::Recovering:

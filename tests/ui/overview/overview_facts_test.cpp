@@ -202,7 +202,7 @@ private slots:
         groups.groups[0].judgement = {models::session::Verdict::Stop, {QStringLiteral("orders"), 3}, 1, false, kNow - 130'400, 9000, 1204};
         said = lagSentence(&groups, kNow);
         QCOMPARE(said.pill, QStringLiteral("warehouse is stopped"));
-        QVERIFY(said.tone == Tone::Bad);
+        QVERIFY(said.tone == Tone::Warn);
         QCOMPARE(said.rest, QStringLiteral("Nobody has read orders-3 for 2 min 10 s; 1,204 messages waiting"));
         groups.groups[0].id = QStringLiteral("com.example.payments.settlement.retry-reader");
         QCOMPARE(lagSentence(&groups, kNow).pill, QStringLiteral("com.example.\u2026retry-reader is stopped"));

@@ -113,7 +113,8 @@ const QList<Over>& overs() {
              models::session::Group group;
              group.id = Stage::hostileGroup();
              group.type = u"share"_s;
-             (new ui::groups::ProtocolDialog(idle, group, &stage.main()))->open();
+             (new ui::groups::ProtocolDialog(idle, stage.services().changes(stage.cluster()), group, &stage.main()))
+                 ->open();
          }},
         {"add a quota", "quotas", false, press("quotas.add")},
         {"edit a setting", "topics", true,
