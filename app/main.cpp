@@ -26,10 +26,15 @@ int become(const char* program, char** argv) {
 
 int main(int argc, char** argv) {
     const std::string_view first = argc > 1 ? argv[1] : "";
-    if (first == "demo" || first == "search" || first == "replay" || first == "import" || first == "watch")
-        return become(argv[1], argv + 1);
-    const bool asksAbout = first == "--help" || first == "-h" || first == "--version";
+    if (first == "demo")
+        return become("demo", argv + 1);
+    if (first == "cluster" || first == "--version")
+        return become("cli", argv);
+    // The commands answer --help, and tell someone who names the cluster first where that option belongs.
+    for (const std::string_view option : {"--help", "-h", "-c", "--cluster", "-b", "--bootstrap-server", "-F"})
+        if (first == option)
+            return become(SAMSA_COMMANDS_PROGRAM, argv);
     // Other options and links (samsa:...) are the window's.
-    const bool window = !asksAbout && (first.empty() || first[0] == '-' || first.rfind("samsa:", 0) == 0);
-    return become(window ? "window" : "cli", argv);
+    const bool window = first.empty() || first[0] == '-' || first.starts_with("samsa:");
+    return become(window ? "window" : SAMSA_COMMANDS_PROGRAM, argv);
 }

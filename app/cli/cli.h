@@ -1,15 +1,14 @@
 #pragma once
-// The command line: everything that `samsa` does without a window. No Qt here, so that a command costs milliseconds.
+// `samsa cluster`. It uses no Qt, so that a command takes milliseconds.
+
+#include "app/common/exit_code.h"
 
 namespace app::cli {
-
-/// Exit codes of every command; `cluster run` answers with its command's own.
-enum ExitCode { kOk = 0, kFailure = 1, kUsage = 2, kNoSuchCluster = 3 };
 
 /// `samsa cluster ...`: argv[0] is "cluster". Returns the process's exit code.
 int runCluster(int argc, char** argv);
 
-/// The commands there are, for `samsa --help`.
+/// Prints `samsa --help` for a build without Qt, which has only `cluster` and `demo`.
 void printHelp();
 
 } // namespace app::cli

@@ -580,13 +580,7 @@ int runCluster(int argc, char** argv) {
 
 void printHelp() {
     print("samsa: a workbench for Apache Kafka, with a real cluster inside\n\n"
-          "  samsa                        open the window\n"
-          "  samsa --demo                 open the window on a local cluster with sample data\n"
           "  samsa cluster COMMAND        run Kafka clusters on this machine\n"
-          "  samsa search                 find messages in a topic\n"
-          "  samsa replay                 send a topic's messages again, to any cluster\n"
-          "  samsa import                 send the messages in a file\n"
-          "  samsa watch                  report a cluster's alerts without a window\n"
           "  samsa demo                   produce and consume sample data on any cluster\n"
           "  samsa --version\n");
 }

@@ -1,4 +1,4 @@
-// samsa-cli: `samsa cluster`, help and version.
+// samsa-cli: `samsa cluster` and the version. In a build without Qt, it also prints the help.
 #include "app/cli/cli.h"
 #include "embedded-broker/base/no_dump.h"
 
@@ -13,12 +13,12 @@ int main(int argc, char** argv) {
     }
     if (first == "--help" || first == "-h" || first == "help") {
         app::cli::printHelp();
-        return app::cli::kOk;
+        return app::kOk;
     }
     if (first == "--version") {
         fmt::print("samsa {}\n", SAMSA_VERSION);
-        return app::cli::kOk;
+        return app::kOk;
     }
     fmt::print(stderr, "samsa: unknown command '{}'; 'samsa --help' lists the commands\n", first);
-    return app::cli::kUsage;
+    return app::kUsage;
 }

@@ -8,10 +8,10 @@ namespace app::demo {
 
 using Clock = std::chrono::steady_clock;
 
-broker::Result<std::unique_ptr<GroupMember>> GroupMember::start(Handle consumer, std::vector<std::string> topics, Capacity capacity,
-                                                                std::string name) {
+broker::Result<std::unique_ptr<GroupMember>>
+GroupMember::start(common::Handle consumer, std::vector<std::string> topics, Capacity capacity, std::string name) {
     rd_kafka_poll_set_consumer(consumer.get());
-    const PartitionList list(rd_kafka_topic_partition_list_new(static_cast<int>(topics.size())));
+    const common::PartitionList list(rd_kafka_topic_partition_list_new(static_cast<int>(topics.size())));
     for (const auto& topic : topics)
         rd_kafka_topic_partition_list_add(list.get(), topic.c_str(), RD_KAFKA_PARTITION_UA);
     if (const auto error = rd_kafka_subscribe(consumer.get(), list.get()); error != RD_KAFKA_RESP_ERR_NO_ERROR)
@@ -22,7 +22,7 @@ broker::Result<std::unique_ptr<GroupMember>> GroupMember::start(Handle consumer,
     return member;
 }
 
-GroupMember::GroupMember(Handle consumer, Capacity capacity)
+GroupMember::GroupMember(common::Handle consumer, Capacity capacity)
     : m_consumer(std::move(consumer))
     , m_capacity(std::move(capacity)) {}
 
@@ -49,7 +49,7 @@ void GroupMember::work() {
     auto nextLag = begin;
     double owed = 0; // seconds of handling not yet spent: short ones are gathered, a wait of microseconds is none
     while (workFor(std::chrono::duration<double>(0))) {
-        const MessagePtr message(rd_kafka_consumer_poll(m_consumer.get(), 100));
+        const common::MessagePtr message(rd_kafka_consumer_poll(m_consumer.get(), 100));
         if (message && message->err == RD_KAFKA_RESP_ERR_NO_ERROR) {
             m_consumed.fetch_add(1, std::memory_order_relaxed);
             if (const double capacity = m_capacity(Clock::now() - begin); capacity > 0)
@@ -74,7 +74,7 @@ void GroupMember::measureLag() {
     rd_kafka_topic_partition_list_t* raw = nullptr;
     if (rd_kafka_assignment(m_consumer.get(), &raw) != RD_KAFKA_RESP_ERR_NO_ERROR || !raw)
         return;
-    const PartitionList assigned(raw);
+    const common::PartitionList assigned(raw);
     if (rd_kafka_position(m_consumer.get(), raw) != RD_KAFKA_RESP_ERR_NO_ERROR)
         return;
     std::int64_t lag = 0;

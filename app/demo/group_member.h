@@ -1,7 +1,7 @@
 #pragma once
 // One member of a consumer group, on a thread of its own.
 
-#include "app/demo/rdkafka.h"
+#include "app/common/rdkafka.h"
 
 #include <atomic>
 #include <chrono>
@@ -18,7 +18,8 @@ public:
     using Capacity = std::function<double(std::chrono::steady_clock::duration sinceStart)>;
 
     /// Subscribes and starts its thread. `consumer` is a consumer with its group.id set.
-    static broker::Result<std::unique_ptr<GroupMember>> start(Handle consumer, std::vector<std::string> topics, Capacity capacity, std::string name);
+    static broker::Result<std::unique_ptr<GroupMember>> start(common::Handle consumer, std::vector<std::string> topics,
+                                                              Capacity capacity, std::string name);
     /// Stops and leaves the group; waits for the thread.
     ~GroupMember();
 
@@ -28,12 +29,12 @@ public:
     void requestStop();
 
 private:
-    GroupMember(Handle consumer, Capacity capacity);
+    GroupMember(common::Handle consumer, Capacity capacity);
     void work();
     void measureLag();
     bool workFor(std::chrono::duration<double> time);
 
-    Handle m_consumer;
+    common::Handle m_consumer;
     Capacity m_capacity;
     std::atomic<std::int64_t> m_consumed{0};
     std::atomic<std::int64_t> m_lag{0};

@@ -1,8 +1,8 @@
 #include "app/demo/load.h"
 
+#include "app/common/rdkafka.h"
 #include "app/demo/group_member.h"
 #include "app/demo/ownership.h"
-#include "app/demo/rdkafka.h"
 #include "app/demo/shop.h"
 
 #include <algorithm>
@@ -68,7 +68,7 @@ public:
     }
 
 private:
-    Properties common() const {
+    common::Properties common() const {
         return {{"bootstrap.servers", m_options.bootstrapServers},
                 {"client.id", "samsa-demo"},
                 {"topic.metadata.refresh.fast.interval.ms", "10"}, // an election takes less than a tenth of a second here
@@ -81,12 +81,12 @@ private:
 
     Result<void> makeProducer() {
         // Event Hubs refuses lz4, and before Kafka 2.8 idempotence needs an ACL of its own.
-        const Properties own{{"enable.idempotence", m_options.local ? "true" : "false"},
-                             {"acks", "all"},
-                             {"linger.ms", "5"},
-                             {"compression.type", m_options.local ? "lz4" : "none"}};
-        const Properties shared = common();
-        auto conf = TRY(makeConf({&shared, &own, &m_options.properties}));
+        const common::Properties own{{"enable.idempotence", m_options.local ? "true" : "false"},
+                                     {"acks", "all"},
+                                     {"linger.ms", "5"},
+                                     {"compression.type", m_options.local ? "lz4" : "none"}};
+        const common::Properties shared = common();
+        auto conf = TRY(common::makeConf({&shared, &own, &m_options.properties}));
         rd_kafka_conf_set_opaque(conf.get(), this);
         rd_kafka_conf_set_dr_msg_cb(conf.get(), [](rd_kafka_t*, const rd_kafka_message_t* message, void* self) {
             static_cast<Load*>(self)->delivered(*message);
@@ -95,7 +95,7 @@ private:
         rd_kafka_conf_set_error_cb(conf.get(), [](rd_kafka_t*, int, const char* reason, void* self) {
             static_cast<Load*>(self)->notice(reason); // from rd_kafka_poll: on our own thread
         });
-        auto producer = TRY(makeClient(RD_KAFKA_PRODUCER, std::move(conf)));
+        auto producer = TRY(common::makeClient(RD_KAFKA_PRODUCER, std::move(conf)));
         m_producer = std::move(producer);
         return {};
     }
@@ -109,17 +109,10 @@ private:
                 ErrorCode::Unavailable,
                 fmt::format("no response from a broker at {}: {}; check the address, and that the cluster is running",
                             m_options.bootstrapServers, rd_kafka_err2str(error)));
-        ClusterFacts cluster;
-        for (int i = 0; i < metadata->broker_cnt; ++i)
-            cluster.brokers.push_back(fmt::format("{}:{}", metadata->brokers[i].host, metadata->brokers[i].port));
         rd_kafka_metadata_destroy(metadata);
-        if (char* const id = rd_kafka_clusterid(m_producer.get(), kConnectTimeoutMs); id != nullptr) {
-            cluster.id = id;
-            rd_kafka_mem_free(m_producer.get(), id);
-        }
         if (m_options.mayWrite)
-            TRY(m_options.mayWrite(cluster));
-        const Properties shared = common();
+            TRY(m_options.mayWrite());
+        const common::Properties shared = common();
         return onlyOwnOnes(m_producer.get(), {&shared, &m_options.properties}, kTopics, kGroups);
     }
 
@@ -133,7 +126,7 @@ private:
                             m_options.bootstrapServers, rd_kafka_err2str(error)));
         const int replication = std::clamp(metadata->broker_cnt, 1, 3);
         rd_kafka_metadata_destroy(metadata);
-        std::vector<NewTopic> topics;
+        std::vector<common::NewTopic> topics;
         std::vector<rd_kafka_NewTopic_t*> raw;
         char why[512] = "";
         for (const auto& [name, partitions] : kTopics) {
@@ -143,9 +136,9 @@ private:
             rd_kafka_NewTopic_set_config(topics.back().get(), "min.insync.replicas", replication >= 3 ? "2" : "1");
             raw.push_back(topics.back().get());
         }
-        const Queue queue(rd_kafka_queue_new(m_producer.get()));
+        const common::Queue queue(rd_kafka_queue_new(m_producer.get()));
         rd_kafka_CreateTopics(m_producer.get(), raw.data(), raw.size(), nullptr, queue.get());
-        const EventPtr event(rd_kafka_queue_poll(queue.get(), 60'000));
+        const common::EventPtr event(rd_kafka_queue_poll(queue.get(), 60'000));
         if (!event)
             return fail(ErrorCode::TimedOut, "the topics could not be created within a minute");
         if (const auto error = rd_kafka_event_error(event.get()); error != RD_KAFKA_RESP_ERR_NO_ERROR)
@@ -182,18 +175,20 @@ private:
 
     Result<std::unique_ptr<GroupMember>> join(const std::string& group, int index, std::vector<std::string> topics, GroupMember::Capacity capacity) {
         const std::string name = fmt::format("{}-{}", group, index + 1);
-        const Properties own{{"group.id", group},
-                             {"client.id", name},
-                             {"auto.offset.reset", "earliest"},
-                             {"auto.commit.interval.ms", "1000"},
-                             {"session.timeout.ms", "6000"}, // the least that Kafka allows: members that were killed hold their group up no longer
-                             {"heartbeat.interval.ms", "2000"},
-                             {"fetch.wait.max.ms", "100"},
-                             {"queued.max.messages.kbytes", "4096"}};
-        const Properties shared = common();
-        auto conf = TRY(makeConf({&shared, &own, &m_options.properties}));
+        const common::Properties own{
+            {"group.id", group},
+            {"client.id", name},
+            {"auto.offset.reset", "earliest"},
+            {"auto.commit.interval.ms", "1000"},
+            {"session.timeout.ms",
+             "6000"}, // the least that Kafka allows: members that were killed hold their group up no longer
+            {"heartbeat.interval.ms", "2000"},
+            {"fetch.wait.max.ms", "100"},
+            {"queued.max.messages.kbytes", "4096"}};
+        const common::Properties shared = common();
+        auto conf = TRY(common::makeConf({&shared, &own, &m_options.properties}));
         rd_kafka_conf_set_log_cb(conf.get(), [](const rd_kafka_t*, int, const char*, const char*) {});
-        auto consumer = TRY(makeClient(RD_KAFKA_CONSUMER, std::move(conf)));
+        auto consumer = TRY(common::makeClient(RD_KAFKA_CONSUMER, std::move(conf)));
         return GroupMember::start(std::move(consumer), std::move(topics), std::move(capacity), name);
     }
 
@@ -287,7 +282,7 @@ private:
     const LoadEvents& m_events;
     const std::atomic<bool>& m_stop;
     Shop m_shop;
-    Handle m_producer;
+    common::Handle m_producer;
     std::vector<std::unique_ptr<GroupMember>> m_billing;
     std::vector<std::unique_ptr<GroupMember>> m_warehouse;
     Clock::time_point m_begin;

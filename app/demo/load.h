@@ -16,12 +16,6 @@
 
 namespace app::demo {
 
-/// What a cluster says of itself.
-struct ClusterFacts {
-    std::string id;                   ///< empty: it does not say
-    std::vector<std::string> brokers; ///< host:port, as they want to be reached
-};
-
 struct LoadOptions {
     std::string bootstrapServers;
     std::vector<std::pair<std::string, std::string>> properties; ///< librdkafka's, over ours
@@ -30,7 +24,7 @@ struct LoadOptions {
     std::uint64_t seed = 0;           ///< 0 = another one each time
     bool local = false;               ///< one of Samsa's own clusters
     /// Asked once, before anything is written; its error ends the load.
-    std::function<broker::Result<void>(const ClusterFacts&)> mayWrite;
+    std::function<broker::Result<void>()> mayWrite;
 };
 
 /// What was seen so far, in all.

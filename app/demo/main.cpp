@@ -1,10 +1,7 @@
 // samsa-demo, started by `samsa demo`: a realistic load on any cluster.
-#include "app/demo/connection_lock.h"
-#include "app/demo/load.h"
-#include "app/demo/route.h"
-#include "app/demo/settings_file.h"
+#include "app/common/exit_code.h"
+#include "app/demo/target.h"
 #include "embedded-broker/base/no_dump.h"
-#include "embedded-broker/cluster/cluster.h"
 
 #include <CLI/CLI.hpp>
 #include <atomic>
@@ -18,12 +15,13 @@
 
 namespace {
 
+using app::kFailure;
+using app::kOk;
+using app::kUsage;
 using app::demo::Progress;
 using nlohmann::ordered_json;
 
 std::atomic<bool> g_stop{false};
-
-enum ExitCode { kOk = 0, kFailure = 1, kUsage = 2, kNoSuchCluster = 3 };
 
 /// JSON lines for a program that watches, sentences for a person.
 class Report {
@@ -93,25 +91,28 @@ int main(int argc, char** argv) {
     broker::allowNoDump();
     CLI::App app("Produce orders, payments and shipments, and consume them in the groups billing and warehouse.",
                  "samsa demo");
-    std::string cluster;
+    app::demo::TargetOptions wanted;
     app::demo::LoadOptions options;
     std::vector<std::string> properties;
-    std::string settings;
-    std::string unlock;
     std::int64_t durationS = 0;
     bool json = false;
     std::optional<int> reportFd;
-    app.add_option("CLUSTER", cluster, "a local cluster (default: $BOOTSTRAP_SERVERS, else local)");
-    app.add_option("-b,--bootstrap-servers,--bootstrap-server", options.bootstrapServers, "any cluster: HOST:PORT,...");
-    app.add_option("-F,--settings,--config,--command-config", settings,
-                   "a file of librdkafka client properties, KEY=VALUE lines (a secure local cluster needs none)");
+    auto* local =
+        app.add_option("CLUSTER", wanted.localCluster, "a local cluster (default: $BOOTSTRAP_SERVERS, else local)");
+    app.add_option("-c,--cluster", wanted.name, "a saved connection or a local cluster")
+        ->type_name("NAME")
+        ->excludes(local);
+    app.add_option("-b,--bootstrap-servers,--bootstrap-server", wanted.servers, "any cluster: HOST:PORT,...");
+    app.add_option("-F,--settings,--config,--command-config", wanted.settingsFile,
+                   "a file of librdkafka client properties, KEY=VALUE lines (a secure local cluster needs none)")
+        ->type_name("TEXT:FILE");
     app.add_option("-X,--property", properties, "a librdkafka client property, KEY=VALUE; may be repeated")
         ->allow_extra_args(false);
     app.add_option("--rate", options.messagesPerSecond, "messages per second (default: 200)")
         ->check(CLI::Range(0.1, 1e6));
     app.add_option("--duration", durationS, "seconds; 0 = until interrupted")->check(CLI::Range(0, 1'000'000'000));
     app.add_option("--seed", options.seed, "the same seed produces the same data");
-    app.add_option("--unlock", unlock,
+    app.add_option("--unlock", wanted.unlock,
                    "name of the connection, when the cluster is marked production or read-only in the window");
     app.add_flag("--json", json, "print JSON, one object per line");
     app.add_option("--report-fd", reportFd,
@@ -122,75 +123,18 @@ int main(int argc, char** argv) {
     } catch (const CLI::ParseError& e) {
         return app.exit(e) == 0 ? kOk : kUsage;
     }
-    if (!settings.empty()) {
-#ifdef SAMSA_KNOWS_CONNECTIONS
-        auto read = app::demo::readClientProperties(settings);
-#else
-        auto read = app::demo::readSettings(settings);
-#endif
-        if (!read) {
-            fmt::print(stderr, "samsa demo: {}\n", read.error().message);
-            return kUsage;
-        }
-        options.properties = std::move(*read);
-    }
     for (const auto& property : properties) {
         const auto equals = property.find('=');
         if (equals == std::string::npos || equals == 0) {
             fmt::print(stderr, "samsa demo: -X takes KEY=VALUE, not '{}'\n", property);
             return kUsage;
         }
-        options.properties.emplace_back(property.substr(0, equals), property.substr(equals + 1));
+        wanted.properties.emplace_back(property.substr(0, equals), property.substr(equals + 1));
     }
     options.duration = std::chrono::seconds(durationS);
-    // The lock has to know where the messages go: the command line says it, or else the settings.
-    std::erase_if(options.properties, [&](const auto& property) {
-        const bool names = property.first == "bootstrap.servers" || property.first == "metadata.broker.list";
-        if (names && options.bootstrapServers.empty() && cluster.empty())
-            options.bootstrapServers = property.second;
-        return names;
-    });
-    if (options.bootstrapServers.empty() && cluster.empty())
-        if (const char* servers = std::getenv("BOOTSTRAP_SERVERS"); servers && *servers)
-            options.bootstrapServers = servers;
-    if (options.bootstrapServers.empty()) {
-        const std::string name = cluster.empty() ? broker::cluster::kDefaultClusterName : cluster;
-        const auto status = broker::cluster::clusterStatus(name);
-        if (!status) {
-            fmt::print(stderr, "samsa demo: {}\n", status.error().message);
-            return status.error().code == broker::ErrorCode::NoSuchCluster ? kNoSuchCluster : kFailure;
-        }
-        if (!status->up()) {
-            fmt::print(stderr, "samsa demo: the cluster '{0}' is down; start it with 'samsa cluster up {0}'\n", name);
-            return kFailure;
-        }
-        options.bootstrapServers = status->bootstrapServers;
-        options.local = true;
-        if (status->secure && settings.empty()) { // as its super user: whoever may read the cluster's files may do that anyway
-            const auto access = broker::cluster::clusterAccess(name);
-            if (!access || access->librdkafkaSettings.empty()) {
-                fmt::print(stderr, "samsa demo: the client settings of the secure cluster '{}' are missing\n", name);
-                return kFailure;
-            }
-            const auto read = app::demo::readSettings(access->librdkafkaSettings.front());
-            if (!read) {
-                fmt::print(stderr, "samsa demo: {}\n", read.error().message);
-                return kFailure;
-            }
-            options.properties.insert(options.properties.begin(), read->begin(), read->end());
-        }
-    }
-
-#ifdef SAMSA_KNOWS_CONNECTIONS
-    if (const auto way = app::demo::applyRoute(options.properties); !way) {
-        fmt::print(stderr, "samsa demo: {}\n", way.error().message);
-        return kUsage;
-    }
-    if (!options.local)
-        options.mayWrite = [&](const app::demo::ClusterFacts& facts) {
-            return app::demo::mayWriteTo(facts, options.bootstrapServers, unlock);
-        };
-#endif
+    app::demo::Target target;
+    if (const int code = target.open(wanted, options); code != kOk)
+        return code;
 
     struct sigaction action{};
     action.sa_handler = [](int) { g_stop = true; };

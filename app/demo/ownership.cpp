@@ -30,17 +30,18 @@ bool succeedsInTime(Attempt attempt, int timeoutMs = kTimeoutMs) {
 
 /// What the cluster answers to one admin question; null: nothing in time.
 template <class Ask>
-EventPtr ask(rd_kafka_t* client, Ask question) {
-    const Queue queue(rd_kafka_queue_new(client));
+common::EventPtr ask(rd_kafka_t* client, Ask question) {
+    const common::Queue queue(rd_kafka_queue_new(client));
     question(queue.get());
-    EventPtr event(rd_kafka_queue_poll(queue.get(), kTimeoutMs));
-    return event && rd_kafka_event_error(event.get()) == RD_KAFKA_RESP_ERR_NO_ERROR ? std::move(event) : EventPtr();
+    common::EventPtr event(rd_kafka_queue_poll(queue.get(), kTimeoutMs));
+    return event && rd_kafka_event_error(event.get()) == RD_KAFKA_RESP_ERR_NO_ERROR ? std::move(event)
+                                                                                    : common::EventPtr();
 }
 
 /// Set on the topic itself, as the demo does.
 bool hasOwnSetting(rd_kafka_t* client, const char* topic) {
     rd_kafka_ConfigResource_t* resource = rd_kafka_ConfigResource_new(RD_KAFKA_RESOURCE_TOPIC, topic);
-    EventPtr event;
+    common::EventPtr event;
     succeedsInTime([&] {
         event = ask(client,
                     [&](rd_kafka_queue_t* queue) { rd_kafka_DescribeConfigs(client, &resource, 1, nullptr, queue); });
@@ -87,7 +88,7 @@ bool holdsOthersMessages(rd_kafka_t* reader, const char* topic, int partitions) 
             continue;
         rd_kafka_topic_t* handle = rd_kafka_topic_new(reader, topic, nullptr);
         rd_kafka_consume_start(handle, partition, first);
-        const MessagePtr message(rd_kafka_consume(handle, partition, kTimeoutMs));
+        const common::MessagePtr message(rd_kafka_consume(handle, partition, kTimeoutMs));
         const bool own = message && message->err == RD_KAFKA_RESP_ERR_NO_ERROR && isOfTheShop(*message);
         rd_kafka_consume_stop(handle, partition);
         rd_kafka_topic_destroy(handle);
@@ -98,7 +99,7 @@ bool holdsOthersMessages(rd_kafka_t* reader, const char* topic, int partitions) 
 
 /// Has offsets of other topics, or members that are none of a demo's.
 broker::Result<bool> isOthersGroup(rd_kafka_t* client, const char* group, std::span<const WantedTopic> topics) {
-    EventPtr committed, described;
+    common::EventPtr committed, described;
     const rd_kafka_topic_partition_list_t* list = nullptr;
     const rd_kafka_ConsumerGroupDescription_t** groups = nullptr;
     std::size_t count = 0;
@@ -147,7 +148,7 @@ broker::Result<bool> isOthersGroup(rd_kafka_t* client, const char* group, std::s
 
 } // namespace
 
-broker::Result<void> onlyOwnOnes(rd_kafka_t* client, std::initializer_list<const Properties*> common,
+broker::Result<void> onlyOwnOnes(rd_kafka_t* client, std::initializer_list<const common::Properties*> common,
                                  std::span<const WantedTopic> topics, std::span<const char* const> groups) {
     const rd_kafka_metadata_t* metadata = nullptr;
     if (const auto error = rd_kafka_metadata(client, 1, nullptr, &metadata, kTimeoutMs);
@@ -155,7 +156,7 @@ broker::Result<void> onlyOwnOnes(rd_kafka_t* client, std::initializer_list<const
         return broker::fail(broker::ErrorCode::Unavailable,
                             fmt::format("cannot list the cluster's topics: {}", rd_kafka_err2str(error)));
     std::vector<std::string> others;
-    Handle reader;
+    common::Handle reader;
     for (const auto& wanted : topics) {
         const rd_kafka_metadata_topic_t* const first = metadata->topics;
         const auto* const end = first + metadata->topic_cnt;
@@ -165,9 +166,9 @@ broker::Result<void> onlyOwnOnes(rd_kafka_t* client, std::initializer_list<const
         if (topic == end || topic->err != RD_KAFKA_RESP_ERR_NO_ERROR)
             continue;
         if (!reader) {
-            auto conf = makeConf(common);
-            auto made = conf ? makeClient(RD_KAFKA_CONSUMER, std::move(*conf))
-                             : broker::Result<Handle>(std::unexpected(conf.error()));
+            auto conf = common::makeConf(common);
+            auto made = conf ? common::makeClient(RD_KAFKA_CONSUMER, std::move(*conf))
+                             : broker::Result<common::Handle>(std::unexpected(conf.error()));
             if (!made) {
                 rd_kafka_metadata_destroy(metadata);
                 return std::unexpected(made.error());
@@ -180,10 +181,11 @@ broker::Result<void> onlyOwnOnes(rd_kafka_t* client, std::initializer_list<const
     }
     rd_kafka_metadata_destroy(metadata);
     // librdkafka looks for the coordinator again in the client's own group, and ends the program where it has none.
-    auto conf = makeConf(common);
+    auto conf = common::makeConf(common);
     if (conf)
         rd_kafka_conf_set(conf->get(), "group.id", "samsa", nullptr, 0);
-    const auto asker = TRY(conf ? makeClient(RD_KAFKA_CONSUMER, std::move(*conf)) : std::unexpected(conf.error()));
+    const auto asker =
+        TRY(conf ? common::makeClient(RD_KAFKA_CONSUMER, std::move(*conf)) : std::unexpected(conf.error()));
     for (const auto* group : groups)
         if (TRY(isOthersGroup(asker.get(), group, topics)))
             others.push_back(fmt::format("the group {}", group));

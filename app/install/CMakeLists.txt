@@ -1,6 +1,6 @@
 # What `cmake --install` and the package put where. All programs stand together in lib/samsa, with the libraries that distributions do not have
 # in the same release; bin/samsa leads there, and nothing else is on anybody's PATH.
-set(SAMSA_PROGRAMS samsa samsa-cli samsa-broker samsa-supervisor samsa-demo samsa-registry samsa-search samsa-replay samsa-import samsa-watch samsa-window)
+set(SAMSA_PROGRAMS samsa samsa-cli samsa-broker samsa-supervisor samsa-demo samsa-registry samsa-commands samsa-window)
 set(SAMSA_PROGRAM_DIR lib/samsa)
 
 # --- icons, man pages, completion ---
@@ -35,7 +35,7 @@ install(TARGETS ${SAMSA_PROGRAMS} RUNTIME DESTINATION ${SAMSA_PROGRAM_DIR})
 install(CODE "
   file(MAKE_DIRECTORY \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/bin\")
   file(CREATE_LINK ../${SAMSA_PROGRAM_DIR}/samsa \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/bin/samsa\" SYMBOLIC)")
-set(SAMSA_LINKED_PROGRAMS "$<TARGET_FILE:samsa-window>;$<TARGET_FILE:samsa-search>;$<TARGET_FILE:samsa-replay>;$<TARGET_FILE:samsa-demo>;$<TARGET_FILE:samsa-registry>;$<TARGET_FILE:samsa-broker>")
+set(SAMSA_LINKED_PROGRAMS "$<TARGET_FILE:samsa-window>;$<TARGET_FILE:samsa-commands>;$<TARGET_FILE:samsa-demo>;$<TARGET_FILE:samsa-registry>;$<TARGET_FILE:samsa-broker>")
 configure_file(bundle.cmake.in bundle.cmake.half @ONLY)
 file(GENERATE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/bundle.cmake" INPUT "${CMAKE_CURRENT_BINARY_DIR}/bundle.cmake.half")
 install(SCRIPT "${CMAKE_CURRENT_BINARY_DIR}/bundle.cmake")

@@ -24,8 +24,9 @@ class Command:
     path: list  # ["cluster", "up"]
     summary: str = ""
     usage: str = ""
-    tail: list = field(default_factory=list)
+    examples: list[str] = field(default_factory=list)
     positionals: list = field(default_factory=list)  # (name, text)
+    takes_file: bool = False
     options: list = field(default_factory=list)
     subcommands: list = field(default_factory=list)
 
@@ -75,19 +76,19 @@ def read_command(samsa, path):
             command.usage, section = line.removeprefix("Usage:").strip(), "after usage"
         elif line.startswith("Exit codes:"):
             break
-        elif re.match(r"^(Positionals|Options|Subcommands):$", line.strip()) or line.startswith("[Option Group"):
+        elif re.match(r"^(Positionals|Options|Subcommands|Examples):$", line.strip()) or line.startswith("[Option Group"):
             section = "Options" if line.startswith("[") else line.strip(" :")
         elif section == "Options" and line.strip().startswith("[Exactly"):
             continue
         elif section not in ("summary", "after usage") and line and not line.startswith(" "):
-            section = "tail"
-            blocks.setdefault(section, []).append(line)
+            section = "Options" if line.endswith(":") else "tail"  # A group of options has a heading of its own.
         else:
             blocks.setdefault(section, []).append(line)
     command.summary = " ".join(line.strip() for line in blocks.get("summary", []) if line.strip())
-    command.tail = [line for line in blocks.get("tail", []) if line.strip()]
+    command.examples = [line.strip() for line in blocks.get("Examples", []) if line.strip()]
     for head, text in entries(blocks.get("Positionals", [])):
         command.positionals.append((head.split(" ")[0], text))
+        command.takes_file |= "FILE" in head.partition(" ")[2]
     for head, text in entries(blocks.get("Options", [])):
         if head.startswith("-"):
             command.options.append(option_of(head, text))
@@ -99,7 +100,7 @@ def read_command(samsa, path):
 def read_all(samsa):
     overview = help_text(samsa, [])
     names = []
-    for match in re.finditer(r"^ +samsa ([a-z]+)\b", overview, re.M):
+    for match in re.finditer(r"^ +samsa ([a-z][a-z-]*)", overview, re.M):
         if match.group(1) not in names:
             names.append(match.group(1))
     return overview, [read_command(samsa, [name]) for name in names]
@@ -121,6 +122,10 @@ def option_lines(options):
     return lines
 
 
+def example_lines(command: Command) -> list[str]:
+    return [".PP", ".nf", *map(roff, command.examples), ".fi"] if command.examples else []
+
+
 def page_head(title, summary):
     return [f'.TH "{title.upper()}" "1" "" "Samsa" "User Commands"', ".SH NAME",
             f"{roff(title)} \\- {roff(summary[:1].lower() + summary[1:].rstrip('.'))}"]
@@ -133,6 +138,8 @@ def man_page(command):
         lines += [".TP", f"\\fI{roff(name)}\\fR", roff(text)]
     if command.options:
         lines += [".SH OPTIONS", *option_lines(command.options)]
+    if command.examples:
+        lines += [".SH EXAMPLES", *example_lines(command)]
     if command.subcommands:
         lines.append(".SH COMMANDS")
         for sub in command.subcommands:
@@ -140,6 +147,7 @@ def man_page(command):
             for name, text in sub.positionals:
                 lines += [".TP", f"\\fI{roff(name)}\\fR", roff(text)]
             lines += option_lines([option for option in sub.options if "--help" not in option.names])
+            lines += example_lines(sub)
     lines += [".SH SEE ALSO", "\\fBsamsa\\fR(1)"]
     return "\n".join(lines) + "\n"
 
@@ -158,80 +166,126 @@ def flattened(commands):
         yield from flattened(command.subcommands)
 
 
-def takes_cluster(command):
-    return any("cluster" in text for _, text in command.positionals)
+def takes_local_cluster(command: Command) -> bool:
+    return command.path[0] in ("cluster", "demo") and any("cluster" in text for _, text in command.positionals)
 
 
+def long_names(option: Option) -> list[str]:
+    return [name for name in option.names if name.startswith("--")]
+
+
+def quoted(text: str) -> str:
+    """Quotes for bash and zsh."""
+    return "'" + text.replace("'", "'\\''") + "'"
+
+
+def command_finder(commands: list[Command], word: str) -> list[str]:
+    """The body of a loop, for bash and zsh, that appends the words that name the command to $command."""
+    known = "|".join(f"' {' '.join(command.path)}'" for command in flattened(commands))
+    return [f'    case "$command {word}" in', f'      {known}) command="$command {word}";;', "      *) break;;", "    esac"]
+
+
+# The names of local clusters have no special characters. All other names come from `samsa __complete`, and no shell
+# ever expands them.
 CLUSTERS = "samsa cluster list --json 2>/dev/null | grep -o '\"name\": *\"[^\"]*\"' | cut -d'\"' -f4"
 
+BASH_HEAD = """# bash completion for samsa; made from the commands' help
+_samsa_words() { mapfile -t COMPREPLY < <(compgen -W "$1" -- "$word"); }
+_samsa_files() { compopt -o filenames 2>/dev/null; mapfile -t COMPREPLY < <(compgen -f -- "$word"); }
+_samsa_names() { mapfile -t COMPREPLY < <(samsa __complete "${COMP_LINE:0:COMP_POINT}" "$word" 2>/dev/null); }
+# Offers what the function $1 finds, or the options in $2.
+_samsa_argument() {
+  [[ $word == -* ]] || "$1"
+  ((${#COMPREPLY[@]})) || [[ $before == = ]] || _samsa_words "$2"
+}
+_samsa() {
+  local word=$2 before=$3 command='' at
+  for ((at = 1; at < COMP_CWORD; at++)); do"""
 
-def bash(commands):
-    lines = ["# bash completion for samsa; made from the commands' help", "_samsa() {",
-             "  local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]} command='' at",
-             "  for ((at = 1; at < COMP_CWORD; at++)); do", '    case "$command ${COMP_WORDS[at]}" in',
-             "      " + "|".join(f"' {' '.join(c.path)}'" for c in flattened(commands)) + ') command="$command ${COMP_WORDS[at]}";;',
-             "    esac", "  done", "  COMPREPLY=()", '  case "$command:$before" in']
+
+def bash(commands: list[Command]) -> str:
+    lines = [BASH_HEAD, *command_finder(commands, "${COMP_WORDS[at]}"), "  done", "  COMPREPLY=()",
+             '  case "$command:$before" in']
     for command in flattened(commands):
-        place = " " + " ".join(command.path)
         for option in command.options:
-            if not option.argument and not option.choices:
-                continue
-            pattern = "|".join(f"'{place}:{name}'" for name in option.names)
+            pattern = "|".join(f"' {' '.join(command.path)}:{name}'" for name in option.names)
             if option.choices:
-                lines.append(f"    {pattern}) COMPREPLY=($(compgen -W '{' '.join(option.choices)}' -- \"$word\")); return;;")
-            elif option.argument == "FILE":
-                lines.append(f'    {pattern}) compopt -o filenames; COMPREPLY=($(compgen -f -- "$word")); return;;')
-            else:
-                lines.append(f"    {pattern}) return;;")
+                lines.append(f"    {pattern}) _samsa_words {quoted(' '.join(option.choices))}; return;;")
+            elif option.argument:
+                lines.append(f"    {pattern}) _samsa_{'files' if option.argument == 'FILE' else 'names'}; return;;")
     lines += ["  esac", '  case "$command" in',
-              f"    '') COMPREPLY=($(compgen -W '{' '.join(c.path[0] for c in commands)} --help --version' -- \"$word\"));;"]
+              f"    '') _samsa_words '{' '.join(c.path[0] for c in commands)} --help --version';;"]
     for command in flattened(commands):
-        words = [sub.path[-1] for sub in command.subcommands] + [option.names[-1] for option in command.options]
-        names = f' $({CLUSTERS})' if takes_cluster(command) else ""
-        quoted = " ".join(words)
-        lines.append(f"    ' {' '.join(command.path)}') COMPREPLY=($(compgen -W \"{quoted}{names}\" -- \"$word\"));;")
+        words = " ".join([sub.path[-1] for sub in command.subcommands] +
+                         [name for option in command.options for name in long_names(option)])
+        if takes_local_cluster(command):
+            action = f'_samsa_words "{words} $({CLUSTERS})"'
+        elif command.subcommands:
+            action = f"_samsa_words '{words}'"
+        else:
+            action = f"_samsa_argument _samsa_{'files' if command.takes_file else 'names'} '{words}'"
+        lines.append(f"    ' {' '.join(command.path)}') {action};;")
     return "\n".join([*lines, "  esac", "}", "complete -F _samsa samsa", ""])
 
 
-def fish(commands):
-    def quoted(text):
+FISH_HEAD = """# fish completion for samsa; made from the commands' help
+function __samsa_in
+    set -l typed (commandline -opc)[2..]
+    set -l length (count $argv)
+    test "$typed[1..$length]" = "$argv"
+end
+function __samsa_after
+    set -l typed (commandline -opc)[2..]
+    test "$typed" = "$argv"
+end
+function __samsa_names
+    samsa __complete (commandline -cp | string collect) 2>/dev/null | string replace -r -- '^--[^=]*=' ''
+end
+complete -c samsa -f"""
+
+
+def fish(commands: list[Command]) -> str:
+    def literal(text: str) -> str:
         return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'"
 
-    lines = ["# fish completion for samsa; made from the commands' help", "complete -c samsa -f"]
-    tops = " ".join(command.path[0] for command in commands)
-    for command in commands:
-        lines.append(f"complete -c samsa -n 'not __fish_seen_subcommand_from {tops}' -a {command.path[0]} -d {quoted(command.summary)}")
+    lines = [FISH_HEAD]
     for command in flattened(commands):
-        seen = "; and ".join(f"__fish_seen_subcommand_from {part}" for part in command.path)
-        inner = " ".join(sub.path[-1] for sub in command.subcommands)
-        for sub in command.subcommands:
-            lines.append(f"complete -c samsa -n '{seen}; and not __fish_seen_subcommand_from {inner}' -a {sub.path[-1]} -d {quoted(sub.summary)}")
-        if takes_cluster(command):
-            lines.append(f"complete -c samsa -n '{seen}' -a {quoted('(' + CLUSTERS + ')')}")
+        lines.append(f"complete -c samsa -n '__samsa_after {' '.join(command.path[:-1])}' -a {command.path[-1]} "
+                     f"-d {literal(command.summary.split('. ')[0])}")
+        inside = f"complete -c samsa -n '__samsa_in {' '.join(command.path)}'"
+        if takes_local_cluster(command):
+            lines.append(f"{inside} -a {literal('(' + CLUSTERS + ')')}")
+        elif command.positionals:
+            lines.append(f"{inside} -F" if command.takes_file else f"{inside} -a '(__samsa_names)'")
         for option in command.options:
             names = " ".join(f"-l {name[2:]}" if name.startswith("--") else f"-s {name[1:]}" for name in option.names)
             value = ""
             if option.choices:
-                value = f" -x -a {quoted(' '.join(option.choices))}"
-            elif option.argument == "FILE":
-                value = " -r -F"
+                value = f" -x -a {literal(' '.join(option.choices))}"
             elif option.argument:
-                value = " -x"
-            lines.append(f"complete -c samsa -n '{seen}' {names}{value} -d {quoted(option.text)}")
+                value = " -r -F" if option.argument == "FILE" else " -x -a '(__samsa_names)'"
+            lines.append(f"{inside} {names}{value} -d {literal(option.text)}")
     return "\n".join(lines) + "\n"
 
 
-def zsh(commands):
-    def quoted(text):
-        return "'" + text.replace("'", "'\\''") + "'"
+ZSH_HEAD = """#compdef samsa
+# zsh completion for samsa; made from the commands' help
+_samsa_names() {
+  local -a names
+  names=(${(f)"$(samsa __complete "${(j: :)words[1,CURRENT-1]} ${(q)${(Q)PREFIX}}" 2>/dev/null)"})
+  compadd -a names
+}
+_samsa() {
+  local command='' at
+  local -a choices
+  for ((at = 2; at < CURRENT; at++)); do"""
 
-    def described(name, text):
-        return quoted(name.replace(":", "\\:") + ":" + text)
 
-    lines = ["#compdef samsa", "# zsh completion for samsa; made from the commands' help", "_samsa() {", "  local command='' at",
-             "  for ((at = 2; at < CURRENT; at++)); do", '    case "$command ${words[at]}" in',
-             "      " + "|".join(f"' {' '.join(c.path)}'" for c in flattened(commands)) + ') command="$command ${words[at]}";;',
-             "    esac", "  done", "  local -a choices", '  case "$command:${words[CURRENT-1]}" in']
+def zsh(commands: list[Command]) -> str:
+    def described(name: str, text: str) -> str:
+        return quoted(name.replace(":", "\\:") + ":" + text.split(". ")[0])
+
+    lines = [ZSH_HEAD, *command_finder(commands, "${words[at]}"), "  done", '  case "$command:${words[CURRENT-1]}" in']
     for command in flattened(commands):
         for option in command.options:
             pattern = "|".join(f"' {' '.join(command.path)}:{name}'" for name in option.names)
@@ -240,13 +294,17 @@ def zsh(commands):
             elif option.argument == "FILE":
                 lines.append(f"    {pattern}) _files; return;;")
             elif option.argument:
-                lines.append(f"    {pattern}) _message {quoted(option.text)}; return;;")
+                lines.append(f"    {pattern}) _samsa_names || _message {quoted(option.text)}; return;;")
     lines += ["  esac", '  case "$command" in',
               "    '') choices=(" + " ".join(described(c.path[0], c.summary) for c in commands) + ");;"]
     for command in flattened(commands):
         words = [described(sub.path[-1], sub.summary) for sub in command.subcommands]
-        words += [described(option.names[-1], option.text) for option in command.options]
-        names = f"; compadd -- $({CLUSTERS})" if takes_cluster(command) else ""
+        words += [described(name, option.text) for option in command.options for name in long_names(option)]
+        names = ""
+        if takes_local_cluster(command):
+            names = f"; compadd -- $({CLUSTERS})"
+        elif not command.subcommands:
+            names = f"; [[ $PREFIX != -* || $PREFIX == *=* ]] && {'_files' if command.takes_file else '_samsa_names'} && return"
         lines.append(f"    ' {' '.join(command.path)}') choices=({' '.join(words)}){names};;")
     return "\n".join([*lines, "  esac", "  _describe 'samsa' choices", "}", '_samsa "$@"', ""])
 

@@ -1,6 +1,6 @@
 // samsa-registry: a schema registry with Confluent's interface that keeps its schemas in the cluster. The supervisor of
 // a local cluster starts it.
-#include "app/demo/settings_file.h"
+#include "app/common/settings_file.h"
 #include "app/registry/http_server.h"
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/base/no_dump.h"
@@ -64,9 +64,9 @@ int main(int argc, char** argv) {
     if (options.addresses.empty())
         options.addresses.emplace_back("localhost");
 
-    app::demo::Properties client{{"bootstrap.servers", servers}};
+    app::common::Properties client{{"bootstrap.servers", servers}};
     if (!settings.empty()) {
-        const auto read = app::demo::readSettings(settings);
+        const auto read = app::common::readSettings(settings);
         if (!read)
             return failed(read.error());
         client.insert(client.end(), read->begin(), read->end());

@@ -22,7 +22,7 @@ constexpr auto kTopicPropagation = 8s; ///< until all brokers know a new topic
 constexpr auto kReadTimeout = 60s;
 
 /// A broker that has just started, or died, is asked again soon: they are on this machine.
-const demo::Properties kNear{
+const common::Properties kNear{
     {"client.id", "samsa-registry"},
     {"allow.auto.create.topics", "false"}, // the brokers would create it without compaction
     {"reconnect.backoff.ms", "10"},
@@ -32,33 +32,34 @@ const demo::Properties kNear{
     {"log_level", "3"}};
 /// In order, but not idempotent: the same record twice says nothing else, and an id for the producer costs half a
 /// second at the start.
-const demo::Properties kProducer{{"acks", "all"},
-                                 {"max.in.flight.requests.per.connection", "1"},
-                                 {"linger.ms", "0"},
-                                 {"message.timeout.ms", std::to_string(kAppendTimeoutMs)},
-                                 {"message.max.bytes", "20000000"},
-                                 {"topic.metadata.refresh.fast.interval.ms", "50"}};
-const demo::Properties kConsumer{{"enable.partition.eof", "true"}, {"fetch.wait.max.ms", "50"}, {"check.crcs", "true"}};
+const common::Properties kProducer{{"acks", "all"},
+                                   {"max.in.flight.requests.per.connection", "1"},
+                                   {"linger.ms", "0"},
+                                   {"message.timeout.ms", std::to_string(kAppendTimeoutMs)},
+                                   {"message.max.bytes", "20000000"},
+                                   {"topic.metadata.refresh.fast.interval.ms", "50"}};
+const common::Properties kConsumer{
+    {"enable.partition.eof", "true"}, {"fetch.wait.max.ms", "50"}, {"check.crcs", "true"}};
 
 template <auto Destroy>
-using Owned = demo::Deleter<Destroy>;
+using Owned = common::Deleter<Destroy>;
 using Options = std::unique_ptr<rd_kafka_AdminOptions_t, Owned<rd_kafka_AdminOptions_destroy>>;
 using Topic = std::unique_ptr<rd_kafka_topic_t, Owned<rd_kafka_topic_destroy>>;
 
 /// Of a topic that cannot be made yet: the code and what the broker says.
 std::pair<rd_kafka_resp_err_t, std::string> createTopic(rd_kafka_t* client, int replicas) {
     char why[512] = "";
-    const demo::NewTopic topic(rd_kafka_NewTopic_new(SchemasTopic::kName, 1, replicas, why, sizeof why));
+    const common::NewTopic topic(rd_kafka_NewTopic_new(SchemasTopic::kName, 1, replicas, why, sizeof why));
     if (!topic)
         return {RD_KAFKA_RESP_ERR__INVALID_ARG, why};
     rd_kafka_NewTopic_set_config(topic.get(), "cleanup.policy", "compact");
     const Options options(rd_kafka_AdminOptions_new(client, RD_KAFKA_ADMIN_OP_CREATETOPICS));
     rd_kafka_AdminOptions_set_request_timeout(options.get(), 10'000, why, sizeof why);
     rd_kafka_AdminOptions_set_operation_timeout(options.get(), 5'000, why, sizeof why);
-    const demo::Queue queue(rd_kafka_queue_new(client));
+    const common::Queue queue(rd_kafka_queue_new(client));
     rd_kafka_NewTopic_t* one = topic.get();
     rd_kafka_CreateTopics(client, &one, 1, options.get(), queue.get());
-    const demo::EventPtr event(rd_kafka_queue_poll(queue.get(), 20'000));
+    const common::EventPtr event(rd_kafka_queue_poll(queue.get(), 20'000));
     if (!event)
         return {RD_KAFKA_RESP_ERR__TIMED_OUT, "no answer"};
     if (const auto error = rd_kafka_event_error(event.get()); error != RD_KAFKA_RESP_ERR_NO_ERROR)
@@ -74,13 +75,13 @@ std::pair<rd_kafka_resp_err_t, std::string> createTopic(rd_kafka_t* client, int 
 
 /// Sends an admin request and waits for its result. Returns null if it failed as a whole.
 template <class Send>
-demo::EventPtr adminRequest(rd_kafka_t* client, rd_kafka_admin_op_t operation, int timeoutMs, Send send) {
+common::EventPtr adminRequest(rd_kafka_t* client, rd_kafka_admin_op_t operation, int timeoutMs, Send send) {
     char why[512] = "";
     const Options options(rd_kafka_AdminOptions_new(client, operation));
     rd_kafka_AdminOptions_set_request_timeout(options.get(), timeoutMs, why, sizeof why);
-    const demo::Queue queue(rd_kafka_queue_new(client));
+    const common::Queue queue(rd_kafka_queue_new(client));
     send(options.get(), queue.get());
-    demo::EventPtr event(rd_kafka_queue_poll(queue.get(), 2 * timeoutMs));
+    common::EventPtr event(rd_kafka_queue_poll(queue.get(), 2 * timeoutMs));
     if (event && rd_kafka_event_error(event.get()) != RD_KAFKA_RESP_ERR_NO_ERROR)
         event.reset();
     return event;
@@ -193,9 +194,9 @@ bool isUnknownTopic(rd_kafka_resp_err_t error) {
 } // namespace
 
 broker::Result<SchemaStore::Opened> SchemasTopic::open(int replicas, std::chrono::seconds patience) {
-    auto conf = TRY(demo::makeConf({&kNear, &kProducer, &m_client}));
+    auto conf = TRY(common::makeConf({&kNear, &kProducer, &m_client}));
     rd_kafka_conf_set_dr_msg_cb(conf.get(), delivered);
-    auto client = TRY(demo::makeClient(RD_KAFKA_PRODUCER, std::move(conf)));
+    auto client = TRY(common::makeClient(RD_KAFKA_PRODUCER, std::move(conf)));
     m_producer = std::move(client);
     const auto begun = Clock::now();
     bool created = false;
@@ -255,8 +256,8 @@ broker::Result<std::int64_t> SchemasTopic::read(const std::function<void(const E
     const auto end = TRY(append({&noop, 1}));
     if (end == 0)
         return end;
-    auto conf = TRY(demo::makeConf({&kNear, &kConsumer, &m_client}));
-    const auto client = TRY(demo::makeClient(RD_KAFKA_CONSUMER, std::move(conf)));
+    auto conf = TRY(common::makeConf({&kNear, &kConsumer, &m_client}));
+    const auto client = TRY(common::makeClient(RD_KAFKA_CONSUMER, std::move(conf)));
     const Topic topic(rd_kafka_topic_new(client.get(), kName, nullptr));
     if (topic)
         findLeader(client.get(), topic.get());
@@ -266,7 +267,7 @@ broker::Result<std::int64_t> SchemasTopic::read(const std::function<void(const E
     auto heard = Clock::now();
     std::optional<broker::Error> failed;
     for (std::int64_t next = 0; next <= end && !failed;) {
-        const demo::MessagePtr message(rd_kafka_consume(topic.get(), 0, 100));
+        const common::MessagePtr message(rd_kafka_consume(topic.get(), 0, 100));
         if (!message) {
             if (Clock::now() - heard > kReadTimeout)
                 failed = {ErrorCode::TimedOut, fmt::format("no broker returned the rest of {}", kName)};

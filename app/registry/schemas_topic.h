@@ -1,7 +1,7 @@
 #pragma once
 // The topic _schemas, through librdkafka. Blocking; one thread at a time.
 
-#include "app/demo/rdkafka.h"
+#include "app/common/rdkafka.h"
 #include "app/registry/subjects.h"
 
 #include <chrono>
@@ -36,7 +36,7 @@ public:
     static constexpr const char* kName = "_schemas";
 
     /// `client`: librdkafka's settings, bootstrap.servers among them.
-    explicit SchemasTopic(demo::Properties client)
+    explicit SchemasTopic(common::Properties client)
         : m_client(std::move(client)) {}
 
     broker::Result<Opened> open(int replicas, std::chrono::seconds patience) override;
@@ -45,8 +45,8 @@ public:
     broker::Result<std::int64_t> read(const std::function<void(const Entry&)>& take) override;
 
 private:
-    const demo::Properties m_client;
-    demo::Handle m_producer;
+    const common::Properties m_client;
+    common::Handle m_producer;
 };
 
 } // namespace app::registry

@@ -1,30 +1,20 @@
 #include "app/replay/replay_command.h"
 
-#include "models/audit/audit_log.h"
+#include "app/common/apply_plan.h"
+#include "app/common/exit_code.h"
+#include "app/common/interrupts.h"
+#include "app/common/open_cluster.h"
+#include "app/common/terminal.h"
+#include "app/replay/standard_input.h"
 #include "models/base/format.h"
-#include "models/changes/change_service.h"
-#include "models/client/cluster_handle.h"
-#include "models/client/properties_file.h"
-#include "models/client/route_settings.h"
-#include "models/client/tls_warning.h"
-#include "models/connections/cluster_lock.h"
-#include "models/connections/connection_store.h"
-#include "models/localcluster/local_cluster_service.h"
-#include "models/registry/registry_config.h"
 #include "models/replay/edits.h"
 #include "models/replay/replay_messages.h"
-#include "models/serdes/decode.h"
-#include "models/store/state_paths.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
-#include <QSocketNotifier>
-#include <QTimer>
 #include <algorithm>
-#include <csignal>
 #include <cstdio>
-#include <pthread.h>
-#include <sys/signalfd.h>
+#include <future>
+#include <thread>
 #include <unistd.h>
 
 namespace app::replay {
@@ -33,45 +23,14 @@ namespace {
 using namespace models;
 using namespace Qt::StringLiterals;
 
-/// To standard error, safe for a terminal whatever a broker says.
-void printToStderr(const QString& text) {
-    for (const auto& line : text.split(u'\n')) {
-        const QByteArray utf8 = (u"samsa: "_qs + serdes::safeText(line) + u'\n').toUtf8();
-        std::fwrite(utf8.constData(), 1, static_cast<std::size_t>(utf8.size()), stderr);
-    }
+void printLines(const QString& text) {
+    for (const auto& line : text.split(u'\n'))
+        common::printToStderr(line);
 }
 
 int failed(const Error& error) {
-    printToStderr(error.toString());
-    switch (error.code) {
-    case ErrorCode::Invalid: return kUsage;
-    case ErrorCode::Refused:
-    case ErrorCode::ReadOnly:
-    case ErrorCode::ChangedMeanwhile: return kRefused;
-    default: return kFailure;
-    }
-}
-
-Result<client::ClientConfig> configOf(const std::string& servers, const std::string& file, const QString& option) {
-    client::ClientConfig config;
-    if (!file.empty()) {
-        auto read = TRY(client::readPropertiesFile(QString::fromStdString(file)));
-        config = std::move(read);
-        if (const auto warning = client::tlsWarning(config, QString::fromStdString(file)))
-            printToStderr(*warning);
-    }
-    if (!servers.empty())
-        config.bootstrapServers = QString::fromStdString(servers);
-    if (config.servers().isEmpty())
-        return fail(ErrorCode::Invalid, option, u"specify a broker with %1 HOST:PORT"_qs.arg(option));
-    return config;
-}
-
-/// A local cluster's registry is found automatically, unless the settings name another one.
-void addLocalRegistry(client::ClientConfig& config) {
-    if (!config.properties.contains(u"schema.registry.url"_qs))
-        for (const auto& [name, value] : localcluster::registrySettingsAt(config.servers()))
-            config.set(name, value);
+    printLines(error.toString());
+    return common::exitCodeOf(error);
 }
 
 Result<std::shared_ptr<const models::replay::Edits>> editsOf(const Request& request) {
@@ -98,31 +57,17 @@ Result<std::shared_ptr<const models::replay::Edits>> editsOf(const Request& requ
     return edits->isEmpty() ? nullptr : edits;
 }
 
+/// Leaves the clusters out.
 Result<models::replay::Order> orderOf(const Request& request) {
     models::replay::Order order;
-    auto source = configOf(request.servers, request.propertiesFile, u"-b"_qs);
-    if (!source)
-        return std::unexpected(source.error());
     order.edits = TRY(editsOf(request));
-    if (!request.registry.empty()) {
-        const QString url = QString::fromStdString(request.registry);
-        if (const QString why = registry::problemOfUrl(url); !why.isEmpty())
-            return fail(ErrorCode::Invalid, u"--registry"_qs, why);
-        source->set(u"schema.registry.url"_qs, url);
-    }
-    addLocalRegistry(*source);
-    order.source = *source;
-    if (request.toOriginal && !(request.targetServers.empty() && request.targetTopic.empty() &&
-                                request.targetPropertiesFile.empty() && !request.keepPartition))
+    if (request.toOriginal && (!request.target.isEmpty() || !request.targetTopic.empty() || request.keepPartition))
         return fail(ErrorCode::Invalid, u"--to-original"_qs,
-                    u"each message has its own destination: omit --to, --to-topic, --to-config and --partition"_qs);
+                    u"each message has its own destination: omit --to, --to-cluster, --to-topic, --to-config and "
+                    "--partition"_qs);
     if (!request.toOriginal && request.targetTopic.empty())
         return fail(ErrorCode::Invalid, u"--to-topic"_qs,
                     u"specify the topic to write to, or send dead letters back with --to-original"_qs);
-    const bool same = request.targetServers.empty() && request.targetPropertiesFile.empty();
-    auto target = TRY(same ? source : configOf(request.targetServers, request.targetPropertiesFile, u"--to"_qs));
-    addLocalRegistry(target);
-    order.target = target;
     order.sourceTopic = QString::fromStdString(request.topic);
     order.targetTopic = QString::fromStdString(request.targetTopic);
     order.placement = request.keepPartition ? models::replay::Placement::Keep : models::replay::Placement::ByKey;
@@ -142,17 +87,6 @@ Result<models::replay::Order> orderOf(const Request& request) {
     return order;
 }
 
-/// Who the target is, whatever it was called.
-connections::ClusterIdentity identityOf(client::ClusterHandle& handle, const client::ClientConfig& target) {
-    connections::ClusterIdentity cluster{{}, target.servers(), target.properties.value(client::kRouteSetting)};
-    if (const auto described = handle.describeCluster().result()) {
-        cluster.id = described->clusterId;
-        for (const auto& node : described->nodes)
-            cluster.servers.append(u"%1:%2"_qs.arg(node.host).arg(node.port));
-    }
-    return cluster;
-}
-
 QString progressLine(const models::replay::Progress& progress) {
     using Phase = models::replay::Progress::Phase;
     QString line = u"%1 arrived, %2, %3, %4 of the range"_qs.arg(format::count(progress.tally.sent), format::bytes(progress.tally.bytes), format::rate(progress.perSecond),
@@ -165,18 +99,18 @@ QString progressLine(const models::replay::Progress& progress) {
 }
 
 void printPlan(const models::operations::Plan& plan) {
-    printToStderr(plan.title);
+    printLines(plan.title);
     for (const auto& line : plan.lines)
-        printToStderr(line.before.isEmpty()  ? u"  %1: %2"_qs.arg(line.what, line.after)
-                      : line.after.isEmpty() ? u"  %1: %2 is removed"_qs.arg(line.what, line.before)
-                                             : u"  %1: %2 -> %3"_qs.arg(line.what, line.before, line.after));
+        printLines(line.before.isEmpty()  ? u"  %1: %2"_qs.arg(line.what, line.after)
+                   : line.after.isEmpty() ? u"  %1: %2 is removed"_qs.arg(line.what, line.before)
+                                          : u"  %1: %2 -> %3"_qs.arg(line.what, line.before, line.after));
     for (const auto& text : plan.consequences)
-        printToStderr(u"  "_qs + text);
+        printLines(u"  "_qs + text);
     for (const auto& text : plan.warnings)
-        printToStderr(u"  Warning: "_qs + text);
+        printLines(u"  Warning: "_qs + text);
 }
 
-/// Asks on the terminal; true where nobody sits at one.
+/// Asks on the terminal if the plan has warnings. Without a terminal, the answer is yes.
 bool agreed(const Request& request, const models::operations::Plan& plan) {
     if (request.yes || plan.warnings.isEmpty() || ::isatty(STDIN_FILENO) == 0)
         return true;
@@ -185,172 +119,138 @@ bool agreed(const Request& request, const models::operations::Plan& plan) {
     return std::fgets(answer, sizeof answer, stdin) != nullptr && (answer[0] == 'y' || answer[0] == 'Y');
 }
 
-/// One replay from plan to report; quits the event loop with its exit code.
-class Session : public QObject {
+/// Prints a line every two seconds while it exists. Planning can take long, too: it may have to read a large file, or
+/// check the timestamps of a large topic.
+class ProgressLines {
 public:
-    Session(const Request& request, std::shared_ptr<store::Database> database) : m_request(request), m_database(std::move(database)), m_audit(m_database), m_connections(m_database) {}
+    enum class Stage { Planning, Sending };
 
-    void start() {
-        watchSignals();
-        connect(&m_connections, &connections::ConnectionStore::changed, this, [this] { plan(); }, Qt::SingleShotConnection);
-        connect(&m_connections, &connections::ConnectionStore::failed, this, [](const Error& error) { QCoreApplication::exit(failed(error)); });
-        m_connections.load();
+    ProgressLines(const Request& request, models::replay::ReplayControl& control, Stage stage) {
+        if (request.quiet)
+            return;
+        m_thread = std::thread([&control, stage, ended = m_over.get_future()] {
+            while (ended.wait_for(std::chrono::seconds(2)) == std::future_status::timeout) {
+                const auto progress = control.progress();
+                if (stage == Stage::Sending)
+                    printLines(progressLine(progress));
+                else if (!progress.waitingFor.isEmpty())
+                    printLines(progress.waitingFor);
+            }
+        });
+    }
+    ~ProgressLines() {
+        m_over.set_value();
+        if (m_thread.joinable())
+            m_thread.join();
     }
 
 private:
-    void plan() {
-        auto order = orderOf(m_request);
-        if (!order) {
-            QCoreApplication::exit(failed(order.error()));
-            return;
+    std::promise<void> m_over;
+    std::thread m_thread;
+};
+
+int printReport(const models::replay::Report& report) {
+    for (const auto& note : report.notes)
+        printLines(note);
+    const double seconds = static_cast<double>(std::max<qint64>(1, report.elapsedMs)) / 1000;
+    printLines(u"%1 arrived, %2; %3 in this run, in %4 (%5)"_qs.arg(
+        report.tally.sent == 1 ? u"1 message"_qs : u"%1 messages"_qs.arg(format::count(report.tally.sent)),
+        format::bytes(report.tally.bytes), format::count(report.sentNow), format::duration(report.elapsedMs),
+        format::rate(static_cast<double>(report.sentNow) / seconds)));
+    printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived once"_qs
+               : report.tally.repeatedMax > 0
+                   ? u"none is missing; up to %1 may have arrived twice"_qs.arg(format::count(report.tally.repeatedMax))
+                   : u"none is missing, none was sent twice"_qs);
+    if (!report.finished)
+        printLines(u"stopped; run the same command to continue"_qs);
+    return report.finished ? kOk : kInterrupted;
+}
+
+/// One replay, from its plan to its report.
+class Replay {
+public:
+    explicit Replay(Request request)
+        : m_request(std::move(request))
+        , m_workbench(common::commandLineOptions()) {}
+
+    /// Returns the exit code, or the error that ended it before anything was sent.
+    Result<int> run() {
+        auto order = TRY(orderOf(m_request));
+        m_source = TRY(common::openCluster(m_workbench, m_request.source));
+        m_target = m_source;
+        if (!m_request.target.isEmpty())
+            m_target = TRY(common::openCluster(m_workbench, m_request.target));
+        order.source = m_source->info().config;
+        order.target = m_target->info().config;
+        // The target keeps its back ends alive, so the pointer need not own the database.
+        const std::shared_ptr<store::Database> database(m_target, TRY(m_target->backend<store::Database>()));
+        m_context = std::make_shared<models::replay::ReplayContext>(database);
+
+        const auto pipeline = TRY(m_target->pipeline());
+        const auto plan = TRY([&] {
+            const ProgressLines lines(m_request, m_context->control, ProgressLines::Stage::Planning);
+            return pipeline.plan(models::replay::ReplayMessages{
+                order, m_context, m_request.file.empty() ? m_source->info() : operations::ClusterInfo()});
+        }());
+        if (const auto& prepared = m_context->prepared; prepared && prepared->done()) {
+            printLines(u"%1 is done: %2 %3 arrived, and nothing is sent again"_qs.arg(
+                prepared->order.id, format::count(prepared->earlier->tally.sent),
+                prepared->earlier->tally.sent == 1 ? u"message"_qs : u"messages"_qs));
+            return kOk;
         }
-        auto handle = client::ClusterHandle::open(order->target);
-        if (!handle) {
-            QCoreApplication::exit(failed(handle.error()));
-            return;
-        }
-        const bool anyLocked =
-            std::ranges::any_of(m_connections.profiles(), [](const auto& each) { return each.opensReadOnly(); });
-        const auto* profile =
-            anyLocked ? connections::lockOn(m_connections.profiles(), identityOf(**handle, order->target)) : nullptr;
-        const bool unlocked = profile != nullptr && !m_request.unlock.empty() &&
-                              profile->name == QString::fromStdString(m_request.unlock);
-        changes::Target target;
-        target.key = profile != nullptr ? profile->id : order->target.bootstrapServers;
-        target.name = profile != nullptr ? profile->name : order->target.bootstrapServers;
-        target.production = profile != nullptr && profile->production;
-        target.bootstrapServers = order->target.bootstrapServers;
-        target.readOnly = [refuse = profile != nullptr && !unlocked] { return refuse; };
-        target.operations = [operations = changes::operationsOver(*handle)] { return operations; };
-        m_changes = std::make_unique<changes::ChangeService>(target, &m_audit);
-        m_replayContext = std::make_shared<models::replay::ReplayContext>(m_database);
-        startProgressLines();
-        m_changes->plan(models::replay::ReplayMessages{*order, m_replayContext}, this,
-                        [this, profile, unlocked](Result<models::operations::Plan> plan) {
-                            if (!plan) {
-                                QCoreApplication::exit(failed(plan.error()));
-                                return;
-                            }
-                            if (const auto& prepared = m_replayContext->prepared; prepared && prepared->done()) {
-                                printToStderr(u"%1 is done: %2 %3 arrived, and nothing is sent again"_qs.arg(
-                                    prepared->order.id, format::count(prepared->earlier->tally.sent),
-                                    prepared->earlier->tally.sent == 1 ? u"message"_qs : u"messages"_qs));
-                                QCoreApplication::exit(kOk);
-                                return;
-                            }
-                            printPlan(*plan);
-                            if (m_request.planOnly) {
-                                QCoreApplication::exit(kOk);
-                                return;
-                            }
-                            if (profile != nullptr && !unlocked)
-                                printToStderr(
-                                    u"'%1' is marked %2; to write to it anyway, add --unlock with its name"_qs.arg(
-                                        profile->name, profile->production ? u"production"_qs : u"read-only"_qs));
-                            else if (!agreed(m_request, *plan)) {
-                                QCoreApplication::exit(kRefused); // nothing was sent
-                                return;
-                            }
-                            apply(*plan);
-                        });
+        printPlan(plan);
+        if (m_request.planOnly)
+            return kOk;
+        const QString unlock = QString::fromStdString(m_request.unlock);
+        TRY(common::refuseIfLocked(*m_target, pipeline, plan, unlock));
+        if (!agreed(m_request, plan))
+            return kRefused;
+        return send(plan, unlock);
     }
 
-    /// A plan takes long when it has to read a large file or check the timestamps of a large topic.
-    void startProgressLines() {
-        if (m_request.quiet)
-            return;
-        auto* timer = new QTimer(this);
-        connect(timer, &QTimer::timeout, this, [this] {
-            const auto progress = m_replayContext->control.progress();
-            if (m_applying)
-                printToStderr(progressLine(progress));
-            else if (!progress.waitingFor.isEmpty())
-                printToStderr(progress.waitingFor);
-        });
-        timer->start(2000);
-    }
-
-    void apply(const models::operations::Plan& plan) {
-        m_applying = true;
-        m_changes->apply(plan, this, [this](Result<changes::Applied> applied) {
-            if (!applied) {
-                const auto code = failed(applied.error());
-                if (const QString id = m_replayContext->control.progress().replayId; !id.isEmpty() && code == kFailure)
-                    printToStderr(u"nothing is lost: run the same command to continue"_qs);
-                QCoreApplication::exit(code);
-                return;
-            }
-            report(*m_replayContext->report);
-        });
-    }
-
-    void report(const models::replay::Report& report) {
-        for (const auto& note : report.notes)
-            printToStderr(note);
-        const double seconds = static_cast<double>(std::max<qint64>(1, report.elapsedMs)) / 1000;
-        printToStderr(u"%1 arrived, %2; %3 in this run, in %4 (%5)"_qs.arg(
-            report.tally.sent == 1 ? u"1 message"_qs : u"%1 messages"_qs.arg(format::count(report.tally.sent)),
-            format::bytes(report.tally.bytes), format::count(report.sentNow), format::duration(report.elapsedMs),
-            format::rate(static_cast<double>(report.sentNow) / seconds)));
-        printToStderr(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived once"_qs
-                      : report.tally.repeatedMax > 0 ? u"none is missing; up to %1 may have arrived twice"_qs.arg(
-                                                           format::count(report.tally.repeatedMax))
-                                                     : u"none is missing, none was sent twice"_qs);
-        if (!report.finished)
-            printToStderr(u"stopped; run the same command to continue"_qs);
-        QCoreApplication::exit(report.finished ? kOk : kInterrupted);
-    }
-
-    /// The first signal stops after the portion at work; the second ends the program as it is, which loses nothing either.
-    void watchSignals() {
-        sigset_t set;
-        ::sigemptyset(&set);
-        for (const int signal : {SIGINT, SIGTERM, SIGHUP})
-            ::sigaddset(&set, signal);
-        const int descriptor = ::signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
-        auto* notifier = new QSocketNotifier(descriptor, QSocketNotifier::Read, this);
-        connect(notifier, &QSocketNotifier::activated, this, [this, descriptor] {
-            signalfd_siginfo info{};
-            if (::read(descriptor, &info, sizeof info) != sizeof info)
-                return;
-            if (m_interrupted || !m_applying)
-                std::_Exit(kInterrupted);
-            m_interrupted = true;
-            printToStderr(u"stopping after the current batch"_qs);
-            m_replayContext->control.stop();
-        });
+private:
+    int send(const operations::Plan& plan, const QString& unlock) {
+        const auto applied = [&] {
+            // A second signal ends the program at once, which loses nothing either.
+            const common::InterruptScope interrupts([this] {
+                printLines(u"stopping after the current batch"_qs);
+                m_context->control.stop();
+            });
+            const ProgressLines lines(m_request, m_context->control, ProgressLines::Stage::Sending);
+            return common::unlockAndApply(*m_target, plan, unlock);
+        }();
+        if (applied)
+            return printReport(*m_context->report);
+        const int code = failed(applied.error());
+        if (!m_context->control.progress().replayId.isEmpty() && code == kFailure)
+            printLines(u"nothing is lost: run the same command to continue"_qs);
+        return code;
     }
 
     const Request m_request;
-    std::shared_ptr<store::Database> m_database;
-    audit::AuditLog m_audit;
-    connections::ConnectionStore m_connections;
-    std::shared_ptr<models::replay::ReplayContext> m_replayContext;
-    std::unique_ptr<changes::ChangeService> m_changes;
-    bool m_applying = false;
-    bool m_interrupted = false;
+    workbench::Workbench m_workbench;
+    std::shared_ptr<workbench::Cluster> m_source;
+    std::shared_ptr<workbench::Cluster> m_target;
+    std::shared_ptr<models::replay::ReplayContext> m_context;
 };
 
 } // namespace
 
-int run(const Request& request) {
-    // Before any thread is made, so that all of them leave these signals to the notifier.
-    sigset_t set;
-    ::sigemptyset(&set);
-    for (const int signal : {SIGINT, SIGTERM, SIGHUP})
-        ::sigaddset(&set, signal);
-    ::pthread_sigmask(SIG_BLOCK, &set, nullptr);
-    int code = kFailure;
-    {
-        auto database = store::Database::open(store::databasePath());
-        if (!database)
-            return failed(database.error());
-        Session session(request, *database);
-        session.start();
-        code = QCoreApplication::exec();
+int run(Request request) {
+    if (request.file == "-") {
+        const auto input = keepStandardInput();
+        if (!input.problem.isEmpty()) {
+            printLines(u"cannot store standard input: "_qs + input.problem);
+            return kFailure;
+        }
+        request.file = input.path.toStdString();
+        request.topic = "standard input";
     }
-    // What was done is on the disk. Connections would take another second to say goodbye, and who is killed then would
-    // not know that all had arrived.
+    Replay replay(std::move(request));
+    const auto ended = replay.run();
+    const int code = ended ? *ended : failed(ended.error());
+    // Everything is on disk by now. Closing the connections would take another second, and a caller that killed the
+    // program during that second would not learn that all messages had arrived.
     std::fflush(nullptr);
     std::_Exit(code);
 }

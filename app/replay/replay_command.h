@@ -1,6 +1,8 @@
 #pragma once
 // `samsa replay` and `samsa import`: copies a range of messages, or those of a file, with its plan first and its
-// progress on standard error; run again after a crash it goes on where it was.
+// progress on standard error. After a crash, the same command resumes where it stopped.
+
+#include "models/workbench/workbench.h"
 
 #include <string>
 #include <tuple>
@@ -8,13 +10,11 @@
 
 namespace app::replay {
 
-/// kRefused: the plan says that it cannot work, or the connection is marked production. kInterrupted: stopped by a signal, can be gone on with.
-enum ExitCode { kOk = 0, kFailure = 1, kUsage = 2, kRefused = 3, kInterrupted = 130 };
-
 /// What the command line said.
 struct Request {
-    std::string servers, topic, propertiesFile;
-    std::string targetServers, targetTopic, targetPropertiesFile;
+    models::workbench::ClusterAddress source;
+    models::workbench::ClusterAddress target; ///< Empty if it is the source.
+    std::string topic, targetTopic;
     bool keepPartition = false;
     std::string from, until; ///< offsets or times
     long long rate = 0;
@@ -23,7 +23,7 @@ struct Request {
     bool planOnly = false;
     bool yes = false;
     bool quiet = false;
-    std::string file; ///< not empty: its messages go to `targetTopic` of `servers`
+    std::string file; ///< The file to import into `targetTopic` of `source`; "-" is standard input.
     std::string keyField;
     bool valuesOnly = false; ///< of the file
     bool lines = false;      ///< of the file
@@ -31,9 +31,11 @@ struct Request {
     std::vector<std::string> set, remove;                                   ///< "value.amount=12.5", "headers.source"
     std::vector<std::tuple<std::string, std::string, std::string>> replace; ///< place, text, what it becomes
     bool toOriginal = false;
-    std::string registry, schema, keySchema, message; ///< of keys and values that are changed
+    std::string schema, keySchema, message; ///< of keys and values that are changed
 };
 
-int run(const Request& request);
+/// Returns kRefused if nothing was sent because of the plan, the lock or the user, and kInterrupted if a signal stopped
+/// a replay that can be resumed.
+int run(Request request);
 
 } // namespace app::replay

@@ -1,23 +1,22 @@
 #include "app/search/search_command.h"
 
+#include "app/common/exit_code.h"
+#include "app/common/interrupts.h"
+#include "app/common/open_cluster.h"
+#include "app/common/terminal.h"
 #include "models/base/format.h"
 #include "models/client/cluster_handle.h"
-#include "models/client/properties_file.h"
-#include "models/client/tls_warning.h"
-#include "models/localcluster/local_cluster_service.h"
 #include "models/messages/json_lines.h"
 #include "models/registry/registry.h"
 #include "models/search/search_run.h"
 #include "models/serdes/decode.h"
 
 #include <cerrno>
-#include <condition_variable>
-#include <csignal>
 #include <cstdio>
 #include <cstring>
+#include <future>
 #include <mutex>
 #include <poll.h>
-#include <pthread.h>
 #include <thread>
 #include <unistd.h>
 
@@ -25,6 +24,7 @@ namespace app::search {
 namespace {
 
 using namespace models;
+using common::printToStderr;
 using models::search::SearchEnd;
 using models::search::SearchProgress;
 using models::search::SearchRun;
@@ -33,12 +33,6 @@ using namespace std::chrono_literals;
 
 constexpr std::size_t kWriteBytes = 64 << 10;
 constexpr auto kWriteWait = 20ms; ///< a match is not kept back for longer
-
-/// To standard error, safe for a terminal whatever a broker says.
-void printToStderr(const QString& line) {
-    const QByteArray utf8 = (QStringLiteral("samsa: ") + serdes::safeText(line) + u'\n').toUtf8();
-    std::fwrite(utf8.constData(), 1, static_cast<std::size_t>(utf8.size()), stderr);
-}
 
 /// Gathers lines of all workers and writes them in large pieces, the first ones at once.
 class Printer : public models::search::MatchSink {
@@ -72,8 +66,8 @@ public:
     }
     void problem(const wire::ScanProblem& problem) override {
         const std::lock_guard lock(m_mutex);
-        ++m_problems;
-        if (m_problems > 20)
+        ++(models::search::isOpenTransaction(problem) ? m_heldBack : m_problems);
+        if (m_problems + m_heldBack > 20)
             return;
         QString where;
         if (problem.from >= 0)
@@ -96,6 +90,8 @@ public:
     /// errno of what standard output refused: matches are lost then; 0 = nothing.
     [[nodiscard]] int failure() const { return m_failure; }
     [[nodiscard]] int problems() const { return m_problems; }
+    /// The number of partitions in which the search ended at an open transaction.
+    [[nodiscard]] int heldBack() const { return m_heldBack; }
     /// The matches that were printed without their decoded key or value.
     [[nodiscard]] const serdes::Unread& undecoded() const { return m_undecoded; }
     std::function<void()> onClosed;
@@ -132,6 +128,7 @@ private:
     std::atomic<bool> m_closed{false};
     std::atomic<int> m_failure{0};
     std::atomic<int> m_problems{0};
+    std::atomic<int> m_heldBack{0};
 };
 
 QString progressLine(const SearchProgress& progress) {
@@ -146,33 +143,9 @@ QString progressLine(const SearchProgress& progress) {
     return line;
 }
 
-Result<client::ClientConfig> configOf(const Request& request) {
-    client::ClientConfig config;
-    if (!request.propertiesFile.empty()) {
-        auto read = TRY(client::readPropertiesFile(QString::fromStdString(request.propertiesFile)));
-        config = std::move(read);
-        if (const auto warning = client::tlsWarning(config, QString::fromStdString(request.propertiesFile)))
-            printToStderr(*warning);
-    }
-    if (!request.servers.empty())
-        config.bootstrapServers = QString::fromStdString(request.servers);
-    if (config.servers().isEmpty())
-        return fail(ErrorCode::Invalid, QStringLiteral("-b"), QStringLiteral("specify a broker with -b HOST:PORT"));
-    return config;
-}
-
 /// What is not JSON is read by these.
-Result<models::search::Decoders> decodersOf(const Request& request, const QString& topic, client::ClientConfig config) {
-    if (!request.registry.empty()) {
-        const QString url = QString::fromStdString(request.registry);
-        if (const QString why = registry::problemOfUrl(url); !why.isEmpty())
-            return fail(ErrorCode::Invalid, QStringLiteral("--registry"), why);
-        config.set(QStringLiteral("schema.registry.url"), url);
-    } else if (!config.properties.contains(QStringLiteral("schema.registry.url"))) {
-        // A local cluster's registry is found automatically.
-        for (const auto& [name, value] : localcluster::registrySettingsAt(config.servers()))
-            config.set(name, value);
-    }
+Result<models::search::Decoders> decodersOf(const Request& request, const QString& topic,
+                                            const client::ClientConfig& config) {
     serdes::Choice key, value;
     key.schemaFile = QString::fromStdString(request.keySchema);
     value.schemaFile = QString::fromStdString(request.schema);
@@ -226,7 +199,7 @@ struct Totals {
     qint64 matched = 0, bytes = 0;
     int searched = 0;
     bool over = false;                                  ///< the other topics are not searched
-    std::optional<Result<client::ClientConfig>> config; ///< read for the first topic
+    std::shared_ptr<workbench::Cluster> cluster;        ///< Opened for the first topic.
 };
 
 int outputRefused(const Printer& printer) {
@@ -235,7 +208,7 @@ int outputRefused(const Printer& printer) {
     return kFailure;
 }
 
-int searchTopic(const Request& request, const QString& topic, Totals& totals) {
+int searchTopic(workbench::Workbench& workbench, const Request& request, const QString& topic, Totals& totals) {
     totals.over = true;
     using models::search::Pattern;
     using models::search::PatternKind;
@@ -244,16 +217,18 @@ int searchTopic(const Request& request, const QString& topic, Totals& totals) {
     auto pattern = Pattern::make(kind, text);
     if (!pattern)
         return wrongPattern(text, pattern.error());
-    if (!totals.config)
-        totals.config = configOf(request);
-    const auto& config = *totals.config;
-    if (!config)
-        return failed(config.error());
-    const auto decoders = decodersOf(request, topic, *config);
+    if (!totals.cluster) {
+        const auto opened = common::openCluster(workbench, request.cluster);
+        if (!opened)
+            return failed(opened.error());
+        totals.cluster = *opened;
+    }
+    const client::ClientConfig config = totals.cluster->info().config;
+    const auto decoders = decodersOf(request, topic, config);
     if (!decoders)
         return failed(decoders.error());
     pattern->setDecoders(*decoders);
-    auto scan = wire::TopicScan::open(*config);
+    auto scan = wire::TopicScan::open(config);
     if (!scan)
         return failed(scan.error());
     if ((*scan)->route() == wire::TopicScan::Route::Librdkafka && !request.quiet)
@@ -263,40 +238,30 @@ int searchTopic(const Request& request, const QString& topic, Totals& totals) {
     options.times.fromMs = request.fromMs;
     options.times.untilMs = request.untilMs;
     options.partitions = QSet<int>(request.partitions.begin(), request.partitions.end());
-    options.scan.readCommitted = request.committed || config->properties.value(QStringLiteral("isolation.level")) == QLatin1String("read_committed");
+    options.scan.readCommitted = request.committed || config.properties.value(QStringLiteral("isolation.level")) ==
+                                                          QLatin1String("read_committed");
     options.scan.checkCrc = request.checkCrc;
     options.scan.bytesMax =
         request.bytesMax == 0 ? 0 : std::max<qint64>(1, static_cast<qint64>(request.bytesMax) - totals.bytes);
     options.scan.bytesPerSecond = static_cast<qint64>(request.bytesPerSecond);
     options.matchesMax = request.limit == 0 ? 0 : request.limit - totals.matched;
 
-    // Signals go to the thread below alone, before any other thread is made.
-    sigset_t signalSet;
-    ::sigemptyset(&signalSet);
-    ::sigaddset(&signalSet, SIGINT);
-    ::sigaddset(&signalSet, SIGTERM);
-    ::sigaddset(&signalSet, SIGHUP);
-    ::sigaddset(&signalSet, SIGUSR1); // ours: the search is over
-    ::pthread_sigmask(SIG_BLOCK, &signalSet, nullptr);
-    ::signal(SIGPIPE, SIG_IGN);
-
     const auto route = (*scan)->route();
     Printer printer(topic.toStdString(), request.count, request.decode ? *decoders : models::search::Decoders());
     SearchRun search(std::move(*scan), std::move(*pattern), printer);
     printer.onClosed = [&] { search.stop(); };
     std::atomic<bool> interrupted{false};
-    std::atomic<bool> over{false};
-    std::thread watcher([&] {
-        // Waits for a signal, writes what is kept back, and says how far it is.
+    std::promise<void> over;
+    const common::InterruptScope interrupts([&] {
+        interrupted = true;
+        search.stop();
+    });
+    std::thread reporter([&, ended = over.get_future()] {
+        // This thread writes the matches that were kept back, and reports the progress.
         const bool terminal = ::isatty(STDERR_FILENO) != 0;
         auto nextLine = Clock::now() + (terminal ? 300ms : 2000ms);
         bool lineOpen = false;
-        while (!over) {
-            const timespec wait{0, 25'000'000};
-            if (::sigtimedwait(&signalSet, nullptr, &wait) > 0 && !over) {
-                interrupted = true;
-                search.stop();
-            }
+        while (ended.wait_for(25ms) == std::future_status::timeout) {
             printer.tick();
             if (request.quiet || Clock::now() < nextLine)
                 continue;
@@ -309,9 +274,8 @@ int searchTopic(const Request& request, const QString& topic, Totals& totals) {
             std::fputs("\r\033[K", stderr);
     });
     const auto end = search.run(topic, options);
-    over = true;
-    ::pthread_kill(watcher.native_handle(), SIGUSR1);
-    watcher.join();
+    over.set_value();
+    reporter.join();
     printer.tick();
     if (route == wire::TopicScan::Route::Librdkafka)
         (void)client::waitForDestroyed(2s);
@@ -341,6 +305,13 @@ int searchTopic(const Request& request, const QString& topic, Totals& totals) {
         why = interrupted ? QStringLiteral("interrupted") : QStringLiteral("stopped: standard output was closed");
         code = interrupted ? kInterrupted : kOk;
         break;
+    }
+    if (printer.heldBack() > 0 && code == kOk) {
+        why = QStringLiteral("incomplete: stopped at an open transaction in %1")
+                  .arg(many(printer.heldBack(), "partition", "partitions"));
+        if (printer.problems() > 0)
+            why += QStringLiteral(", and %1 could not be read").arg(many(printer.problems(), "part", "parts"));
+        code = kIncomplete;
     }
     if (printer.problems() > 0 && code == kOk) {
         why += QStringLiteral(", incomplete: %1 could not be read").arg(many(printer.problems(), "part", "parts"));
@@ -372,10 +343,12 @@ int run(const Request& request) {
     for (const auto& topic : request.topics)
         topics.append(QString::fromStdString(topic));
     topics.removeDuplicates();
+    workbench::Workbench workbench(common::commandLineOptions());
     Totals totals;
     int code = kOk;
     for (const auto& topic : std::as_const(topics)) {
-        if (const int one = searchTopic(request, topic, totals); code == kOk || (one != kOk && one != kIncomplete))
+        if (const int one = searchTopic(workbench, request, topic, totals);
+            code == kOk || (one != kOk && one != kIncomplete))
             code = one;
         if (totals.over)
             break;

@@ -1,24 +1,21 @@
 #pragma once
 // `samsa search`: matches on standard output, progress on standard error.
 
+#include "models/workbench/workbench.h"
+
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace app::search {
 
-/// kIncomplete: partitions, batches or a budget kept some messages from being looked at; what was found is printed all the same.
-enum ExitCode { kOk = 0, kFailure = 1, kUsage = 2, kIncomplete = 3, kInterrupted = 130 };
-
 /// What the command line said.
 struct Request {
-    std::string servers;
+    models::workbench::ClusterAddress cluster;
     std::vector<std::string> topics;
-    std::string propertiesFile;
     std::optional<std::string> text, regex, where; ///< one of them
     std::vector<int> partitions;
     std::optional<long long> fromMs, untilMs;
-    std::string registry;          ///< address of a schema registry; empty: as propertiesFile says
     std::string schema, keySchema; ///< files
     std::string message;           ///< Protobuf's type in `schema`
     bool decode = false;           ///< print what keys and values say, beside their bytes
@@ -31,6 +28,7 @@ struct Request {
     bool quiet = false;
 };
 
+/// Returns kIncomplete if some messages were not looked at. The matches that were found are printed all the same.
 int run(const Request& request);
 
 } // namespace app::search

@@ -1,7 +1,6 @@
 #include "app/watch/options.h"
 
 #include "models/base/moment.h"
-#include "models/client/properties_file.h"
 #include "models/wire/health_probe.h"
 
 #include <QFile>
@@ -127,21 +126,21 @@ Result<std::optional<Webhook>> webhookOf(const Options& options) {
 
 Result<Settings> settingsOf(const Options& options) {
     Settings settings;
-    if (!options.propertiesFile.empty())
-        settings.client = TRY(client::readPropertiesFile(QString::fromStdString(options.propertiesFile)));
-    if (!options.servers.empty())
-        settings.client.bootstrapServers = QString::fromStdString(options.servers);
-    if (settings.client.servers().isEmpty() && !options.testWebhook)
-        return badOption("-b", u"specify a broker with -b HOST:PORT"_s);
-    settings.name =
-        options.name.empty() ? settings.client.servers().value(0, u"Kafka"_s) : QString::fromStdString(options.name);
     settings.webhook = TRY(webhookOf(options));
-    settings.rules = TRY(chosenRules(options, wire::usesTls(settings.client)));
     if (options.state) {
         settings.stateIntervalMs = parseDuration(QString::fromStdString(options.stateInterval)).value_or(0);
         if (settings.stateIntervalMs < 1000 || settings.stateIntervalMs > 86'400'000)
             return badOption("--state-interval", u"expected a duration from 1s to 1d"_s);
     }
+    return settings;
+}
+
+Result<void> chooseRules(Settings& settings, const Options& options, const operations::ClusterInfo& cluster) {
+    settings.client = cluster.config;
+    settings.name = QString::fromStdString(options.name);
+    if (settings.name.isEmpty())
+        settings.name = options.cluster.name.isEmpty() ? settings.client.servers().value(0, u"Kafka"_s) : cluster.name;
+    settings.rules = TRY(chosenRules(options, wire::usesTls(settings.client)));
 
     const auto setLimit = [](Rule& rule, const QString& text) -> Result<void> {
         rule = TRY(withThreshold(rule, text));
@@ -159,7 +158,7 @@ Result<Settings> settingsOf(const Options& options) {
     TRY(applyToRules("--for", options.once ? std::vector<std::string>{"0"} : options.durations, settings.rules,
                      setDuration));
     TRY(applyToRules("--silence", options.silences, settings.rules, setSilence));
-    return settings;
+    return {};
 }
 
 } // namespace app::watch

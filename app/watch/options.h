@@ -2,7 +2,7 @@
 // The options of `samsa watch`, as typed and as checked.
 
 #include "models/alerts/webhook_sender.h"
-#include "models/client/client_config.h"
+#include "models/workbench/workbench.h"
 
 #include <string>
 #include <vector>
@@ -10,8 +10,7 @@
 namespace app::watch {
 
 struct Options {
-    std::string servers;
-    std::string propertiesFile;
+    models::workbench::ClusterAddress cluster;
     std::string name;
     std::vector<std::string> only;
     std::vector<std::string> lags;      ///< GROUP=LIMIT
@@ -39,7 +38,11 @@ struct Settings {
     qint64 stateIntervalMs = 0; ///< 0 = the state is not printed
 };
 
-/// Reads the files that the options name, and takes SAMSA_WEBHOOK_URL and SAMSA_WEBHOOK_HEADERS out of the environment.
+/// Checks the options that do not depend on the cluster. It takes SAMSA_WEBHOOK_URL and SAMSA_WEBHOOK_HEADERS out of
+/// the environment, so call it before opening the cluster, which may start other programs.
 models::Result<Settings> settingsOf(const Options& options);
+/// Fills in the name, the client and the rules.
+models::Result<void> chooseRules(Settings& settings, const Options& options,
+                                 const models::operations::ClusterInfo& cluster);
 
 } // namespace app::watch

@@ -1,9 +1,11 @@
 #include "app/watch/watch_command.h"
 
-#include "app/desktop/quit_signals.h"
+#include "app/common/exit_code.h"
+#include "app/common/open_cluster.h"
+#include "app/common/quit_signals.h"
+#include "app/common/terminal.h"
 #include "models/alerts/monitor.h"
 #include "models/alerts/state_report.h"
-#include "models/client/tls_warning.h"
 #include "models/session/cluster_session.h"
 
 #include <QDateTime>
@@ -24,14 +26,10 @@ constexpr std::chrono::seconds kFirstReadingTimeout{20};
 constexpr std::chrono::seconds kFirstVerdictTimeout{80};
 constexpr std::chrono::seconds kDrainTimeout{5};
 
-void complain(const QString& text) {
-    std::fprintf(stderr, "samsa watch: %s\n", qUtf8Printable(text));
-}
-
 bool printJson(const QJsonObject& json) {
     if (std::puts(QJsonDocument(json).toJson(QJsonDocument::Compact).constData()) >= 0 && std::fflush(stdout) == 0)
         return true;
-    complain(u"cannot write to standard output"_s);
+    common::printToStderr(u"cannot write to standard output"_s);
     return false;
 }
 
@@ -49,7 +47,7 @@ bool printState(const Monitor& monitor) {
 
 void reportFailure(const QString& id, Delivery delivery, const QString& error) {
     if (delivery != Delivery::Sent)
-        complain(u"webhook: %1; %2 event %3"_s.arg(
+        common::printToStderr(u"webhook: %1; %2 event %3"_s.arg(
             error, delivery == Delivery::Retrying ? u"will retry"_s : u"gave up on"_s, id));
 }
 
@@ -64,26 +62,26 @@ void drain(WebhookSender& sender) {
     if (sender.queuedCount() > 0)
         loop.exec();
     if (sender.queuedCount() > 0)
-        complain(u"webhook: events left undelivered: %1"_s.arg(sender.queuedCount()));
+        common::printToStderr(u"webhook: events left undelivered: %1"_s.arg(sender.queuedCount()));
 }
 
-ExitCode testWebhook(const Settings& settings) {
+int testWebhook(const Settings& settings) {
     QEventLoop loop;
     WebhookSender sender;
     QObject::connect(&sender, &WebhookSender::attempted, &loop,
                      [&loop](const QString&, Delivery, const QString& error) {
                          if (!error.isEmpty())
-                             complain(u"webhook: "_s + error);
+                             common::printToStderr(u"webhook: "_s + error);
                          loop.exit(error.isEmpty() ? 0 : 1);
                      });
     const auto event = testEvent(settings.name);
     sender.setRetryDelaysMs({});
     sender.setWebhook(settings.webhook);
     sender.send(event);
-    return loop.exec() == 0 && printEvent(event) ? ExitCode::Ok : ExitCode::Failure;
+    return loop.exec() == 0 && printEvent(event) ? kOk : kFailure;
 }
 
-ExitCode checkOnce(Monitor& monitor, const Options& options) {
+int checkOnce(Monitor& monitor, const Options& options) {
     const auto& session = monitor.clusterSession();
     const QDeadlineTimer firstReadings(kFirstReadingTimeout);
     const QDeadlineTimer firstVerdicts(kFirstVerdictTimeout);
@@ -102,27 +100,27 @@ ExitCode checkOnce(Monitor& monitor, const Options& options) {
     // Like certificates without TLS, a quorum that the cluster does not describe is checked only on request.
     if (const auto& brokers = session.brokers(); options.only.empty() && brokers && !brokers->pending &&
                                                  brokers->quorum.state == session::QuorumState::NotVisible) {
-        complain(u"the quorum is not checked because %1"_s.arg(brokers->quorum.reason));
+        common::printToStderr(u"the quorum is not checked because %1"_s.arg(brokers->quorum.reason));
         monitor.removeRule(nameOf(Kind::Quorum));
     }
     for (const auto& watched : monitor.rules()) {
         for (const auto& match : watched.matches)
             if (match.status() != Status::Ok && !printStatus(session.name(), match))
-                return ExitCode::Failure;
+                return kFailure;
         if (!printStatus(session.name(), watched))
-            return ExitCode::Failure;
+            return kFailure;
     }
     if (options.state && !printState(monitor))
-        return ExitCode::Failure;
-    return monitor.count(Status::Ok) == monitor.rules().size() ? ExitCode::Ok : ExitCode::NotOk;
+        return kFailure;
+    return monitor.count(Status::Ok) == monitor.rules().size() ? kOk : kNotOk;
 }
 
-ExitCode watchUntilStopped(Monitor& monitor, qint64 stateIntervalMs) {
+int watchUntilStopped(Monitor& monitor, qint64 stateIntervalMs) {
     QStringList unprinted = monitor.rules().keys();
     const QDeadlineTimer firstReadings(kFirstReadingTimeout);
-    const desktop::QuitSignals quit;
+    const common::QuitSignals quit;
     QEventLoop loop;
-    QObject::connect(&quit, &desktop::QuitSignals::asked, &loop, &QEventLoop::quit);
+    QObject::connect(&quit, &common::QuitSignals::asked, &loop, &QEventLoop::quit);
     QObject::connect(&monitor.webhookSender(), &WebhookSender::attempted, &loop, &reportFailure);
     QObject::connect(&monitor, &Monitor::reported, &loop, [&](const Event& event) {
         unprinted.removeOne(event.rule.id());
@@ -148,28 +146,42 @@ ExitCode watchUntilStopped(Monitor& monitor, qint64 stateIntervalMs) {
         stateTimer.start(std::chrono::milliseconds(stateIntervalMs));
     const bool failed = loop.exec() != 0;
     drain(monitor.webhookSender());
-    return failed ? ExitCode::Failure : ExitCode::Ok;
+    return failed ? kFailure : kOk;
 }
 
 } // namespace
 
-ExitCode run(const Options& options) {
-    const auto settings = settingsOf(options);
+int run(const Options& options) {
+    common::setMessagePrefix("samsa watch");
+    auto settings = settingsOf(options);
     if (!settings) {
-        complain(settings.error().toString());
-        return ExitCode::Usage;
+        common::printToStderr(settings.error().toString());
+        return kUsage;
+    }
+    workbench::Workbench workbench(common::commandLineOptions());
+    std::shared_ptr<workbench::Cluster> opened;
+    if (!options.cluster.isEmpty() || !options.testWebhook) {
+        const auto found = common::openCluster(workbench, options.cluster);
+        if (!found) {
+            common::printToStderr(found.error().toString());
+            return options.cluster.name.isEmpty() ? kUsage : common::exitCodeOf(found.error());
+        }
+        opened = *found;
+    }
+    if (const auto chosen = chooseRules(*settings, options, opened ? opened->info() : operations::ClusterInfo());
+        !chosen) {
+        common::printToStderr(chosen.error().toString());
+        return kUsage;
     }
     if (options.testWebhook)
         return testWebhook(*settings);
-    if (const auto warning = client::tlsWarning(settings->client, QString::fromStdString(options.propertiesFile)))
-        complain(*warning);
 
     session::ClusterSession cluster(
         {.key = u"watch"_s, .name = settings->name, .client = settings->client, .readOnly = true});
     cluster.connectToCluster();
     if (cluster.state() == session::SessionState::Failed) { // unusable settings: it will not try again
-        complain(cluster.stateError().toString());
-        return ExitCode::Failure;
+        common::printToStderr(cluster.stateError().toString());
+        return kFailure;
     }
     Monitor monitor(&cluster, nullptr);
     for (const auto& rule : settings->rules) {

@@ -5,9 +5,7 @@
 
 namespace app::watch {
 
-/// NotOk: with --once, an alert is firing or could not be checked.
-enum class ExitCode { Ok = 0, Failure = 1, Usage = 2, NotOk = 3 };
-
-ExitCode run(const Options& options);
+/// With --once, returns kNotOk if an alert is firing or could not be checked.
+int run(const Options& options);
 
 } // namespace app::watch

@@ -5,7 +5,8 @@
 
 namespace models::access {
 
-/// ACLs that come and ACLs that go; an edited one does both. Added before anything is removed, so that nobody loses a right in between.
+/// ACLs that come and ACLs that go; an edited one does both. Added before anything is removed, so that nobody loses a
+/// right in between.
 struct AlterAcls {
     QList<client::AclRule> add;
     QList<client::AclRule> remove;

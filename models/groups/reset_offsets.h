@@ -5,7 +5,8 @@
 
 namespace models::groups {
 
-/// Sets where a group goes on reading. Planned with its targets: what was shown is what is set, also where the end has moved since.
+/// Sets where a group goes on reading. Planned with its targets: what was shown is what is set, also where the end has
+/// moved since.
 struct ResetOffsets {
     enum class To {
         Earliest,
@@ -18,10 +19,11 @@ struct ResetOffsets {
     QString group;
     To to = To::Earliest;
     qint64 value = 0;
-    QString topic;                            ///< all partitions of one topic; empty with `partitions` empty: all that the group has offsets of
+    QString topic; ///< all partitions of one topic; empty with `partitions` empty: all that the group has offsets of
     QList<client::TopicPartition> partitions; ///< only these
-    QList<client::CommittedOffset> targets;   ///< by partition, with what was decided; offset client::kUnknown: the group has none afterwards
-    bool share = false;                       ///< the start offsets of a share group; set by the plan
+    QList<client::CommittedOffset>
+        targets;        ///< by partition, with what was decided; offset client::kUnknown: the group has none afterwards
+    bool share = false; ///< the start offsets of a share group; set by the plan
     SAMSA_CHANGE(ResetOffsets);
 };
 

@@ -68,7 +68,7 @@ struct Operation {
     /// The words after the ID, without the cluster. The help shows them, and tests/app runs the first example of every
     /// operation on the cluster that tests/app/operations/README.md describes.
     QList<QStringList> examples = {};
-    Query query = {};       ///< Exactly one of `query` and `change` is set.
+    Query query = {}; ///< Exactly one of `query` and `change` is set.
     MakeChange change = {};
     bool forAssistants = true; ///< Whether `samsa mcp` offers it.
 
@@ -87,7 +87,8 @@ public:
     /// Makes the stored kinds of T known. Every change that the pipeline applies must be declared like this, once.
     template <class T>
     void addChange() {
-        addKinds(T::type().kinds, [](const QJsonObject& json) -> Result<Change> { return Change(TRY(T::fromJson(json))); });
+        addKinds(T::type().kinds,
+                 [](const QJsonObject& json) -> Result<Change> { return Change(TRY(T::fromJson(json))); });
     }
     /// `read` is null for audit entries that no change writes, such as those of `samsa cluster`.
     void addKinds(const QList<StoredKind>& kinds, Result<Change> (*read)(const QJsonObject&) = nullptr);

@@ -16,12 +16,15 @@ QString shellQuoted(const QString& text) {
         return text;
     const auto hides = [](QChar c) {
         const auto category = c.category();
-        return category == QChar::Other_Control || category == QChar::Other_Format || category == QChar::Separator_Line || category == QChar::Separator_Paragraph;
+        return category == QChar::Other_Control || category == QChar::Other_Format ||
+               category == QChar::Separator_Line || category == QChar::Separator_Paragraph;
     };
     if (std::any_of(text.begin(), text.end(), hides)) { // The line must do what it appears to do.
         QString escaped = u"$'"_s;
         for (const QChar c : text)
-            escaped += hides(c) ? u"\\u%1"_s.arg(uint(c.unicode()), 4, 16, QLatin1Char('0')) : c == u'\'' || c == u'\\' ? u"\\"_s + c : QString(c);
+            escaped += hides(c)                   ? u"\\u%1"_s.arg(uint(c.unicode()), 4, 16, QLatin1Char('0'))
+                       : c == u'\'' || c == u'\\' ? u"\\"_s + c
+                                                  : QString(c);
         return escaped + u'\'';
     }
     QString quoted = text;

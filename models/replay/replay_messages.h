@@ -5,7 +5,8 @@
 
 namespace models::replay {
 
-/// Copies messages to this cluster. Planned with its ranges; done when the last message has arrived, or when the desk's control stops it.
+/// Copies messages to this cluster. Planned with its ranges; done when the last message has arrived, or when the desk's
+/// control stops it.
 struct ReplayMessages {
     Order order;
     std::shared_ptr<ReplayContext> progress;

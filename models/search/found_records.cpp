@@ -1,6 +1,6 @@
 #include "models/search/found_records.h"
 
-#include "models/base/background.h"
+#include "models/base/task.h"
 
 #include <algorithm>
 #include <memory>
@@ -13,7 +13,7 @@ namespace models::search {
 void FoundRecords::clear() {
     // A hundred thousand messages take longer to be forgotten than a turn of the interface thread may: elsewhere.
     auto old = std::make_shared<std::pair<decltype(m_rows), decltype(m_index)>>(std::exchange(m_rows, {}), std::exchange(m_index, {}));
-    tableWorker().start([old = std::move(old)]() mutable { old.reset(); });
+    task::start([old = std::move(old)]() mutable { old.reset(); }, task::Lane::Ordered);
     m_anchor = 0;
     m_atBottom = false;
     m_sorted = false;

@@ -1,8 +1,8 @@
 #include "models/search/search.h"
 
+#include "models/base/task.h"
+
 #include <QTimer>
-#include <pthread.h>
-#include <thread>
 
 namespace models::search {
 
@@ -164,10 +164,9 @@ void Search::begin() {
     m_run->rowsLeft = kRowsMax - m_results->rowCount();
     m_run->bytesLeft = kBytesMax - m_resultBytes;
     m_run->run = std::make_unique<SearchRun>(std::move(*scan), std::move(pattern), *m_run);
-    std::thread([run = m_run, topic = m_topics[m_at].name, options = std::move(options)] {
-        pthread_setname_np(pthread_self(), "search");
+    task::startThread("search", [run = m_run, topic = m_topics[m_at].name, options = std::move(options)] {
         run->ended(run->run->run(topic, options));
-    }).detach();
+    });
     setState(State::Running);
 }
 
@@ -181,8 +180,13 @@ void Search::stop() {
 void Search::goOn() {
     if (m_state != State::Over)
         return;
-    if (m_end == SearchEnd::Finished)
+    if (m_end == SearchEnd::Finished) {
         m_at = 0;
+        // The next run reads what open transactions held back, or reports them again. A full list may have dropped
+        // other problems, so it stays.
+        if (m_problems.size() < kProblemsMax)
+            m_before.problems -= m_problems.removeIf(isOpenTransaction);
+    }
     m_bytesAtStart = progress().bytes;
     begin();
 }

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 
+#include <QCoreApplication>
 #include <algorithm>
 
 namespace models::search {
@@ -99,6 +100,27 @@ void SearchRun::problem(const wire::ScanProblem& problem) {
     m_sink.problem(problem);
 }
 
+bool isOpenTransaction(const wire::ScanProblem& problem) {
+    return problem.error.code == ErrorCode::Busy && problem.error.kafkaCode == 0;
+}
+
+void SearchRun::reportHeldBack(const QList<wire::ScanRange>& searched,
+                               const QMap<int, wire::TopicScan::Span>& written) {
+    for (const auto& range : searched) {
+        const auto span = written.constFind(range.partition);
+        if (span == written.cend())
+            continue;
+        const qint64 from = std::max(range.to, span->begin);
+        if (span->error)
+            problem({range.partition, range.to, -1, *span->error});
+        else if (from < span->end)
+            problem({range.partition, from, span->end,
+                     Error{ErrorCode::Busy,
+                           {},
+                           QCoreApplication::translate("Search", "an open transaction holds these messages back")}});
+    }
+}
+
 Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& options) {
     m_matchesMax = options.matchesMax;
     m_times = options.times;
@@ -119,7 +141,13 @@ Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& opti
                     QStringLiteral("the time range ends (%1) before it begins (%2)")
                         .arg(format::dateTime(*m_times.untilMs), format::dateTime(*m_times.fromMs)));
     }
-    const auto spans = m_scan->spans(topic, {m_times.fromMs, options.partitions, options.scan.readCommitted});
+    // The ends of all messages are read before those of committed ones, so that a message that arrives between the two
+    // requests does not look like one that is held back.
+    Result<QMap<int, wire::TopicScan::Span>> written;
+    if (options.scan.readCommitted)
+        written = m_scan->spans(topic, {m_times.fromMs, options.partitions, false});
+    const auto spans =
+        !written ? written : m_scan->spans(topic, {m_times.fromMs, options.partitions, options.scan.readCommitted});
     if (!spans) {
         leave();
         return std::unexpected(spans.error());
@@ -162,7 +190,9 @@ Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& opti
     if (m_enough)
         return SearchEnd::Enough;
     switch (*end) {
-    case wire::ScanEnd::Finished: return SearchEnd::Finished;
+    case wire::ScanEnd::Finished:
+        reportHeldBack(ranges, *written);
+        return SearchEnd::Finished;
     case wire::ScanEnd::Cancelled: return SearchEnd::Stopped;
     case wire::ScanEnd::Budget: return SearchEnd::Budget;
     }

@@ -43,6 +43,10 @@ struct SearchProgress {
     [[nodiscard]] double messagesPerSecond() const { return elapsedMs <= 0 ? 0 : static_cast<double>(scanned) * 1000.0 / static_cast<double>(elapsedMs); }
 };
 
+/// Whether the problem says that a search of committed messages ended at an open transaction. Later messages may be
+/// committed already, but no consumer gets them until that transaction ends.
+bool isOpenTransaction(const wire::ScanProblem& problem);
+
 /// What takes the matches; called on the scan's threads, those of one worker one after another.
 class MatchSink {
 public:
@@ -72,6 +76,7 @@ private:
     struct Tally;
     Result<void> take(int worker, const wire::ScanBatch& batch) override;
     void problem(const wire::ScanProblem& problem) override;
+    void reportHeldBack(const QList<wire::ScanRange>& searched, const QMap<int, wire::TopicScan::Span>& written);
 
     const std::unique_ptr<wire::TopicScan> m_scan;
     const Pattern m_pattern;

@@ -76,8 +76,11 @@ void followCommands(Services& services) {
 
 } // namespace
 
-Services::Services(std::unique_ptr<secrets::Keychain> keychain, QObject* parent) : QObject(parent), jobs(nullptr, 2) {
-    secrets = std::make_unique<secrets::SecretService>(std::move(keychain), store::stateDirectory() + QStringLiteral("/vault"));
+Services::Services(std::unique_ptr<secrets::Keychain> keychain, QObject* parent)
+    : QObject(parent)
+    , jobs(nullptr, 2) {
+    secrets = std::make_unique<secrets::SecretService>(std::move(keychain),
+                                                       store::stateDirectory() + QStringLiteral("/vault"));
     connect(secrets.get(), &secrets::SecretService::vaultChanged, this, [this] {
         if (secrets->vault() == secrets::VaultState::Open)
             retryLocked();
@@ -97,41 +100,43 @@ Services::Services(std::unique_ptr<secrets::Keychain> keychain, QObject* parent)
     }
     connect(&local, &localcluster::LocalClusterService::clustersChanged, this, &Services::followLocal);
     connect(&local, &localcluster::LocalClusterService::clusterChanged, this, &Services::followLocal);
-    connect(&local, &localcluster::LocalClusterService::eventHappened, this, [this](const localcluster::LocalClusterEvent& event) {
-        // What the supervisor saw is exact and comes before any metadata tells of it.
-        auto* session = m_sessions.value(localKey(event.cluster));
-        if (!session || event.node < 0)
-            return;
-        session::Event told;
-        told.wallMs = event.at.toMSecsSinceEpoch();
-        told.broker = event.node;
-        switch (event.kind) {
-        case localcluster::LocalClusterEvent::NodeDied:
-            told.kind = event.expected ? session::EventKind::BrokerKilled : session::EventKind::BrokerDied;
-            told.severity = 2;
-            told.title = event.expected ? tr("broker %1 killed").arg(event.node) : tr("broker %1 died").arg(event.node);
-            told.detail = event.reason;
-            break;
-        case localcluster::LocalClusterEvent::NodePaused:
-            told.kind = session::EventKind::BrokerPaused;
-            told.severity = 1;
-            told.title = tr("broker %1 paused").arg(event.node);
-            told.detail = tr("its process is frozen, its connections stay open");
-            break;
-        case localcluster::LocalClusterEvent::NodeStarting:
-            told.kind = session::EventKind::BrokerStarted;
-            told.title = tr("broker %1 started").arg(event.node);
-            break;
-        case localcluster::LocalClusterEvent::NodeNotice:
-            told.severity = 2;
-            told.title = tr("disk of broker %1").arg(event.node);
-            told.detail = event.reason;
-            break;
-        default:
-            return;
-        }
-        session->events()->add(told); // the session makes the mark of it
-    });
+    connect(&local, &localcluster::LocalClusterService::eventHappened, this,
+            [this](const localcluster::LocalClusterEvent& event) {
+                // What the supervisor saw is exact and comes before any metadata tells of it.
+                auto* session = m_sessions.value(localKey(event.cluster));
+                if (!session || event.node < 0)
+                    return;
+                session::Event told;
+                told.wallMs = event.at.toMSecsSinceEpoch();
+                told.broker = event.node;
+                switch (event.kind) {
+                case localcluster::LocalClusterEvent::NodeDied:
+                    told.kind = event.expected ? session::EventKind::BrokerKilled : session::EventKind::BrokerDied;
+                    told.severity = 2;
+                    told.title =
+                        event.expected ? tr("broker %1 killed").arg(event.node) : tr("broker %1 died").arg(event.node);
+                    told.detail = event.reason;
+                    break;
+                case localcluster::LocalClusterEvent::NodePaused:
+                    told.kind = session::EventKind::BrokerPaused;
+                    told.severity = 1;
+                    told.title = tr("broker %1 paused").arg(event.node);
+                    told.detail = tr("its process is frozen, its connections stay open");
+                    break;
+                case localcluster::LocalClusterEvent::NodeStarting:
+                    told.kind = session::EventKind::BrokerStarted;
+                    told.title = tr("broker %1 started").arg(event.node);
+                    break;
+                case localcluster::LocalClusterEvent::NodeNotice:
+                    told.severity = 2;
+                    told.title = tr("disk of broker %1").arg(event.node);
+                    told.detail = event.reason;
+                    break;
+                default:
+                    return;
+                }
+                session->events()->add(told); // the session makes the mark of it
+            });
     openHistory();
     m_localBrokers = std::make_unique<changes::LocalBrokers>(&local);
     followLocal();
@@ -142,18 +147,21 @@ void Services::openHistory() {
     const QPointer<Services> self(this);
     QThreadPool::globalInstance()->start([self, path = store::historyPath()] {
         auto opened = metrics::History::open(path);
-        QMetaObject::invokeMethod(QCoreApplication::instance(), [self, opened = std::move(opened)] {
-            if (!self)
-                return;
-            if (!opened) {
-                self->historyProblem = opened.error().why;
-                emit self->historyFailed(self->historyProblem);
-                return;
-            }
-            self->history = *opened;
-            for (auto* session : std::as_const(self->m_sessions))
-                session->setHistory(self->history);
-        }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(
+            QCoreApplication::instance(),
+            [self, opened = std::move(opened)] {
+                if (!self)
+                    return;
+                if (!opened) {
+                    self->historyProblem = opened.error().why;
+                    emit self->historyFailed(self->historyProblem);
+                    return;
+                }
+                self->history = *opened;
+                for (auto* session : std::as_const(self->m_sessions))
+                    session->setHistory(self->history);
+            },
+            Qt::QueuedConnection);
     });
 }
 
@@ -179,7 +187,9 @@ changes::ChangeService* Services::changes(const QString& key) {
     return made;
 }
 
-groups::AlertService* Services::alerts(const QString& key) { return session(key) ? m_alerts.value(key) : nullptr; }
+groups::AlertService* Services::alerts(const QString& key) {
+    return session(key) ? m_alerts.value(key) : nullptr;
+}
 
 alerts::SavedWebhook* Services::webhook(const QString& key) {
     const auto* monitor = alerts(key);

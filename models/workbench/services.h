@@ -26,12 +26,13 @@ namespace app::desktop {
 class Services : public QObject {
     Q_OBJECT
 public:
-    /// Opens the database; where that fails the window works without history and connections, and says so (databaseProblem).
-    /// `keychain`: the desktop's; null = there is none (tests bring their own).
+    /// Opens the database; where that fails the window works without history and connections, and says so
+    /// (databaseProblem). `keychain`: the desktop's; null = there is none (tests bring their own).
     explicit Services(std::unique_ptr<models::secrets::Keychain> keychain = nullptr, QObject* parent = nullptr);
     ~Services() override;
 
-    /// The session of a cluster that is known: "local:NAME" or a connection's id. Made when first asked for; null = no such cluster.
+    /// The session of a cluster that is known: "local:NAME" or a connection's id. Made when first asked for; null = no
+    /// such cluster.
     models::session::ClusterSession* session(const QString& key);
     /// The one way to change that cluster; null = no such cluster. One per session.
     models::changes::ChangeService* changes(const QString& key);
@@ -41,8 +42,8 @@ public:
     models::alerts::SavedWebhook* webhook(const QString& key);
     /// Those that are connected now, by name.
     [[nodiscard]] QList<models::session::ClusterSession*> connected() const;
-    /// Connects when it is not; a local cluster only while it serves. Secrets that are kept elsewhere are fetched first; when they cannot be had
-    /// (a locked vault), the session says so.
+    /// Connects when it is not; a local cluster only while it serves. Secrets that are kept elsewhere are fetched
+    /// first; when they cannot be had (a locked vault), the session says so.
     void connectTo(const QString& key);
     /// Those that could not connect for want of a secret try again.
     void retryLocked();
@@ -52,7 +53,9 @@ public:
     void forget(const QString& key);
     [[nodiscard]] static QString localKey(const QString& name) { return QStringLiteral("local:") + name; }
     /// Empty when `key` is not of a local cluster.
-    [[nodiscard]] static QString localName(const QString& key) { return key.startsWith(QStringLiteral("local:")) ? key.mid(6) : QString(); }
+    [[nodiscard]] static QString localName(const QString& key) {
+        return key.startsWith(QStringLiteral("local:")) ? key.mid(6) : QString();
+    }
 
     models::JobRunner jobs;
     models::localcluster::LocalClusterService local;

@@ -37,7 +37,8 @@ public:
         return context().backend<T>();
     }
 
-    /// Looks at the saved connections as they are now, and may ask the cluster for its ID. Empty if nothing protects it.
+    /// Looks at the saved connections as they are now, and may ask the cluster for its ID. Empty if nothing protects
+    /// it.
     virtual Result<std::optional<Lock>> lock() = 0;
     /// Allows changes through this object, and records that in the audit log. ReadOnly if the cluster is locked by a
     /// connection with another name. It does nothing if the cluster is not locked.

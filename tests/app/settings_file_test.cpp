@@ -1,11 +1,11 @@
-#include "app/demo/settings_file.h"
+#include "app/common/settings_file.h"
 #include "tests/support/test_registry.h"
 
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
 
-using namespace app::demo;
+using namespace app::common;
 using namespace Qt::StringLiterals;
 
 class SettingsFileTest : public QObject {

@@ -63,7 +63,8 @@ private slots:
         settings.key = settings.name = QStringLiteral("here");
         settings.client = {QString::fromStdString(m_cluster->bootstrap()), {}, {}};
         m_session = std::make_unique<session::ClusterSession>(settings);
-        m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), m_audit.get());
+        m_changes =
+            std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), m_audit.get());
         m_session->connectToCluster();
         QTRY_COMPARE_WITH_TIMEOUT(m_session->state(), session::SessionState::Connected, kWaitMs);
     }
@@ -79,7 +80,8 @@ private slots:
     void allBrokersAtOnceAndBack() {
         const auto before = ask(1);
         QVERIFY(!before.name.isEmpty() && !before.readOnly);
-        const auto plan = planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, kName, QStringLiteral("4321")}}});
+        const auto plan =
+            planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, kName, QStringLiteral("4321")}}});
         QVERIFY2(plan, plan ? "" : qPrintable(plan.error().toString()));
         QVERIFY2(plan->command.contains(QStringLiteral("--entity-type brokers --entity-default --add-config log.cleaner.backoff.ms=4321")), qPrintable(plan->command));
         QVERIFY(plan->safety != models::operations::Safety::Safe);
@@ -116,13 +118,16 @@ private slots:
     }
 
     void whatCannotBeChangedIsRefusedBefore() {
-        const auto readOnly = planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, QStringLiteral("process.roles"), QStringLiteral("broker")}}});
+        const auto readOnly = planned(models::topics::AlterConfig{
+            allBrokers(), {{Op::Set, QStringLiteral("process.roles"), QStringLiteral("broker")}}});
         QVERIFY(!readOnly);
         QVERIFY(readOnly.error().code == ErrorCode::Refused);
-        const auto unknown = planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, QStringLiteral("no.such.setting"), QStringLiteral("1")}}});
+        const auto unknown = planned(models::topics::AlterConfig{
+            allBrokers(), {{Op::Set, QStringLiteral("no.such.setting"), QStringLiteral("1")}}});
         QVERIFY(!unknown);
         // The broker judges values: what it says is told, and nothing has changed.
-        const auto nonsense = planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, kName, QStringLiteral("not a number")}}});
+        const auto nonsense =
+            planned(models::topics::AlterConfig{allBrokers(), {{Op::Set, kName, QStringLiteral("not a number")}}});
         QVERIFY(nonsense);
         const auto refused = applied(*nonsense);
         QVERIFY(!refused);

@@ -13,8 +13,8 @@ class MoveForm : public ChangeForm {
     Q_OBJECT
 public:
     /// Opens itself. `wish` gives the topics, and what the fields show at first. `done` runs once the move has started.
-    MoveForm(const models::maintenance::MovePartitions& wish, const QList<int>& brokers, ChangeFlow* flow, QWidget* near,
-             const std::function<void()>& done);
+    MoveForm(const models::maintenance::MovePartitions& wish, const QList<int>& brokers, ChangeFlow* flow,
+             QWidget* near, const std::function<void()>& done);
 };
 
 } // namespace ui::changes

@@ -19,8 +19,8 @@
 
 namespace ui::groups {
 
-using models::groups::ResetOffsets;
 using models::client::TopicPartition;
+using models::groups::ResetOffsets;
 using To = ResetOffsets::To;
 namespace format = models::format;
 

@@ -55,8 +55,9 @@ void askForThrottle(qint64 present, changes::ChangeFlow* flow, QWidget* near) {
                                 flow, near);
     auto* rate =
         form->addLine(Text::tr("Throttle per broker"), u"50 MB/s"_s, present > 0 ? byteRateText(present) : QString());
-    form->ask(
-        [rate]() -> ChangeForm::Outcome { return models::maintenance::ThrottleMoves{TRY(parseByteRate(rate->text()))}; });
+    form->ask([rate]() -> ChangeForm::Outcome {
+        return models::maintenance::ThrottleMoves{TRY(parseByteRate(rate->text()))};
+    });
 }
 
 void askForDirectory(int broker, const QList<models::client::LogDirectory>& directories, const QString& from,

@@ -260,9 +260,12 @@ void TopicView::editConfig(const QString& key) {
                                 entry.readOnly,
                                 entry.sensitive,
                                 entry.synonyms};
-    changes::openSettingDialog(this, facts, [flow = m_flow, resource, name = entry.name](const std::optional<QString>& value) {
-        flow->start(models::topics::AlterConfig{resource, {value ? ConfigChange{ConfigChange::Op::Set, name, *value} : ConfigChange{ConfigChange::Op::Reset, name, {}}}});
-    });
+    changes::openSettingDialog(
+        this, facts, [flow = m_flow, resource, name = entry.name](const std::optional<QString>& value) {
+            flow->start(models::topics::AlterConfig{resource,
+                                                    {value ? ConfigChange{ConfigChange::Op::Set, name, *value}
+                                                           : ConfigChange{ConfigChange::Op::Reset, name, {}}}});
+        });
 }
 
 } // namespace ui::topics

@@ -596,7 +596,8 @@ void TopicsPage::createTopic() {
             facts.taken.insert(topic.name);
     auto* dialog = new CreateTopicDialog(facts, this);
     connect(dialog, &CreateTopicDialog::requested, this, [this](const models::client::NewTopic& topic) {
-        m_flow->start(models::topics::CreateTopic{topic}, false, [this, name = topic.name] { m_table->selectKey(name); });
+        m_flow->start(models::topics::CreateTopic{topic}, false,
+                      [this, name = topic.name] { m_table->selectKey(name); });
     });
     dialog->open();
 }

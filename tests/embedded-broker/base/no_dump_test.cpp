@@ -38,9 +38,8 @@ private slots:
     /// Whoever logs in, or reads a client's settings.
     void everyProgramSaysSo() {
         for (const char* path :
-             {"app/cli/main.cpp", "app/desktop_main.cpp", "app/demo/main.cpp", "app/import/main.cpp",
-              "app/replay/main.cpp", "app/search/main.cpp", "embedded-broker/cluster/supervisor_main.cpp",
-              "embedded-broker/tools/samsa_broker.cpp"}) {
+             {"app/cli/main.cpp", "app/desktop_main.cpp", "app/demo/main.cpp", "app/commands/main.cpp",
+              "embedded-broker/cluster/supervisor_main.cpp", "embedded-broker/tools/samsa_broker.cpp"}) {
             QFile file(QStringLiteral(SAMSA_SOURCE_DIR "/") + QLatin1String(path));
             QVERIFY2(file.open(QIODevice::ReadOnly), path);
             const QByteArray text = file.readAll();

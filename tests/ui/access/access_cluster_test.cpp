@@ -126,10 +126,12 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(admin.access()->rulesState() == models::access::PartState::Known, 30'000);
         QTRY_VERIFY_WITH_TIMEOUT(admin.access()->usersState() == models::access::PartState::Known, 30'000);
         std::optional<bool> made;
-        admin.service->plan(models::topics::CreateTopic{{u"orders"_s, 1, 3, {}}}, this, [&](Result<models::operations::Plan> plan) {
-            QVERIFY(plan.has_value());
-            admin.service->apply(*plan, this, [&](const Result<changes::Applied>& applied) { made = applied.has_value(); });
-        });
+        admin.service->plan(
+            models::topics::CreateTopic{{u"orders"_s, 1, 3, {}}}, this, [&](Result<models::operations::Plan> plan) {
+                QVERIFY(plan.has_value());
+                admin.service->apply(*plan, this,
+                                     [&](const Result<changes::Applied>& applied) { made = applied.has_value(); });
+            });
         QTRY_VERIFY_WITH_TIMEOUT(made.has_value(), 20'000);
         QVERIFY(*made);
         QVERIFY(!seesOrders(u"alice"_s));

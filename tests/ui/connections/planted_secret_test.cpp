@@ -136,7 +136,10 @@ private slots:
             // A plan, and what the audit trail has of it.
             auto* changes = desk.services->changes(key);
             std::optional<Result<models::operations::Plan>> plan;
-            changes->plan(models::replay::ProduceMessage{u"orders"_qs, -1, QByteArray("k"), QByteArray("v"), {}, client::kUnknown}, this, [&](const Result<models::operations::Plan>& made) { plan = made; });
+            changes->plan(
+                models::replay::ProduceMessage{
+                    u"orders"_qs, -1, QByteArray("k"), QByteArray("v"), {}, client::kUnknown},
+                this, [&](const Result<models::operations::Plan>& made) { plan = made; });
             QTRY_VERIFY_WITH_TIMEOUT(plan.has_value(), 60'000);
             if (*plan)
                 std::fprintf(stderr, "%s\n", qPrintable((*plan)->command));

@@ -61,12 +61,14 @@ class ReplayPanelTest : public QObject {
 
     void createTopic(const QString& name, int partitions = 2) {
         std::optional<Result<changes::Applied>> outcome;
-        m_changes->plan(models::topics::CreateTopic{{name, partitions, 1, {}}}, this, [&](const Result<models::operations::Plan>& plan) {
-            if (!plan)
-                outcome = std::unexpected(plan.error());
-            else
-                m_changes->apply(*plan, this, [&](const Result<changes::Applied>& applied) { outcome = applied; });
-        });
+        m_changes->plan(models::topics::CreateTopic{{name, partitions, 1, {}}}, this,
+                        [&](const Result<models::operations::Plan>& plan) {
+                            if (!plan)
+                                outcome = std::unexpected(plan.error());
+                            else
+                                m_changes->apply(*plan, this,
+                                                 [&](const Result<changes::Applied>& applied) { outcome = applied; });
+                        });
         QTRY_VERIFY_WITH_TIMEOUT(outcome.has_value(), kWaitMs);
         QVERIFY2(*outcome, *outcome ? "" : qPrintable(outcome->error().toString()));
     }
@@ -158,7 +160,8 @@ private slots:
         settings.key = settings.name = QStringLiteral("here");
         settings.client = config();
         m_session = std::make_unique<session::ClusterSession>(settings);
-        m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), m_audit.get());
+        m_changes =
+            std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), m_audit.get());
         m_session->connectToCluster();
         QTRY_COMPARE_WITH_TIMEOUT(m_session->state(), session::SessionState::Connected, kWaitMs);
     }
@@ -348,10 +351,11 @@ private slots:
         session.connectToCluster();
         QTRY_COMPARE_WITH_TIMEOUT(session.state(), session::SessionState::Connected, kWaitMs);
         std::optional<Result<changes::Applied>> made;
-        changes.plan(models::topics::CreateTopic{{QStringLiteral("copy"), 2, 1, {}}}, this, [&](const Result<models::operations::Plan>& plan) {
-            QVERIFY(plan);
-            changes.apply(*plan, this, [&](const Result<changes::Applied>& applied) { made = applied; });
-        });
+        changes.plan(models::topics::CreateTopic{{QStringLiteral("copy"), 2, 1, {}}}, this,
+                     [&](const Result<models::operations::Plan>& plan) {
+                         QVERIFY(plan);
+                         changes.apply(*plan, this, [&](const Result<changes::Applied>& applied) { made = applied; });
+                     });
         QTRY_VERIFY_WITH_TIMEOUT(made && *made, kWaitMs);
 
         // Needs what was imported before.

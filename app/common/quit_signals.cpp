@@ -1,4 +1,4 @@
-#include "app/desktop/quit_signals.h"
+#include "app/common/quit_signals.h"
 
 #include <QSocketNotifier>
 #include <cerrno>
@@ -6,7 +6,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-namespace app::desktop {
+namespace app::common {
 namespace {
 
 constexpr int kSignals[] = {SIGINT, SIGTERM, SIGHUP};
@@ -21,7 +21,8 @@ void note(int) {
 
 } // namespace
 
-QuitSignals::QuitSignals(QObject* parent) : QObject(parent) {
+QuitSignals::QuitSignals(QObject* parent)
+    : QObject(parent) {
     if (::pipe2(g_pipe, O_CLOEXEC | O_NONBLOCK) != 0)
         return; // they end the program as they did
     m_notifier = new QSocketNotifier(g_pipe[0], QSocketNotifier::Read, this);
@@ -52,4 +53,4 @@ QuitSignals::~QuitSignals() {
     ::close(g_pipe[1]);
 }
 
-} // namespace app::desktop
+} // namespace app::common

@@ -1,8 +1,8 @@
-#include "app/demo/rdkafka.h"
+#include "app/common/rdkafka.h"
 
 #include <fmt/format.h>
 
-namespace app::demo {
+namespace app::common {
 
 using broker::ErrorCode;
 using broker::fail;
@@ -42,4 +42,4 @@ broker::Result<Handle> makeClient(rd_kafka_type_t type, Conf conf) {
     return handle;
 }
 
-} // namespace app::demo
+} // namespace app::common

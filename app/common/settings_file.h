@@ -7,9 +7,10 @@
 #include <utility>
 #include <vector>
 
-namespace app::demo {
+namespace app::common {
 
-/// NotFound or Unavailable: the file cannot be read. InvalidArgument names the line. The text of a value is in no error.
+/// NotFound or Unavailable: the file cannot be read. InvalidArgument names the line. The text of a value is in no
+/// error.
 broker::Result<std::vector<std::pair<std::string, std::string>>> readSettings(const std::string& path);
 
-} // namespace app::demo
+} // namespace app::common

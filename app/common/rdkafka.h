@@ -1,5 +1,5 @@
 #pragma once
-// librdkafka's handles, owned. Private to this library.
+// Owning pointers to librdkafka's handles, for the demo load and the schema registry.
 
 #include "embedded-broker/base/error.h"
 
@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace app::demo {
+namespace app::common {
 
 template <auto Destroy>
 struct Deleter {
@@ -37,4 +37,4 @@ void prepareEach(std::function<void(rd_kafka_conf_t*)> prepare);
 /// Takes the configuration over.
 broker::Result<Handle> makeClient(rd_kafka_type_t type, Conf conf);
 
-} // namespace app::demo
+} // namespace app::common

@@ -1,4 +1,4 @@
-#include "app/import/standard_input.h"
+#include "app/replay/standard_input.h"
 
 #include <QDir>
 #include <QFile>
@@ -9,7 +9,7 @@
 #include <unistd.h>
 #include <vector>
 
-namespace app::messagefile {
+namespace app::replay {
 
 SpooledInput keepStandardInput() {
     const auto failed = [] { return SpooledInput{{}, QString::fromLocal8Bit(std::strerror(errno))}; };
@@ -36,4 +36,4 @@ SpooledInput keepStandardInput() {
     }
 }
 
-} // namespace app::messagefile
+} // namespace app::replay

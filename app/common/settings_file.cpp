@@ -1,11 +1,11 @@
-#include "app/demo/settings_file.h"
+#include "app/common/settings_file.h"
 
 #include <cerrno>
 #include <cstring>
 #include <fmt/format.h>
 #include <fstream>
 
-namespace app::demo {
+namespace app::common {
 
 using broker::ErrorCode;
 using broker::fail;
@@ -22,7 +22,8 @@ std::string trimmed(const std::string& text) {
 broker::Result<std::vector<std::pair<std::string, std::string>>> readSettings(const std::string& path) {
     std::ifstream file(path);
     if (!file)
-        return fail(errno == ENOENT ? ErrorCode::NotFound : ErrorCode::Unavailable, fmt::format("{} cannot be read: {}", path, std::strerror(errno)));
+        return fail(errno == ENOENT ? ErrorCode::NotFound : ErrorCode::Unavailable,
+                    fmt::format("{} cannot be read: {}", path, std::strerror(errno)));
     std::vector<std::pair<std::string, std::string>> all;
     std::string line;
     for (int number = 1; std::getline(file, line); ++number) {
@@ -37,4 +38,4 @@ broker::Result<std::vector<std::pair<std::string, std::string>>> readSettings(co
     return all;
 }
 
-} // namespace app::demo
+} // namespace app::common

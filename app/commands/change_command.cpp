@@ -1,0 +1,127 @@
+#include "app/commands/change_command.h"
+
+#include "app/commands/plan_text.h"
+#include "app/commands/printing.h"
+#include "app/common/apply_plan.h"
+#include "app/common/exit_code.h"
+#include "app/common/interrupts.h"
+#include "app/common/terminal.h"
+#include "app/common/text.h"
+#include "models/changes/outcome_text.h"
+#include "models/operations/shell_text.h"
+#include "models/serdes/decode.h"
+
+#include <csignal>
+#include <cstdio>
+#include <unistd.h>
+
+namespace app::commands {
+namespace {
+
+using models::ErrorCode;
+using models::operations::Plan;
+using namespace Qt::StringLiterals;
+
+/// How long an interrupted change may take to complete its audit entry.
+constexpr unsigned kInterruptGraceSeconds = 1;
+
+/// `unseenText` is the plan, if it has not been printed on the terminal yet.
+models::Result<void> askUser(const Plan& plan, const QString& unseenText) {
+    if (!common::canAsk())
+        return models::fail(ErrorCode::Refused, {}, Text::tr("nothing was changed; add --yes to apply this plan"));
+    std::fprintf(stderr, "%s\n", qUtf8Printable(unseenText));
+    if (plan.typeToConfirm.isEmpty()) {
+        const QString answer = common::ask(Text::tr("%1? [y/N]").arg(plan.action)).trimmed().toLower();
+        if (answer == u"y" || answer == u"yes")
+            return {};
+    } else if (common::ask(Text::tr("To confirm, type '%1':").arg(plan.typeToConfirm)).trimmed() ==
+               plan.typeToConfirm.trimmed()) {
+        return {};
+    }
+    return models::fail(ErrorCode::Refused, {}, Text::tr("not confirmed; nothing was changed"));
+}
+
+void stopApplying(models::workbench::Cluster& cluster, const Plan& plan) {
+    if (plan.change && plan.change->isLongRunning()) {
+        common::printToStderr(Text::tr("stopping after the current step; interrupt again to exit at once"));
+        plan.change->stop();
+        return;
+    }
+    common::printToStderr(Text::tr("interrupted; the change may have been applied, see 'samsa audit list'"));
+    std::signal(SIGALRM, [](int) { ::_exit(kInterrupted); });
+    ::alarm(kInterruptGraceSeconds);
+    cluster.cancel();
+}
+
+/// Whether the cluster may have changed although applying failed.
+bool isOutcomeUncertain(const Plan& plan, ErrorCode code) {
+    if (code == ErrorCode::TimedOut || code == ErrorCode::Cancelled || code == ErrorCode::Unreachable)
+        return true;
+    return plan.hasSteps && code != ErrorCode::ReadOnly;
+}
+
+QString appliedText(const Plan& plan, const models::changes::Applied& applied, const QStringList& clusterOptions) {
+    QString text = u'\n' + models::serdes::safeText(outcomeText(plan, applied)) + u'\n';
+    if (plan.undo) {
+        const QStringList undo = QStringList{u"samsa"_s, u"undo"_s, QString::number(applied.auditRow)} + clusterOptions;
+        text += Text::tr("To take it back: %1").arg(models::operations::shellLine(undo)) + u'\n';
+    }
+    return text;
+}
+
+} // namespace
+
+QJsonObject unappliedJson() {
+    return {{u"plan"_s, QJsonValue::Null},
+            {u"applied"_s, false},
+            {u"auditId"_s, QJsonValue::Null},
+            {u"verified"_s, QJsonValue::Null},
+            {u"seen"_s, false}};
+}
+
+int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline, const Plan& plan,
+                    const Parsed& parsed) {
+    const bool json = parsed.json();
+    QJsonObject document = unappliedJson();
+    document.insert(u"plan"_s, toJson(plan));
+    const QString text = planText(plan, pipeline.setup().cluster);
+    if (!json && printOutput(text) != kOk)
+        return kFailure;
+
+    const QString unlock = parsed.builtIn.text(u"unlock"_s);
+    if (parsed.builtIn.flag(u"plan"_s)) {
+        if (const auto& locked = pipeline.setup().locked; locked && unlock.isEmpty())
+            common::printToStderr(locked->why);
+        return json ? printOutput(jsonText(document)) : kOk;
+    }
+    auto allowed = common::refuseIfLocked(cluster, pipeline, plan, unlock);
+    if (allowed && !parsed.builtIn.flag(u"yes"_s))
+        allowed = askUser(plan, json || ::isatty(STDOUT_FILENO) == 0 ? text : QString());
+    if (!allowed)
+        return printError(allowed.error(), json, document);
+
+    std::atomic<bool> interrupted = false;
+    const auto applied = [&] {
+        const common::InterruptScope interrupts([&] {
+            interrupted = true;
+            stopApplying(cluster, plan);
+        });
+        return common::unlockAndApply(cluster, plan, unlock);
+    }();
+    if (!applied) {
+        if (isOutcomeUncertain(plan, applied.error().code)) {
+            document.insert(u"maybeApplied"_s, true);
+            common::printToStderr(Text::tr("the change may have been applied, in whole or in part"));
+        }
+        const int code = printError(applied.error(), json, document);
+        return interrupted ? kInterrupted : code;
+    }
+    document.insert(u"applied"_s, true);
+    document.insert(u"auditId"_s, applied->auditRow);
+    document.insert(u"verified"_s, applied->verified);
+    document.insert(u"seen"_s, applied->seen);
+    return printOutput(json ? jsonText(document) : appliedText(plan, *applied, pipeline.setup().cluster.commandOptions),
+                       interrupted ? kInterrupted : kOk);
+}
+
+} // namespace app::commands

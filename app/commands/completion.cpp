@@ -1,0 +1,197 @@
+#include "app/commands/completion.h"
+
+#include "app/commands/syntax.h"
+#include "app/common/exit_code.h"
+#include "app/common/open_cluster.h"
+#include "models/registry/subject_client.h"
+#include "models/serdes/decode.h"
+#include "models/wire/admin_client.h"
+#include "models/workbench/all_operations.h"
+
+#include <QDir>
+#include <csignal>
+#include <cstdio>
+#include <fcntl.h>
+#include <unistd.h>
+
+namespace app::commands {
+namespace {
+
+using Names = Parameter::Names;
+using namespace Qt::StringLiterals;
+
+constexpr unsigned kCompletionSeconds = 2;
+
+/// The options that take names, in the commands that are not operations.
+Syntax namesInOtherCommands(const QString& command) {
+    Syntax syntax{.command = command};
+    syntax.addClusterOptions();
+    const auto add = [&syntax](const QStringList& spellings, Names names) {
+        syntax.options.append({{.name = spellings.last(), .repeated = true, .completion = names}, spellings});
+    };
+    add({u"-t"_s, u"--topic"_s}, Names::Topics);
+    add({u"--to-topic"_s}, Names::Topics);
+    add({u"--to"_s}, Names::None);
+    add({u"--to-config"_s}, Names::None);
+    add({u"--to-cluster"_s}, Names::Connections);
+    add({u"--lag"_s, u"--stalled"_s, u"--stopped"_s}, Names::Groups);
+    return syntax;
+}
+
+models::workbench::ClusterAddress addressFor(const Option& option, const Parsed& parsed) {
+    models::workbench::ClusterAddress address;
+    if (option.parameter.name == u"--to-topic")
+        address = {.name = parsed.own.text(u"--to-cluster"_s),
+                   .servers = parsed.own.text(u"--to"_s),
+                   .settingsFile = parsed.own.text(u"--to-config"_s)};
+    if (address.isEmpty())
+        address = parsed.address();
+    if (address.settingsFile.startsWith(u"~/"))
+        address.settingsFile.replace(0, 1, QDir::homePath());
+    return address;
+}
+
+models::Result<QStringList> namesOf(models::workbench::Workbench& workbench, Names kind,
+                                    const models::workbench::ClusterAddress& address) {
+    if (kind == Names::Connections)
+        return workbench.clusterNames();
+    const auto cluster = TRY(common::openCluster(workbench, address));
+    if (kind == Names::Subjects)
+        return TRY(TRY(cluster->backend<models::registry::SubjectClient>())->subjects(false)).names;
+    auto* admin = TRY(cluster->backend<models::wire::AdminClient>());
+    QStringList names;
+    if (kind == Names::Groups) {
+        const auto groups = TRY(admin->groups());
+        for (const auto& group : groups)
+            names.append(group.id);
+        return names;
+    }
+    const auto metadata = TRY(admin->metadata());
+    if (kind == Names::Brokers)
+        for (const auto& broker : metadata.brokers)
+            names.append(QString::number(broker.id));
+    else
+        for (const auto& topic : metadata.topics)
+            names.append(topic.name);
+    return names;
+}
+
+/// Returns whole words that begin with the last of `words`.
+QByteArrayList candidatesFor(models::workbench::Workbench& workbench, const QByteArrayList& words) {
+    if (words.size() < 3)
+        return {};
+    const QString command = QString::fromUtf8(words[1]);
+    const auto* operation = words.size() > 3
+                                ? models::workbench::allOperations().find(command + u' ' + QString::fromUtf8(words[2]))
+                                : nullptr;
+    const Syntax syntax = operation != nullptr ? syntaxOf(*operation) : namesInOtherCommands(command);
+    const Parsed parsed = parse(syntax, words.first(words.size() - 1).sliced(operation != nullptr ? 3 : 2));
+
+    const QByteArray& typed = words.last();
+    qsizetype nameStart = 0;
+    const Option* option = parsed.awaitingValue;
+    if (option == nullptr && typed.startsWith('-') && !parsed.optionsEnded) {
+        nameStart = typed.indexOf('=') + 1;
+        option = nameStart > 0 ? syntax.named(QString::fromUtf8(typed.left(nameStart - 1))) : nullptr;
+    } else if (option == nullptr) {
+        option = syntax.positional(parsed.positionalCount);
+    }
+    if (option == nullptr)
+        return {};
+    const Names kind = option->parameter.completion;
+    if (kind == Names::Topics || kind == Names::Brokers) // These never contain a comma, and are often given as a list.
+        nameStart = std::max(nameStart, typed.lastIndexOf(',') + 1);
+    const QStringList names = kind == Names::None
+                                  ? option->parameter.choices
+                                  : namesOf(workbench, kind, addressFor(*option, parsed)).value_or(QStringList());
+    QByteArrayList candidates;
+    for (const auto& name : names) {
+        const QByteArray word = typed.left(nameStart) + name.toUtf8();
+        // A name with control characters is left out, because the shell would print it as it is.
+        if (word.startsWith(typed) && models::serdes::safeText(name) == name)
+            candidates.append(word);
+    }
+    return candidates;
+}
+
+/// Makes sure that neither this program nor one that it starts, such as ssh, can ask or print anything. Returns a file
+/// descriptor for the real standard output.
+int silence() {
+    const int output = ::fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
+    const int nothing = ::open("/dev/null", O_RDWR | O_CLOEXEC);
+    for (const int descriptor : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
+        ::dup2(nothing, descriptor);
+    ::setsid();
+    qputenv("SSH_ASKPASS_REQUIRE", "never");
+    return output;
+}
+
+} // namespace
+
+TypedLine splitLine(const QByteArray& line) {
+    TypedLine typed{{QByteArray()}};
+    bool isInWord = false;
+    for (const char byte : line) {
+        QByteArray& word = typed.words.last();
+        if (std::exchange(typed.endsInBackslash, false)) {
+            if (typed.openQuote == '"' && !QByteArrayView("$`\"\\").contains(byte))
+                word += '\\';
+            word += byte;
+        } else if (typed.openQuote == 0 && (byte == ' ' || byte == '\t' || byte == '\n')) {
+            if (std::exchange(isInWord, false))
+                typed.words.append(QByteArray());
+            continue;
+        } else if (byte == '\\' && typed.openQuote != '\'') {
+            typed.endsInBackslash = true;
+        } else if (typed.openQuote == 0 && (byte == '\'' || byte == '"')) {
+            typed.openQuote = byte;
+        } else if (byte == typed.openQuote) {
+            typed.openQuote = 0;
+        } else {
+            word += byte;
+        }
+        isInWord = true;
+    }
+    return typed;
+}
+
+QByteArray continuation(const TypedLine& line, const QByteArray& text) {
+    QByteArray escaped;
+    for (const char byte : text) {
+        const bool isPlain = static_cast<unsigned char>(byte) >= 0x80 ||
+                             QChar::isLetterOrNumber(static_cast<uchar>(byte)) ||
+                             QByteArrayView("_-.,/%+").contains(byte);
+        if (isPlain)
+            escaped += byte;
+        else if (line.openQuote == 0)
+            escaped += QByteArray("\\") + byte;
+        else if (byte == line.openQuote || (line.openQuote == '"' && QByteArrayView("$`\\!").contains(byte)))
+            escaped += line.openQuote + QByteArray("\\") + byte + line.openQuote; // Escaped outside the quotes.
+        else
+            escaped += byte;
+    }
+    return escaped;
+}
+
+int runCompletion(const QByteArrayList& words) {
+    const int output = silence();
+    std::signal(SIGALRM, [](int) { ::_exit(kOk); });
+    ::alarm(kCompletionSeconds);
+
+    const TypedLine line = splitLine(words.value(0));
+    models::workbench::Workbench workbench(
+        {.via = u"command line"_s, .vaultPassword = common::vaultPasswordFromFile, .interactive = false});
+    const QByteArrayList candidates = candidatesFor(workbench, line.words);
+    ::alarm(0); // A list that was cut off could end in the middle of a name.
+    for (const auto& candidate : candidates) {
+        QByteArray text = candidate;
+        if (words.size() > 1) {
+            const QByteArray rest = continuation(line, candidate.sliced(line.words.last().size()));
+            text = (line.endsInBackslash ? words[1].left(words[1].size() - 1) : words[1]) + rest;
+        }
+        ::dprintf(output, "%s\n", text.constData());
+    }
+    std::_Exit(kOk); // The shell is waiting, and nothing needs to be saved.
+}
+
+} // namespace app::commands

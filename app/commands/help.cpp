@@ -1,0 +1,177 @@
+#include "app/commands/help.h"
+
+#include "app/commands/printing.h"
+#include "app/common/text.h"
+#include "models/operations/shell_text.h"
+
+namespace app::commands {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+constexpr qsizetype kHelpIndent = 30;
+constexpr qsizetype kHelpWidth = 100;
+
+using HelpEntries = QList<std::pair<QString, QString>>;
+
+HelpEntries fixedCommands() {
+    return {{u"undo"_s, Text::tr("take back the last change, or one from the audit log")},
+            {u"search"_s, Text::tr("find messages in a topic")},
+            {u"replay"_s, Text::tr("send a topic's messages again, to any cluster")},
+            {u"import"_s, Text::tr("send the messages in a file")},
+            {u"watch"_s, Text::tr("report a cluster's alerts without a window")},
+            {u"mcp"_s, Text::tr("serve AI assistants over the Model Context Protocol")},
+            {u"cluster"_s, Text::tr("run Kafka clusters on this machine")},
+            {u"demo"_s, Text::tr("produce and consume sample data on any cluster")}};
+}
+
+QStringList nounsOf(const models::operations::Registry& registry) {
+    QStringList nouns;
+    for (const auto& operation : registry.operations())
+        nouns.append(operation.noun());
+    nouns.removeDuplicates();
+    nouns.sort();
+    return nouns;
+}
+
+/// Breaks the text into lines. The first one continues a line that has `indent` characters already.
+QString wrapped(const QString& text, qsizetype indent) {
+    QString lines;
+    qsizetype column = indent;
+    for (const auto& word : text.simplified().split(u' ')) {
+        if (column > indent) {
+            const bool fits = column + 1 + word.size() <= kHelpWidth;
+            lines += fits ? u" "_s : u'\n' + QString(indent, u' ');
+            column = fits ? column + 1 : indent;
+        }
+        lines += word;
+        column += word.size();
+    }
+    return lines + u'\n';
+}
+
+QString helpEntry(const QString& name, const QString& text) {
+    const QString head = u"  "_s + name;
+    return (head.size() + 2 > kHelpIndent ? head + u'\n' + QString(kHelpIndent, u' ')
+                                          : head.leftJustified(kHelpIndent)) +
+           wrapped(text, kHelpIndent);
+}
+
+QString valueName(const Parameter& parameter) {
+    switch (parameter.type) {
+    case Parameter::Type::Flag:
+        return {};
+    case Parameter::Type::File:
+    case Parameter::Type::Secret:
+        return u"FILE"_s;
+    case Parameter::Type::Integer:
+        return u"INT"_s;
+    case Parameter::Type::Text:
+        break;
+    }
+    if (!parameter.choices.isEmpty())
+        return u"TEXT:{%1}"_s.arg(parameter.choices.join(u','));
+    return parameter.completion == Parameter::Names::None ? u"TEXT"_s : u"NAME"_s;
+}
+
+QString optionEntry(const Option& option) {
+    const auto& parameter = option.parameter;
+    const bool isSecret = parameter.type == Parameter::Type::Secret;
+    QStringList head{option.spellings.isEmpty() ? option.displayName() : option.spellings.join(u','),
+                     valueName(parameter)};
+    if (parameter.repeated)
+        head << u"..."_s;
+    if (parameter.required && !isSecret)
+        head << u"REQUIRED"_s;
+    QStringList text{parameter.help};
+    if (!parameter.defaultValue.isEmpty())
+        text << Text::tr("The default is %1.").arg(parameter.defaultValue);
+    if (isSecret || (parameter.type == Parameter::Type::File && !option.isBuiltIn))
+        text << Text::tr("Use - for standard input.");
+    if (isSecret && parameter.required)
+        text << Text::tr("Without this option, samsa asks on the terminal.");
+    return helpEntry(head.join(u' ').trimmed(), text.join(u' '));
+}
+
+} // namespace
+
+QStringList verbsOf(const models::operations::Registry& registry, const QString& noun) {
+    QStringList verbs;
+    for (const auto& operation : registry.operations())
+        if (operation.noun() == noun)
+            verbs.append(operation.verb());
+    return verbs;
+}
+
+QStringList commandNames(const models::operations::Registry& registry) {
+    QStringList names = nounsOf(registry);
+    for (const auto& command : fixedCommands())
+        names.append(command.first);
+    return names;
+}
+
+QString overviewHelp(const models::operations::Registry& registry) {
+    QString text = Text::tr("samsa: a workbench for Apache Kafka, with a real cluster inside") + u"\n\n"_s;
+    text += helpEntry(u"samsa"_s, Text::tr("open the window"));
+    text += helpEntry(u"samsa --demo"_s, Text::tr("open the window on a local cluster with sample data")) + u'\n';
+    for (const auto& noun : nounsOf(registry))
+        text += helpEntry(u"samsa %1 VERB"_s.arg(noun), verbsOf(registry, noun).join(u", "_s));
+    text += u'\n';
+    for (const auto& [name, summary] : fixedCommands())
+        text += helpEntry(u"samsa "_s + name, summary);
+    return text + u"  samsa --version\n\n"_s +
+           wrapped(Text::tr("Name the cluster with -c NAME (a saved connection or a local cluster), -b HOST:PORT or -F "
+                            "client.properties. A change shows its plan and asks first. Every command has --help."),
+                   0);
+}
+
+QString nounHelp(const models::operations::Registry& registry, const QString& noun) {
+    QString text =
+        Text::tr("The %1 commands.").arg(noun) + u"\nUsage: samsa %1 VERB [OPTIONS]\n\nSubcommands:\n"_s.arg(noun);
+    for (const auto& operation : registry.operations())
+        if (operation.noun() == noun)
+            text += helpEntry(operation.verb(), operation.title);
+    return text;
+}
+
+QString commandHelp(const Syntax& syntax) {
+    QString usage = u"Usage: samsa %1 [OPTIONS]"_s.arg(syntax.command);
+    QString positionals;
+    QString options;
+    for (const auto& option : syntax.options) {
+        if (option.spellings.isEmpty()) {
+            const QString name = option.displayName() + (option.parameter.repeated ? u"..."_s : QString());
+            usage += (option.parameter.required ? u" %1"_s : u" [%1]"_s).arg(name);
+            positionals += optionEntry(option);
+        } else if (!option.isHidden) {
+            options += optionEntry(option);
+        }
+    }
+    QString text = wrapped(syntax.summary, 0) + usage + u'\n';
+    if (!positionals.isEmpty())
+        text += u"\nPositionals:\n"_s + positionals;
+    text += u"\nOptions:\n"_s + options + helpEntry(u"-h,--help"_s, Text::tr("Print this help."));
+    if (!syntax.examples.isEmpty())
+        text += u"\nExamples:\n"_s;
+    for (const auto& example : syntax.examples) {
+        const qsizetype optionsEnd = example.contains(u"--"_s) ? example.indexOf(u"--"_s) : example.size();
+        QStringList words = syntax.command.split(u' ') + example.first(optionsEnd);
+        if (syntax.needsCluster)
+            words << u"-c"_s << u"dev"_s;
+        words += example.sliced(optionsEnd);
+        text += u"  samsa %1\n"_s.arg(models::operations::shellLine(words));
+    }
+    return text;
+}
+
+std::optional<int> answerEarly(const Syntax& syntax, const Parsed& parsed) {
+    if (parsed.wantsHelp)
+        return printOutput(commandHelp(syntax));
+    if (parsed.problem.isEmpty())
+        return std::nullopt;
+    return printError(
+        {models::ErrorCode::Invalid, {}, Text::tr("%1; see 'samsa %2 --help'").arg(parsed.problem, syntax.command)},
+        parsed.json());
+}
+
+} // namespace app::commands

@@ -1,0 +1,20 @@
+#pragma once
+// The help texts. They are laid out like CLI11's, because app/install/help_pages.py makes the man pages and the
+// completion scripts from the help of all commands.
+
+#include "app/commands/syntax.h"
+
+namespace app::commands {
+
+QStringList verbsOf(const models::operations::Registry& registry, const QString& noun);
+/// Every word that can follow "samsa".
+QStringList commandNames(const models::operations::Registry& registry);
+
+QString overviewHelp(const models::operations::Registry& registry);
+QString nounHelp(const models::operations::Registry& registry, const QString& noun);
+QString commandHelp(const Syntax& syntax);
+
+/// Prints the help or the usage error, if the arguments call for one, and returns the exit code for that.
+std::optional<int> answerEarly(const Syntax& syntax, const Parsed& parsed);
+
+} // namespace app::commands

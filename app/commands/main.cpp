@@ -1,0 +1,21 @@
+// samsa-commands: every command that needs Qt Core but no window.
+#include "app/commands/dispatch.h"
+#include "app/common/interrupts.h"
+#include "embedded-broker/base/no_dump.h"
+
+#include <QCoreApplication>
+#include <QTranslator>
+#include <csignal>
+
+int main(int argc, char** argv) {
+    broker::allowNoDump();
+    ::signal(SIGPIPE, SIG_IGN); // OpenSSL writes to sockets that a broker may have closed.
+    app::common::exitOnInterrupt();
+    int qtArguments = 1; // Qt would remove the arguments that it recognizes.
+    const QCoreApplication application(qtArguments, argv);
+    Q_INIT_RESOURCE(samsa_translations);
+    QTranslator plurals;
+    if (plurals.load(QStringLiteral(":/samsa/translations/samsa_en.qm")))
+        QCoreApplication::installTranslator(&plurals);
+    return app::commands::dispatch(argc, argv);
+}

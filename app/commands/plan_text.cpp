@@ -1,0 +1,50 @@
+#include "app/commands/plan_text.h"
+
+#include "app/commands/table_text.h"
+#include "app/common/text.h"
+#include "models/serdes/decode.h"
+
+namespace app::commands {
+namespace {
+
+using models::serdes::safeText;
+using namespace Qt::StringLiterals;
+
+QString differenceText(const models::operations::PlanLine& line) {
+    if (line.before.isEmpty() || line.before == line.after)
+        return line.after;
+    return line.after.isEmpty() ? Text::tr("%1 (removed)").arg(line.before)
+                                : u"%1 -> %2"_s.arg(line.before, line.after);
+}
+
+} // namespace
+
+QString planText(const models::operations::Plan& plan, const models::operations::ClusterInfo& cluster) {
+    QString text = safeText(plan.title) + u'\n';
+    if (!cluster.name.isEmpty())
+        text += (cluster.production ? Text::tr("Cluster: %1 (production)") : Text::tr("Cluster: %1"))
+                    .arg(safeText(cluster.name)) +
+                u'\n';
+
+    QList<QStringList> rows;
+    for (const auto& line : plan.lines)
+        rows.append({safeText(line.what), safeText(differenceText(line)), safeText(line.note)});
+    if (!rows.isEmpty())
+        text += u'\n' + alignedRows(rows, {}, u"  "_s);
+
+    QStringList sentences = plan.consequences;
+    for (const auto& assumption : plan.assumptions)
+        if (!assumption.statement.isEmpty())
+            sentences.append(Text::tr("Assumes: %1").arg(assumption.statement));
+    for (const auto& warning : plan.warnings)
+        sentences.append(Text::tr("Warning: %1").arg(warning));
+    for (const auto& loss : plan.losses)
+        sentences.append(Text::tr("DATA LOSS: %1").arg(loss));
+    sentences.append(plan.undoText);
+    text += u'\n';
+    for (const auto& sentence : std::as_const(sentences))
+        text += safeText(sentence) + u'\n';
+    return text;
+}
+
+} // namespace app::commands

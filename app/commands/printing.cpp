@@ -1,0 +1,69 @@
+#include "app/commands/printing.h"
+
+#include "app/common/exit_code.h"
+#include "app/common/open_cluster.h"
+#include "app/common/terminal.h"
+#include "app/common/text.h"
+
+#include <QJsonDocument>
+#include <cerrno>
+#include <cstring>
+#include <poll.h>
+#include <unistd.h>
+
+namespace app::commands {
+
+using namespace Qt::StringLiterals;
+
+int printOutput(const QString& text, int code) {
+    const QByteArray bytes = text.toUtf8();
+    for (qsizetype done = 0; done < bytes.size();) {
+        const auto count =
+            ::write(STDOUT_FILENO, bytes.constData() + done, static_cast<std::size_t>(bytes.size() - done));
+        if (count >= 0) {
+            done += count;
+        } else if (errno == EAGAIN) {
+            pollfd room{STDOUT_FILENO, POLLOUT, 0};
+            (void)::poll(&room, 1, -1);
+        } else if (errno == EPIPE) {
+            break;
+        } else if (errno != EINTR) {
+            const QString reason = QString::fromLocal8Bit(std::strerror(errno));
+            common::printToStderr(Text::tr("cannot write to standard output (%1)").arg(reason));
+            return kFailure;
+        }
+    }
+    return code;
+}
+
+QString jsonText(const QJsonObject& json) {
+    // Qt escapes only the characters below a space. Those escaped here can occur only inside strings.
+    const QString plain = QString::fromUtf8(QJsonDocument(json).toJson());
+    QString text;
+    text.reserve(plain.size());
+    for (const QChar character : plain) {
+        const auto category = character.category();
+        const bool isInvisible = category == QChar::Other_Control || category == QChar::Other_Format ||
+                                 category == QChar::Separator_Line || category == QChar::Separator_Paragraph;
+        if (isInvisible && character != u'\n')
+            text += u"\\u%1"_s.arg(static_cast<uint>(character.unicode()), 4, 16, QLatin1Char('0'));
+        else
+            text += character;
+    }
+    return text;
+}
+
+int printError(const models::Error& error, bool json, QJsonObject document) {
+    for (const auto& line : error.toString().split(u'\n'))
+        common::printToStderr(line);
+    const int code = common::exitCodeOf(error);
+    if (!json)
+        return code;
+    QJsonObject described{{u"code"_s, toString(error.code)}, {u"message"_s, error.toString()}};
+    if (error.kafkaCode != 0)
+        described.insert(u"kafkaCode"_s, error.kafkaCode);
+    document.insert(u"error"_s, described);
+    return printOutput(jsonText(document), code);
+}
+
+} // namespace app::commands

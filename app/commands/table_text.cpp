@@ -1,0 +1,120 @@
+#include "app/commands/table_text.h"
+
+#include "app/common/text.h"
+#include "models/serdes/decode.h"
+
+#include <cwchar>
+
+namespace app::commands {
+namespace {
+
+using models::operations::Section;
+using models::serdes::safeText;
+using namespace Qt::StringLiterals;
+
+/// A longer cell is printed whole but does not widen its column, or one huge value would pad every row.
+constexpr qsizetype kAlignedWidthMax = 64;
+
+/// The number of terminal columns, of which a Chinese character takes two and a combining accent none.
+qsizetype displayWidth(const QString& text) {
+    qsizetype width = 0;
+    for (const uint character : text.toUcs4()) {
+        const int columns = ::wcwidth(static_cast<wchar_t>(character));
+        width += columns < 0 ? 1 : columns;
+    }
+    return width;
+}
+
+QString recordText(const models::PlainTable& table) {
+    QList<QStringList> rows;
+    const auto& cells = table.rows.first().cells;
+    for (qsizetype i = 0; i < table.columns.size() && i < cells.size(); ++i) {
+        if (table.columns[i].picture)
+            continue;
+        // A value of several lines, such as a schema, continues below its first line.
+        QString name = safeText(table.columns[i].title) + u':';
+        for (const auto& line : cells[i].text.split(u'\n'))
+            rows.append({std::exchange(name, {}), safeText(line)});
+    }
+    return alignedRows(rows, {});
+}
+
+QString listText(const models::PlainTable& table) {
+    QList<qsizetype> shown;
+    QList<bool> alignRight;
+    QList<QStringList> rows(1);
+    for (qsizetype i = 0; i < table.columns.size(); ++i) {
+        const auto& column = table.columns[i];
+        if (column.picture || !column.shownAtFirst)
+            continue;
+        shown.append(i);
+        alignRight.append(column.numeric);
+        rows.first().append(safeText(column.title.toUpper()));
+    }
+    for (const auto& row : table.rows) {
+        auto& cells = rows.emplaceBack();
+        for (const qsizetype i : std::as_const(shown))
+            cells.append(safeText(row.cells.value(i).text));
+    }
+    return alignedRows(rows, alignRight);
+}
+
+QString certaintyText(const Section& section) {
+    const auto& certainty = section.certainty;
+    if (certainty.kind == models::Certainty::Kind::AtLeast && !certainty.reason.isEmpty())
+        return Text::tr("This may be incomplete because %1.").arg(certainty.reason);
+    return explanation(certainty);
+}
+
+QString sectionText(const Section& section) {
+    QString text;
+    if (!section.table.rows.isEmpty())
+        text = section.isRecord ? recordText(section.table) : listText(section.table);
+    else if (!section.certainty.isExact()) // The section's own text would claim that there is nothing.
+        text = Text::tr("Nothing was seen.") + u'\n';
+    else
+        text = safeText(section.emptyText.isEmpty() ? Text::tr("None.") : section.emptyText) + u'\n';
+    if (!section.certainty.isExact())
+        text += safeText(certaintyText(section)) + u'\n';
+    return text;
+}
+
+} // namespace
+
+QString alignedRows(const QList<QStringList>& rows, const QList<bool>& alignRight, const QString& indent) {
+    QList<qsizetype> widths;
+    for (const auto& row : rows) {
+        widths.resize(std::max(widths.size(), row.size()));
+        for (qsizetype i = 0; i < row.size(); ++i)
+            if (const qsizetype width = displayWidth(row[i]); width <= kAlignedWidthMax)
+                widths[i] = std::max(widths[i], width);
+    }
+    QString text;
+    for (const auto& row : rows) {
+        QString line = indent;
+        for (qsizetype i = 0; i < row.size(); ++i) {
+            const QString padding(std::max<qsizetype>(0, widths[i] - displayWidth(row[i])), u' ');
+            line += (alignRight.value(i) ? padding + row[i] : row[i] + padding) + u"  "_s;
+        }
+        while (line.endsWith(u' '))
+            line.chop(1);
+        text += line + u'\n';
+    }
+    return text;
+}
+
+QString answerText(const models::operations::Answer& answer) {
+    QStringList blocks;
+    for (const auto& section : answer.sections) {
+        const bool hasTitle = answer.sections.size() > 1 && !section.title.isEmpty();
+        blocks.append((hasTitle ? safeText(section.title) + u'\n' : QString()) + sectionText(section));
+    }
+    QString notes;
+    for (const auto& note : answer.notes)
+        notes += safeText(note) + u'\n';
+    if (!notes.isEmpty())
+        blocks.append(notes);
+    return blocks.join(u'\n');
+}
+
+} // namespace app::commands

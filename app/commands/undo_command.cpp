@@ -1,0 +1,73 @@
+#include "app/commands/undo_command.h"
+
+#include "app/commands/change_command.h"
+#include "app/commands/help.h"
+#include "app/commands/printing.h"
+#include "app/common/open_cluster.h"
+#include "app/common/text.h"
+#include "models/changes/undo_entry.h"
+#include "models/changes/undo_record.h"
+#include "models/workbench/all_operations.h"
+
+namespace app::commands {
+namespace {
+
+using models::workbench::ClusterAddress;
+using namespace Qt::StringLiterals;
+
+/// Returns the cluster that the entry changed. The address is empty if undoing it needs no cluster.
+models::Result<ClusterAddress> clusterOfEntry(models::workbench::Workbench& workbench, qint64 id) {
+    const auto profile = TRY(workbench.open({}));
+    auto* log = TRY(profile->backend<models::audit::AuditLog>());
+    const auto entry = TRY(models::changes::entryToUndo(*log, {}, id));
+    TRY(models::changes::checkUndoable(entry));
+    const auto undo = TRY(models::changes::changeFromText(entry.undo, models::workbench::allOperations()));
+    if (!undo->type().needs.cluster())
+        return ClusterAddress();
+    // A key is "local:NAME", a connection's ID, or the brokers of a cluster that has no name.
+    const QString& key = entry.clusterKey;
+    const bool isName = key.startsWith(u"local:") || key != entry.clusterName;
+    return isName ? ClusterAddress{.name = key} : ClusterAddress{.servers = key};
+}
+
+models::Result<int> undoEntry(const Parsed& parsed) {
+    const qint64 id = parsed.own.text(u"id"_s).toLongLong();
+    if (parsed.own.has(u"id"_s) && id <= 0)
+        return models::fail(models::ErrorCode::Invalid, u"ID"_s,
+                            Text::tr("expected the number of an entry that 'samsa audit list' shows"));
+    models::workbench::Workbench workbench(common::commandLineOptions());
+    ClusterAddress address = parsed.address();
+    if (address.isEmpty() && id != 0) {
+        const QString registryUrl = address.registryUrl;
+        address = TRY(clusterOfEntry(workbench, id));
+        address.registryUrl = registryUrl;
+    }
+    const auto cluster = TRY(common::openCluster(workbench, address, true));
+    const auto pipeline = TRY(cluster->pipeline());
+    auto* log = TRY(cluster->backend<models::audit::AuditLog>());
+    const auto entry = TRY(models::changes::entryToUndo(*log, pipeline.setup().cluster.key, id));
+    return confirmAndApply(*cluster, pipeline, TRY(pipeline.planUndo(entry)), parsed);
+}
+
+} // namespace
+
+int runUndo(const QByteArrayList& words) {
+    Syntax syntax{.command = u"undo"_s,
+                  .summary = Text::tr("Take back a change. Samsa refuses if what it changed has been changed again."),
+                  .examples = {{u"-c"_s, u"dev"_s}, {u"12"_s, u"--plan"_s}},
+                  .needsCluster = false};
+    syntax.addParameter({.name = u"id"_s,
+                         .type = Parameter::Type::Integer,
+                         .help = Text::tr("An entry that 'samsa audit list' shows; it needs no cluster option. The "
+                                          "default is the last change to the cluster."),
+                         .positional = true});
+    syntax.addClusterOptions();
+    syntax.addOutputOptions(true);
+    const Parsed parsed = parse(syntax, words);
+    if (const auto code = answerEarly(syntax, parsed))
+        return *code;
+    const auto code = undoEntry(parsed);
+    return code ? *code : printError(code.error(), parsed.json(), unappliedJson());
+}
+
+} // namespace app::commands

@@ -1,0 +1,20 @@
+#pragma once
+// How a command takes a plan past the cluster's lock: refuseIfLocked(), then the user's confirmation, then
+// unlockAndApply(). In this order, the audit log records an unlock only for a change that was confirmed.
+
+#include "models/workbench/workbench.h"
+
+namespace app::common {
+
+/// "'shop' is marked production; to write to it anyway, add --unlock with its name"
+QString lockAdvice(const models::workbench::Lock& lock);
+
+/// ReadOnly if the cluster is locked and `unlock` is not the name of its connection. The audit log records the refusal.
+models::Result<void> refuseIfLocked(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
+                                    const models::operations::Plan& plan, const QString& unlock);
+
+/// Checks the lock again, because a connection may have been marked while the user read the plan.
+models::Result<models::changes::Applied> unlockAndApply(models::workbench::Cluster& cluster,
+                                                        const models::operations::Plan& plan, const QString& unlock);
+
+} // namespace app::common

@@ -1,0 +1,21 @@
+#pragma once
+// How every command opens a cluster.
+
+#include "models/workbench/workbench.h"
+
+namespace app::common {
+
+/// Reads the vault's password from the file that SAMSA_VAULT_PASSWORD_FILE names. Locked if the variable is not set.
+models::Result<QByteArray> vaultPasswordFromFile();
+/// For a Workbench that takes the vault's password from that file, or else asks on the terminal.
+models::workbench::Workbench::Options commandLineOptions();
+
+/// Opens the cluster and prints its warnings. Invalid if the address is empty, unless `isOptional`.
+models::Result<std::shared_ptr<models::workbench::Cluster>>
+openCluster(models::workbench::Workbench& workbench, const models::workbench::ClusterAddress& address,
+            bool isOptional = false);
+
+/// kUsage for invalid input, kRefused for what the cluster, its lock or its state does not allow, else kFailure.
+int exitCodeOf(const models::Error& error);
+
+} // namespace app::common

@@ -1,0 +1,26 @@
+#pragma once
+// Messages to the user, questions, and the reading of secrets.
+
+#include "models/base/error.h"
+
+namespace app::common {
+
+/// Sets what messages begin with; the default is "samsa". `prefix` must outlive the program's messages.
+void setMessagePrefix(const char* prefix);
+/// Prints "samsa: TEXT" as one line that is safe for a terminal, whatever a broker put into the text.
+void printToStderr(const QString& text);
+
+/// Whether a person can read a question on standard error and answer it on standard input.
+bool canAsk();
+/// Asks on standard error and returns the line that was typed. It is empty at the end of input.
+QString ask(const QString& question);
+/// Asks on the controlling terminal without echo. Locked if there is no terminal.
+models::Result<QByteArray> askSecret(const QString& question);
+
+/// Returns the content of a file, or of standard input for "-". Errors name `option` but never the path, which may be a
+/// secret that was passed by mistake.
+models::Result<QByteArray> readInput(const QString& option, const QString& path, qint64 bytesMax);
+/// The same for a secret: it drops the line break at the end, and refuses an empty secret.
+models::Result<QByteArray> readSecret(const QString& option, const QString& path);
+
+} // namespace app::common

@@ -1,0 +1,15 @@
+#pragma once
+// Standard input as a file: an import reads it twice, once before anything is sent.
+
+#include <QString>
+
+namespace app::replay {
+
+struct SpooledInput {
+    QString path;    ///< Valid as long as this process lives.
+    QString problem; ///< Why the input could not be stored; empty on success.
+};
+/// Copies all of standard input to a temporary file that has no name, so nothing is left however the program ends.
+SpooledInput keepStandardInput();
+
+} // namespace app::replay
