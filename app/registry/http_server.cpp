@@ -175,10 +175,10 @@ struct HttpServer::Private {
 };
 
 HttpServer::HttpServer(std::unique_ptr<Private> from)
-    : d(std::move(from)) {}
+    : m_private(std::move(from)) {}
 
 HttpServer::~HttpServer() {
-    for (auto* daemon : d->daemons)
+    for (auto* daemon : m_private->daemons)
         MHD_stop_daemon(daemon);
 }
 
@@ -203,7 +203,7 @@ broker::Result<std::unique_ptr<HttpServer>> HttpServer::start(const ServerOption
                 more.push_back({MHD_OPTION_HTTPS_MEM_CERT, 0, certificate});
             }
             more.push_back({MHD_OPTION_END, 0, nullptr});
-            auto* daemon = MHD_start_daemon(flags | tls, 0, nullptr, nullptr, handler, server->d.get(),
+            auto* daemon = MHD_start_daemon(flags | tls, 0, nullptr, nullptr, handler, server->m_private.get(),
                                             MHD_OPTION_LISTEN_SOCKET, fd, MHD_OPTION_CONNECTION_LIMIT, kConnectionsMax,
                                             MHD_OPTION_CONNECTION_TIMEOUT, kIdleSeconds, MHD_OPTION_UNESCAPE_CALLBACK,
                                             &untouched, nullptr, MHD_OPTION_NOTIFY_COMPLETED, &forget, nullptr,
@@ -212,7 +212,7 @@ broker::Result<std::unique_ptr<HttpServer>> HttpServer::start(const ServerOption
                 ::close(fd);
                 return fail(ErrorCode::IoError, "could not start the HTTP server");
             }
-            server->d->daemons.push_back(daemon);
+            server->m_private->daemons.push_back(daemon);
         }
     }
     return server;

@@ -32,8 +32,8 @@ public:
 
 private:
     struct Private;
-    explicit HttpServer(std::unique_ptr<Private> d);
-    const std::unique_ptr<Private> d;
+    explicit HttpServer(std::unique_ptr<Private> state);
+    const std::unique_ptr<Private> m_private;
 };
 
 } // namespace app::registry

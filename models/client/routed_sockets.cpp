@@ -65,7 +65,7 @@ struct RoutedSockets::State : std::enable_shared_from_this<State> {
         static std::shared_ptr<State> state;
         return state;
     }
-    static State& of(void* opaque) { return everywhere() ? *everywhere() : *native::companionOf(opaque).sockets->d; }
+    static State& of(void* opaque) { return everywhere() ? *everywhere() : *native::companionOf(opaque).sockets->m_private; }
 
     int resolve(const char* node, const char* service, addrinfo** result) {
         const std::lock_guard lock(mutex);
@@ -143,13 +143,13 @@ struct RoutedSockets::State : std::enable_shared_from_this<State> {
 };
 
 RoutedSockets::RoutedSockets(network::Route route)
-    : d(std::make_shared<State>()) {
-    d->route = std::move(route);
+    : m_private(std::make_shared<State>()) {
+    m_private->route = std::move(route);
 }
 RoutedSockets::~RoutedSockets() = default;
 
 void RoutedSockets::useEverywhere() const {
-    State::everywhere() = d;
+    State::everywhere() = m_private;
 }
 
 void RoutedSockets::useIn(rd_kafka_conf_s* conf) {
@@ -170,11 +170,11 @@ Error RoutedSockets::explained(Error error) const {
     if (error.code != ErrorCode::Unreachable && error.code != ErrorCode::TimedOut)
         return error;
     {
-        const std::lock_guard lock(d->mutex);
-        if (!d->failure.why.isEmpty())
-            return {d->failure.code, error.what, d->failure.toString(), error.kafkaCode};
+        const std::lock_guard lock(m_private->mutex);
+        if (!m_private->failure.why.isEmpty())
+            return {m_private->failure.code, error.what, m_private->failure.toString(), error.kafkaCode};
     }
-    return network::explained(std::move(error), d->route, Clock::now() - kRecent);
+    return network::explained(std::move(error), m_private->route, Clock::now() - kRecent);
 }
 
 } // namespace models::client

@@ -35,7 +35,7 @@ public:
 
 private:
     struct State;
-    std::shared_ptr<State> d; ///< also of the threads that connect
+    std::shared_ptr<State> m_private; ///< also of the threads that connect
 };
 
 } // namespace models::client

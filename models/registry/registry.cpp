@@ -332,19 +332,19 @@ struct Registry::Private {
 };
 
 Registry::Registry(const client::ClientConfig& connection, const Timeouts& patience)
-    : d(std::make_unique<Private>(connection, patience)) {}
+    : m_private(std::make_unique<Private>(connection, patience)) {}
 
 Registry::~Registry() {
     {
-        const std::lock_guard lock(d->mutex);
-        d->stopping = true;
+        const std::lock_guard lock(m_private->mutex);
+        m_private->stopping = true;
     }
-    d->changed.notify_all();
+    m_private->changed.notify_all();
     const std::uint64_t one = 1;
-    (void)!::write(d->cancelFd, &one, sizeof one);
-    if (d->thread.joinable())
-        d->thread.join();
-    ::close(d->cancelFd);
+    (void)!::write(m_private->cancelFd, &one, sizeof one);
+    if (m_private->thread.joinable())
+        m_private->thread.join();
+    ::close(m_private->cancelFd);
 }
 
 std::shared_ptr<Registry> Registry::of(const client::ClientConfig& config) {
@@ -370,42 +370,42 @@ Lookup Registry::find(const SchemaId& id, Wait wait) {
 
 Lookup Registry::findForSubject(const SchemaId& id, const QString& subject, Wait wait) {
     const SchemaKey key{id, id.kind == SchemaId::Kind::Number ? subject : QString()}; // the other kinds are global
-    std::unique_lock lock(d->mutex);
-    auto& entry = d->entries[key];
+    std::unique_lock lock(m_private->mutex);
+    auto& entry = m_private->entries[key];
     const bool known = entry.lookup.schema || !entry.lookup.problem.isEmpty();
     if (!entry.asked && (!known || Clock::now() >= entry.again)) {
         entry.asked = true;
-        d->queue.push_back(key);
-        if (!d->thread.joinable())
-            d->thread = std::thread([this] { d->run(); });
-        d->changed.notify_all();
+        m_private->queue.push_back(key);
+        if (!m_private->thread.joinable())
+            m_private->thread = std::thread([this] { m_private->run(); });
+        m_private->changed.notify_all();
     }
     if (known) // what is being asked for again is said as it was: no flicker
         return entry.lookup;
     if (wait == Wait::Yes &&
-        d->changed.wait_for(lock, d->patience.schema + d->patience.answer, [&] { return !d->entries[key].asked; }))
-        return d->entries[key].lookup;
+        m_private->changed.wait_for(lock, m_private->patience.schema + m_private->patience.answer, [&] { return !m_private->entries[key].asked; }))
+        return m_private->entries[key].lookup;
     return {.pending = true,
             .problem = wait == Wait::Yes ? Text::tr("The schema registry did not answer in time.") : QString()};
 }
 
 void Registry::noteUse(const QString& record, const QString& topic) {
-    const std::lock_guard lock(d->mutex);
-    d->topicsByRecord[record].insert(topic);
+    const std::lock_guard lock(m_private->mutex);
+    m_private->topicsByRecord[record].insert(topic);
 }
 
 QHash<QString, QSet<QString>> Registry::topicsByRecord() const {
-    const std::lock_guard lock(d->mutex);
-    return d->topicsByRecord;
+    const std::lock_guard lock(m_private->mutex);
+    return m_private->topicsByRecord;
 }
 
 std::shared_ptr<void> Registry::onAnswer(std::function<void()> told) {
-    const std::lock_guard lock(d->mutex);
-    const int number = ++d->lastListener;
-    d->listeners.emplace(number, std::move(told));
+    const std::lock_guard lock(m_private->mutex);
+    const int number = ++m_private->lastListener;
+    m_private->listeners.emplace(number, std::move(told));
     return {nullptr, [this, number](void*) {
-                const std::lock_guard guard(d->mutex);
-                d->listeners.erase(number);
+                const std::lock_guard guard(m_private->mutex);
+                m_private->listeners.erase(number);
             }};
 }
 

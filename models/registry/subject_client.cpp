@@ -108,11 +108,11 @@ struct SubjectClient::Private {
 
 SubjectClient::SubjectClient(const client::ClientConfig& connection, std::chrono::milliseconds patience,
                              std::chrono::milliseconds firstRetry)
-    : d(std::make_unique<Private>(connection, patience, firstRetry)) {}
+    : m_private(std::make_unique<Private>(connection, patience, firstRetry)) {}
 SubjectClient::~SubjectClient() = default;
 
 QString SubjectClient::url() const {
-    const QUrl url(d->connection.properties.value(u"schema.registry.url"_s).section(u',', 0, 0).trimmed());
+    const QUrl url(m_private->connection.properties.value(u"schema.registry.url"_s).section(u',', 0, 0).trimmed());
     return url.toString(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash);
 }
 bool SubjectClient::isNamed() const {
@@ -121,7 +121,7 @@ bool SubjectClient::isNamed() const {
 
 void SubjectClient::cancel() {
     const std::uint64_t one = 1;
-    (void)!::write(d->cancelFd, &one, sizeof one);
+    (void)!::write(m_private->cancelFd, &one, sizeof one);
 }
 
 /// A registry may cut the list off without saying so, and may ignore `offset`. So this asks for what follows until a
@@ -131,7 +131,7 @@ Result<SubjectNames> SubjectClient::subjects(bool deletedToo) {
     const QString what = Text::tr("list subjects");
     SubjectNames result;
     QSet<QString> names;
-    auto page = TRY(d->ask("GET", all, {}, what)).toArray();
+    auto page = TRY(m_private->ask("GET", all, {}, what)).toArray();
     const QJsonArray first = page;
     for (qsizetype offset = 0; !page.isEmpty();) {
         const auto before = names.size();
@@ -145,7 +145,7 @@ Result<SubjectNames> SubjectClient::subjects(bool deletedToo) {
         }
         offset += page.size();
         const QString paging = u"offset=%1&limit=%2"_s.arg(offset).arg(kSubjectsPerPage);
-        const auto next = d->ask("GET", all + (deletedToo ? u'&' : u'?') + paging, {}, what);
+        const auto next = m_private->ask("GET", all + (deletedToo ? u'&' : u'?') + paging, {}, what);
         if (!next && next.error().code != ErrorCode::Invalid && next.error().code != ErrorCode::Unsupported &&
             next.error().kafkaCode != 400) // these reject paging, so the first answer was the whole list
             return std::unexpected(next.error());
@@ -157,7 +157,7 @@ Result<SubjectNames> SubjectClient::subjects(bool deletedToo) {
 }
 
 Result<QList<SchemaVersion>> SubjectClient::latest(int offset, int limit) {
-    const auto answer = d->ask("GET", u"/schemas?latestOnly=true&offset=%1&limit=%2"_s.arg(offset).arg(limit), {},
+    const auto answer = m_private->ask("GET", u"/schemas?latestOnly=true&offset=%1&limit=%2"_s.arg(offset).arg(limit), {},
                                Text::tr("list schemas"));
     if (!answer || !answer->isArray())
         return fail(ErrorCode::Unsupported, Text::tr("list schemas"), answer ? QString() : answer.error().why);
@@ -171,7 +171,7 @@ Result<QList<SchemaVersion>> SubjectClient::latest(int offset, int limit) {
 
 Result<QList<int>> SubjectClient::versions(const QString& subject, bool deletedToo) {
     const auto answer = TRY(
-        d->ask("GET", u"/subjects/%1/versions%2"_s.arg(encoded(subject), deletedToo ? u"?deleted=true"_s : QString()),
+        m_private->ask("GET", u"/subjects/%1/versions%2"_s.arg(encoded(subject), deletedToo ? u"?deleted=true"_s : QString()),
                {}, subject));
     QList<int> numbers;
     for (const auto& each : answer.toArray())
@@ -182,7 +182,7 @@ Result<QList<int>> SubjectClient::versions(const QString& subject, bool deletedT
 
 Result<SchemaVersion> SubjectClient::version(const QString& subject, int version, bool deletedToo) {
     const QString number = version < 0 ? u"latest"_s : QString::number(version);
-    const auto answer = TRY(d->ask(
+    const auto answer = TRY(m_private->ask(
         "GET",
         u"/subjects/%1/versions/%2%3"_s.arg(encoded(subject), number, deletedToo ? u"?deleted=true"_s : QString()), {},
         subject));
@@ -190,7 +190,7 @@ Result<SchemaVersion> SubjectClient::version(const QString& subject, int version
 }
 
 Result<QString> SubjectClient::level(const QString& subject) {
-    const auto answer = d->ask("GET", subject.isEmpty() ? u"/config"_s : u"/config/"_s + encoded(subject), {},
+    const auto answer = m_private->ask("GET", subject.isEmpty() ? u"/config"_s : u"/config/"_s + encoded(subject), {},
                                subject.isEmpty() ? Text::tr("compatibility level") : subject);
     if (!answer && answer.error().code == ErrorCode::NotFound)
         return QString();
@@ -201,11 +201,11 @@ Result<QString> SubjectClient::level(const QString& subject) {
 
 Result<QStringList> SubjectClient::problems(const QString& subject, const SchemaDraft& schema) {
     const QString versions = u"/compatibility/subjects/%1/versions"_s.arg(encoded(subject));
-    auto answer = d->ask("POST", versions + u"?verbose=true"_s, jsonOf(schema), subject);
+    auto answer = m_private->ask("POST", versions + u"?verbose=true"_s, jsonOf(schema), subject);
     // Not every registry compares with all that its level asks for: then with the newest.
     if (!answer && (answer.error().code == ErrorCode::NotFound || answer.error().code == ErrorCode::Unsupported ||
                     answer.error().kafkaCode == 405))
-        answer = d->ask("POST", versions + u"/latest?verbose=true"_s, jsonOf(schema), subject);
+        answer = m_private->ask("POST", versions + u"/latest?verbose=true"_s, jsonOf(schema), subject);
     if (!answer && answer.error().code == ErrorCode::NotFound) // the first one
         return QStringList();
     if (!answer && answer.error().code == ErrorCode::Invalid)
@@ -222,7 +222,7 @@ Result<QStringList> SubjectClient::problems(const QString& subject, const Schema
 }
 
 Result<int> SubjectClient::find(const QString& subject, const SchemaDraft& schema) {
-    const auto answer = d->ask("POST", u"/subjects/"_s + encoded(subject), jsonOf(schema), subject);
+    const auto answer = m_private->ask("POST", u"/subjects/"_s + encoded(subject), jsonOf(schema), subject);
     if (!answer && answer.error().code == ErrorCode::NotFound)
         return 0;
     if (!answer)
@@ -232,12 +232,12 @@ Result<int> SubjectClient::find(const QString& subject, const SchemaDraft& schem
 
 Result<int> SubjectClient::add(const client::ApprovedPlan&, const QString& subject, const SchemaDraft& schema) {
     const auto answer =
-        TRY(d->change("POST", u"/subjects/%1/versions"_s.arg(encoded(subject)), jsonOf(schema), subject));
+        TRY(m_private->change("POST", u"/subjects/%1/versions"_s.arg(encoded(subject)), jsonOf(schema), subject));
     return answer.toObject()[u"id"].toInt();
 }
 
 Result<void> SubjectClient::remove(const client::ApprovedPlan&, const QString& subject, int version, bool permanent) {
-    TRY(d->change("DELETE",
+    TRY(m_private->change("DELETE",
                   u"/subjects/%1/versions/%2%3"_s.arg( // at once: %2F and %3A are no places
                       encoded(subject), QString::number(version), permanent ? u"?permanent=true"_s : QString()),
                   {}, subject));
@@ -248,8 +248,8 @@ Result<void> SubjectClient::setLevel(const client::ApprovedPlan&, const QString&
     const QString path = subject.isEmpty() ? u"/config"_s : u"/config/"_s + encoded(subject);
     const auto answer =
         level.isEmpty()
-            ? d->change("DELETE", path, {}, subject)
-            : d->change("PUT", path,
+            ? m_private->change("DELETE", path, {}, subject)
+            : m_private->change("PUT", path,
                         QJsonDocument(QJsonObject{{u"compatibility"_s, level}}).toJson(QJsonDocument::Compact),
                         subject);
     if (!answer)

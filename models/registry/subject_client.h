@@ -53,7 +53,7 @@ public:
 
 private:
     struct Private;
-    const std::unique_ptr<Private> d;
+    const std::unique_ptr<Private> m_private;
 };
 
 } // namespace models::registry

@@ -400,30 +400,30 @@ struct Editor::Private {
 };
 
 Editor::Editor(std::unique_ptr<Private> inside)
-    : d(std::move(inside)) {}
+    : m_private(std::move(inside)) {}
 Editor::~Editor() = default;
 const QList<Editor::Use>& Editor::uses() const {
-    return d->uses;
+    return m_private->uses;
 }
 const QStringList& Editor::unchecked() const {
-    return d->unchecked;
+    return m_private->unchecked;
 }
 const Edits& Editor::edits() const {
-    return d->edits;
+    return m_private->edits;
 }
 messages::Decoders Editor::decoders() const {
-    return {d->key, d->value};
+    return {m_private->key, m_private->value};
 }
 
 Result<std::unique_ptr<Editor>> Editor::open(const Edits& edits, const client::ClientConfig& source,
                                              const QString& topic) {
-    auto d = std::make_unique<Private>();
-    d->edits = edits;
+    auto state = std::make_unique<Private>();
+    state->edits = edits;
     for (const auto& edit : edits.list) {
         auto rule = TRY(ruleOf(edit));
-        d->rules.append(std::move(rule));
+        state->rules.append(std::move(rule));
     }
-    d->uses.resize(d->rules.size());
+    state->uses.resize(state->rules.size());
     auto config = source;
     if (!edits.registry.isEmpty() && client::registryOf(config).url.isEmpty())
         config.set(QStringLiteral("schema.registry.url"), edits.registry);
@@ -432,29 +432,29 @@ Result<std::unique_ptr<Editor>> Editor::open(const Edits& edits, const client::C
             if (const auto read = serdes::readSchemaFile(choice->schemaFile, choice->message); !read)
                 return fail(ErrorCode::Invalid, choice->schemaFile, read.error().why);
     const auto schemas = registry::Registry::of(config);
-    d->key = std::make_shared<serdes::Decoder>(edits.key, schemas, topic);
-    d->value = std::make_shared<serdes::Decoder>(edits.value, schemas, topic);
-    return std::unique_ptr<Editor>(new Editor(std::move(d)));
+    state->key = std::make_shared<serdes::Decoder>(edits.key, schemas, topic);
+    state->value = std::make_shared<serdes::Decoder>(edits.value, schemas, topic);
+    return std::unique_ptr<Editor>(new Editor(std::move(state)));
 }
 
 std::expected<Editor::EditedRecord, QString> Editor::edit(const client::Record& record) {
-    const auto letter = d->edits.toOriginal ? deadletters::deadLetterOf(record.headers) : std::nullopt;
-    if (d->edits.toOriginal && (!letter || letter->topic.isEmpty()))
+    const auto letter = m_private->edits.toOriginal ? deadletters::deadLetterOf(record.headers) : std::nullopt;
+    if (m_private->edits.toOriginal && (!letter || letter->topic.isEmpty()))
         return std::unexpected(ReplayEditsText::tr("Its headers do not say where it came from."));
     if (const QString why = letter ? deadletters::whyNotSendable(record) : QString(); !why.isEmpty())
         return std::unexpected(why);
     EditedRecord made{record, {}, -1};
     for (const bool ofKey : {true, false})
-        TRY(d->part(made.record, ofKey));
-    d->headers(made.record);
+        TRY(m_private->part(made.record, ofKey));
+    m_private->headers(made.record);
     bool timed = false;
-    for (qsizetype i = 0; i < d->rules.size(); ++i)
-        if (d->rules[i].place.kind == Operand::Kind::Timestamp) {
-            made.record.timestampMs = d->rules[i].timestampMs;
-            ++d->uses[i].hits;
+    for (qsizetype i = 0; i < m_private->rules.size(); ++i)
+        if (m_private->rules[i].place.kind == Operand::Kind::Timestamp) {
+            made.record.timestampMs = m_private->rules[i].timestampMs;
+            ++m_private->uses[i].hits;
             timed = true;
         }
-    if (!d->edits.toOriginal)
+    if (!m_private->edits.toOriginal)
         return made;
     made.topic = letter->topic;
     made.partition = letter->partition;

@@ -79,8 +79,8 @@ public:
 
 private:
     struct Private;
-    explicit Editor(std::unique_ptr<Private> d);
-    std::unique_ptr<Private> d;
+    explicit Editor(std::unique_ptr<Private> state);
+    std::unique_ptr<Private> m_private;
 };
 
 } // namespace models::replay

@@ -145,43 +145,43 @@ struct ImportText::Private {
 };
 
 ImportText::ImportText(const QString& path)
-    : d(std::make_unique<Private>(path)) {}
+    : m_private(std::make_unique<Private>(path)) {}
 ImportText::~ImportText() = default;
 
 bool ImportText::open() {
-    if (!d->file.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
-        d->error = d->file.errorString();
-    return d->error.isEmpty();
+    if (!m_private->file.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
+        m_private->error = m_private->file.errorString();
+    return m_private->error.isEmpty();
 }
 
 bool ImportText::more(std::string& to) {
-    while (d->error.isEmpty()) {
-        if (!d->inside && !d->readPiece(onBytes))
+    while (m_private->error.isEmpty()) {
+        if (!m_private->inside && !m_private->readPiece(onBytes))
             return false;
-        std::string_view text = d->packed;
-        if (d->unpacker) {
-            const auto state = d->unpacker->take(d->packed, d->unpacked);
+        std::string_view text = m_private->packed;
+        if (m_private->unpacker) {
+            const auto state = m_private->unpacker->take(m_private->packed, m_private->unpacked);
             if (state == Unpacker::State::Damaged) {
-                d->error = Text::tr("its %1 is damaged").arg(d->form.first());
+                m_private->error = Text::tr("its %1 is damaged").arg(m_private->form.first());
                 return false;
             }
-            d->inside = state == Unpacker::State::More;
-            text = d->unpacked;
+            m_private->inside = state == Unpacker::State::More;
+            text = m_private->unpacked;
         }
         if (text.empty())
             continue;
-        const bool first = !d->decoding;
+        const bool first = !m_private->decoding;
         if (first)
-            d->beginDecoding(text);
+            m_private->beginDecoding(text);
         const std::size_t before = to.size();
-        if (d->decoder)
+        if (m_private->decoder)
             to +=
-                QString((*d->decoder)(QByteArrayView(text.data(), static_cast<qsizetype>(text.size())))).toStdString();
+                QString((*m_private->decoder)(QByteArrayView(text.data(), static_cast<qsizetype>(text.size())))).toStdString();
         else
             to += text;
         if (first)
-            d->tidy(to, before);
-        if (d->crLineEndings)
+            m_private->tidy(to, before);
+        if (m_private->crLineEndings)
             std::replace(to.begin() + static_cast<std::ptrdiff_t>(before), to.end(), '\r', '\n');
         return true;
     }
@@ -189,13 +189,13 @@ bool ImportText::more(std::string& to) {
 }
 
 QString ImportText::error() const {
-    return d->error;
+    return m_private->error;
 }
 qint64 ImportText::bytesRead() const {
-    return d->read;
+    return m_private->read;
 }
 QString ImportText::form() const {
-    return d->form.join(QStringLiteral(", "));
+    return m_private->form.join(QStringLiteral(", "));
 }
 
 } // namespace models::replay

@@ -318,7 +318,7 @@ struct ProtobufFile::Private {
 };
 
 ProtobufFile::ProtobufFile(std::unique_ptr<Private> from)
-    : d(std::move(from)) {}
+    : m_private(std::move(from)) {}
 ProtobufFile::~ProtobufFile() = default;
 
 Result<std::shared_ptr<const ProtobufFile>> ProtobufFile::parse(const QByteArray& text,
@@ -349,20 +349,20 @@ Result<std::shared_ptr<const ProtobufFile>> ProtobufFile::parse(const QByteArray
 }
 
 QByteArray ProtobufFile::text() const {
-    return d->text;
+    return m_private->text;
 }
 QByteArray ProtobufFile::identity() const {
-    return d->identity;
+    return m_private->identity;
 }
 
 QByteArray ProtobufFile::normalized() const {
-    if (isLowered(d->file->options())) // only the text has the features of an edition
-        return d->identity;
+    if (isLowered(m_private->file->options())) // only the text has the features of an edition
+        return m_private->identity;
     pb::FileDescriptorProto file;
-    if (d->withCustomOptions)
-        file = *d->withCustomOptions;
+    if (m_private->withCustomOptions)
+        file = *m_private->withCustomOptions;
     else
-        d->file->CopyTo(&file);
+        m_private->file->CopyTo(&file);
     file.clear_source_code_info();
     for (const int index : file.public_dependency())
         file.mutable_dependency(index)->insert(0, "public ");
@@ -376,16 +376,16 @@ QByteArray ProtobufFile::normalized() const {
 }
 
 QByteArray ProtobufFile::serialized() const {
-    if (isSerializedProtobuf(d->text))
-        return d->text.trimmed();
+    if (isSerializedProtobuf(m_private->text))
+        return m_private->text.trimmed();
     pb::FileDescriptorProto file;
-    d->file->CopyTo(&file);
+    m_private->file->CopyTo(&file);
     return QByteArray::fromStdString(file.SerializeAsString()).toBase64();
 }
 
 QStringList ProtobufFile::cannotRead(const ProtobufFile& writer) const {
     Comparison comparison;
-    comparison.files(*d->file, *writer.d->file);
+    comparison.files(*m_private->file, *writer.m_private->file);
     return comparison.reasons;
 }
 

@@ -27,8 +27,8 @@ public:
 
 private:
     struct Private;
-    explicit ProtobufFile(std::unique_ptr<Private> d);
-    const std::unique_ptr<Private> d;
+    explicit ProtobufFile(std::unique_ptr<Private> state);
+    const std::unique_ptr<Private> m_private;
 };
 
 } // namespace models::serdes

@@ -128,7 +128,7 @@ private:
     [[nodiscard]] bool usesWireClient() const { return m_client != nullptr && !m_brokers.isEmpty(); }
     /// `ask` gives a future of our own client's; its answer arrives here. False when there is no such broker now.
     template <class Ask, class ResponseHandler>
-    bool askBroker(int broker, Ask ask, ResponseHandler take) {
+    bool askBroker(int broker, const Ask& ask, const ResponseHandler& take) {
         if (m_client == nullptr || (broker >= 0 && !m_brokers.contains(broker)))
             return false;
         ++m_open[broker];

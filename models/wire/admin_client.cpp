@@ -47,41 +47,41 @@ std::int8_t operationOf(client::ConfigChange::Op op) {
 } // namespace
 
 AdminClient::AdminClient(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library)
-    : d(std::make_unique<Private>(config, std::move(library))) {}
+    : m_private(std::make_unique<Private>(config, std::move(library))) {}
 
 AdminClient::~AdminClient() = default;
 
 void AdminClient::cancel() {
-    d->router.cancel();
+    m_private->router.cancel();
 }
 
 MaintenanceClient& AdminClient::maintenance() {
-    return d->maintenance;
+    return m_private->maintenance;
 }
 
 AccessClient& AdminClient::access() {
-    return d->access;
+    return m_private->access;
 }
 
 Result<client::ClusterMetadata> AdminClient::metadata() {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library) {
-        auto found = d->library->metadata().result();
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library) {
+        auto found = m_private->library->metadata().result();
         if (found && found->clusterId.isEmpty())
-            if (const auto described = d->library->describeCluster().result())
+            if (const auto described = m_private->library->describeCluster().result())
                 found->clusterId = described->clusterId;
         return found;
     }
     protocol::MetadataRequest request;
     request.topics = std::nullopt; // all
     request.allowAutoTopicCreation = false;
-    const auto answer = d->router.any<protocol::MetadataResponse>(request, QStringLiteral("metadata"));
+    const auto answer = m_private->router.any<protocol::MetadataResponse>(request, QStringLiteral("metadata"));
     return answer ? Result<client::ClusterMetadata>(metadataOf(*answer)) : std::unexpected(answer.error());
 }
 
 Result<QSet<int>> AdminClient::requests() {
-    const auto answer = TRY(d->router.any<protocol::ApiVersionsResponse>(protocol::ApiVersionsRequest{},
+    const auto answer = TRY(m_private->router.any<protocol::ApiVersionsResponse>(protocol::ApiVersionsRequest{},
                                                                          QStringLiteral("API versions"), {.last = 0}));
     QSet<int> keys;
     for (const auto& api : answer.apiKeys)
@@ -90,21 +90,21 @@ Result<QSet<int>> AdminClient::requests() {
 }
 
 Result<QList<client::ConfigEntry>> AdminClient::configs(const client::ConfigResource& resource) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return d->library->describeConfigs(resource).result();
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library)
+        return m_private->library->describeConfigs(resource).result();
     using Response = protocol::DescribeConfigsResponse;
     const QString what = QStringLiteral("settings of %1").arg(resource.name);
     const auto request = configsRequest(resource.kind, {resource.name}, {});
     Result<Response> answer = fail(ErrorCode::NotFound, what, QStringLiteral("there is no such broker"));
     if (resource.kind != client::ResourceKind::Broker) {
-        answer = d->router.any<Response>(request, what);
+        answer = m_private->router.any<Response>(request, what);
     } else {
-        const auto nodes = TRY(d->router.brokers());
+        const auto nodes = TRY(m_private->router.brokers());
         for (const auto& node : nodes)
             if (QString::number(node.id) == resource.name)
-                answer = d->router.at<Response>({node.host, node.port}, request, what);
+                answer = m_private->router.at<Response>({node.host, node.port}, request, what);
     }
     if (!answer)
         return std::unexpected(answer.error());
@@ -189,12 +189,12 @@ Result<QList<OffsetResult>> AdminClient::Private::ofLeaders(const QList<TopicPar
 }
 
 Result<QList<OffsetResult>> AdminClient::offsets(const QList<client::OffsetQuery>& queries, bool committed) {
-    return d->offsets(queries, committed, RequestRouter::kTimeout);
+    return m_private->offsets(queries, committed, RequestRouter::kTimeout);
 }
 
 Result<QList<OffsetResult>> AdminClient::offsetsQuickly(const QList<client::OffsetQuery>& queries) {
     // The leaders of a topic that was just created need a moment.
-    return d->offsets(queries, false, std::chrono::seconds(2));
+    return m_private->offsets(queries, false, std::chrono::seconds(2));
 }
 
 Result<QList<OffsetResult>> AdminClient::Private::offsets(const QList<client::OffsetQuery>& queries, bool ofCommitted,
@@ -223,10 +223,10 @@ Result<QList<OffsetResult>> AdminClient::Private::offsets(const QList<client::Of
 }
 
 Result<void> AdminClient::createTopic(const ApprovedPlan& plan, const client::NewTopic& topic) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return firstOf(d->library->createTopics(plan, {topic}).result());
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library)
+        return firstOf(m_private->library->createTopics(plan, {topic}).result());
     const QString what = QStringLiteral("create topic %1").arg(topic.name);
     protocol::CreateTopicsRequest request;
     request.timeoutMs = kChangeMs;
@@ -240,32 +240,32 @@ Result<void> AdminClient::createTopic(const ApprovedPlan& plan, const client::Ne
         config.value = it.value().toStdString();
     }
     const bool byDefault = topic.partitions < 0 || topic.replicationFactor < 0; // Kafka 2.4 and later
-    const auto answer = d->ofController<protocol::CreateTopicsResponse>(
+    const auto answer = m_private->ofController<protocol::CreateTopicsResponse>(
         request, what, {.first = static_cast<std::int16_t>(byDefault ? 4 : 0)},
         [](const auto& response) { return firstCode(response.topics); });
     return answer ? outcomeOf(what, answer->topics) : std::unexpected(answer.error());
 }
 
 Result<void> AdminClient::deleteTopic(const ApprovedPlan& plan, const QString& topic) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return firstOf(d->library->deleteTopics(plan, {topic}).result());
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library)
+        return firstOf(m_private->library->deleteTopics(plan, {topic}).result());
     const QString what = QStringLiteral("delete topic %1").arg(topic);
     protocol::DeleteTopicsRequest request;
     request.timeoutMs = kChangeMs;
     request.topicNames = {topic.toStdString()}; // up to version 5
     request.topics.emplace_back().name = topic.toStdString();
-    const auto answer = d->ofController<protocol::DeleteTopicsResponse>(
+    const auto answer = m_private->ofController<protocol::DeleteTopicsResponse>(
         request, what, {}, [](const auto& response) { return firstCode(response.responses); });
     return answer ? outcomeOf(what, answer->responses) : std::unexpected(answer.error());
 }
 
 Result<void> AdminClient::createPartitions(const ApprovedPlan& plan, const QString& topic, int totalCount) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library) {
-        const auto outcome = d->library->createPartitions(plan, topic, totalCount).result();
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library) {
+        const auto outcome = m_private->library->createPartitions(plan, topic, totalCount).result();
         return !outcome         ? std::unexpected(outcome.error())
                : outcome->error ? std::unexpected(*outcome->error)
                                 : Result<void>();
@@ -277,22 +277,22 @@ Result<void> AdminClient::createPartitions(const ApprovedPlan& plan, const QStri
     each.name = topic.toStdString();
     each.count = totalCount;
     each.assignments = std::nullopt; // as the controller places them
-    const auto answer = d->ofController<protocol::CreatePartitionsResponse>(
+    const auto answer = m_private->ofController<protocol::CreatePartitionsResponse>(
         request, what, {}, [](const auto& response) { return firstCode(response.results); });
     return answer ? outcomeOf(what, answer->results) : std::unexpected(answer.error());
 }
 
 Result<void> AdminClient::alterConfigs(const ApprovedPlan& plan, const client::ConfigResource& resource,
                                        const QList<client::ConfigChange>& changes) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
     const QString what = client::isAllBrokers(resource) ? QStringLiteral("configure all brokers")
                                                         : QStringLiteral("configure %1").arg(resource.name);
-    if (d->library) {
+    if (m_private->library) {
         if (client::isAllBrokers(resource)) // librdkafka takes no broker without a name
             return fail(ErrorCode::Unsupported, what,
                         QStringLiteral("settings of all brokers cannot be changed with this kind of login"));
-        const auto outcome = d->library->alterConfigs(plan, resource, changes).result();
+        const auto outcome = m_private->library->alterConfigs(plan, resource, changes).result();
         return !outcome         ? std::unexpected(outcome.error())
                : outcome->error ? std::unexpected(*outcome->error)
                                 : Result<void>();
@@ -311,12 +311,12 @@ Result<void> AdminClient::alterConfigs(const ApprovedPlan& plan, const client::C
     using Response = protocol::IncrementalAlterConfigsResponse;
     Result<Response> answer = fail(ErrorCode::NotFound, what, QStringLiteral("there is no such broker"));
     if (resource.kind == client::ResourceKind::Broker && !client::isAllBrokers(resource)) {
-        const auto nodes = TRY(d->router.brokers());
+        const auto nodes = TRY(m_private->router.brokers());
         for (const auto& node : nodes)
             if (QString::number(node.id) == resource.name) // it checks what it is to become
-                answer = d->router.at<Response>({node.host, node.port}, request, what, {}, RequestRouter::Kind::Change);
+                answer = m_private->router.at<Response>({node.host, node.port}, request, what, {}, RequestRouter::Kind::Change);
     } else {
-        answer = d->ofController<Response>(request, what, {},
+        answer = m_private->ofController<Response>(request, what, {},
                                            [](const auto& response) { return firstCode(response.responses); });
     }
     return answer ? outcomeOf(what, answer->responses) : std::unexpected(answer.error());
@@ -324,17 +324,17 @@ Result<void> AdminClient::alterConfigs(const ApprovedPlan& plan, const client::C
 
 Result<QList<OffsetResult>> AdminClient::deleteRecords(const ApprovedPlan& plan,
                                                        const QList<client::DeleteBefore>& cuts) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return d->library->deleteRecords(plan, cuts).result();
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library)
+        return m_private->library->deleteRecords(plan, cuts).result();
     QHash<TopicPartition, qint64> offsets;
     QList<TopicPartition> partitions;
     for (const auto& cut : cuts) {
         offsets.insert(cut.partition, cut.offset);
         partitions.append(cut.partition);
     }
-    return d->ofLeaders(partitions, [&](const Address& leader, const QList<TopicPartition>& some) {
+    return m_private->ofLeaders(partitions, [&](const Address& leader, const QList<TopicPartition>& some) {
         protocol::DeleteRecordsRequest request;
         request.timeoutMs = kChangeMs;
         for (const auto& partition : some) {
@@ -344,7 +344,7 @@ Result<QList<OffsetResult>> AdminClient::deleteRecords(const ApprovedPlan& plan,
         }
         using Response = protocol::DeleteRecordsResponse;
         auto [future, done] = promised<QList<OffsetResult>>();
-        d->router.runtime()->ask<Response>(
+        m_private->router.runtime()->ask<Response>(
             leader, std::move(request), QStringLiteral("delete messages"), RequestRouter::kChangeTimeout, {},
             [done = std::move(done)](Result<Response> answer) mutable {
                 if (!answer) {

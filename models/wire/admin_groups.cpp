@@ -29,18 +29,18 @@ constexpr std::int16_t kUnsupportedVersion = 35;
 } // namespace
 
 Result<QList<client::GroupListing>> AdminClient::groups() {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library) {
-        auto listed = d->library->listGroups().result();
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library) {
+        auto listed = m_private->library->listGroups().result();
         return listed ? Result<QList<client::GroupListing>>(listed->groups) : std::unexpected(listed.error());
     }
-    const auto nodes = TRY(d->router.brokers());
+    const auto nodes = TRY(m_private->router.brokers());
     using Response = protocol::ListGroupsResponse;
     const QString what = QStringLiteral("list groups");
     std::vector<client::Answer<QList<client::GroupListing>>> asked;
     for (const auto& node : nodes)
-        asked.push_back(answered<Response>(*d->router.runtime(), {node.host, node.port}, protocol::ListGroupsRequest{},
+        asked.push_back(answered<Response>(*m_private->router.runtime(), {node.host, node.port}, protocol::ListGroupsRequest{},
                                            what, RequestRouter::kWaitTimeout, {},
                                            [what](const Response& answer) -> Result<QList<client::GroupListing>> {
                                                if (answer.errorCode != 0)
@@ -68,11 +68,11 @@ Result<QList<client::GroupListing>> AdminClient::groups() {
 }
 
 Result<client::GroupDescription> AdminClient::group(const QString& id) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
     const QString what = QStringLiteral("describe group %1").arg(id);
-    if (d->library) {
-        auto described = TRY(d->library->describeGroups({id}).result());
+    if (m_private->library) {
+        auto described = TRY(m_private->library->describeGroups({id}).result());
         if (described.isEmpty())
             return fail(ErrorCode::NotFound, what, QStringLiteral("there is no such group"));
         if (described.first().error)
@@ -81,14 +81,14 @@ Result<client::GroupDescription> AdminClient::group(const QString& id) {
     }
     client::Node coordinator;
     const auto find = [&]() -> Result<Address> {
-        const auto node = TRY(d->router.coordinator(id));
+        const auto node = TRY(m_private->router.coordinator(id));
         coordinator = node;
         return Address{node.host, node.port};
     };
     protocol::ConsumerGroupDescribeRequest request;
     request.groupIds = {id.toStdString()};
     const auto codeOf = [](const auto& response) { return firstCode(response.groups); };
-    const auto answer = d->router.found<protocol::ConsumerGroupDescribeResponse>(find, request, what, {},
+    const auto answer = m_private->router.found<protocol::ConsumerGroupDescribeResponse>(find, request, what, {},
                                                                                  RequestRouter::Kind::Question, codeOf);
     if (!answer && answer.error().code != ErrorCode::Unsupported)
         return std::unexpected(answer.error());
@@ -99,13 +99,13 @@ Result<client::GroupDescription> AdminClient::group(const QString& id) {
     }
     protocol::DescribeGroupsRequest classic;
     classic.groups = {id.toStdString()};
-    const auto described = TRY(d->router.found<protocol::DescribeGroupsResponse>(
+    const auto described = TRY(m_private->router.found<protocol::DescribeGroupsResponse>(
         find, classic, what, {}, RequestRouter::Kind::Question, codeOf));
     if (described.groups.empty())
         return fail(ErrorCode::Corrupt, what, QStringLiteral("missing from the broker's response"));
     auto group = classicGroup(coordinator, described.groups[0]);
     if (described.groups[0].errorCode == kGroupIdNotFound) { // so Kafka says from version 6 on what was a state before
-        if (auto other = TRY(shareOrStreamsGroup(d->router, coordinator, id)))
+        if (auto other = TRY(shareOrStreamsGroup(m_private->router, coordinator, id)))
             return std::move(*other);
         group.error.reset();
         group.state = QStringLiteral("Dead");
@@ -155,28 +155,28 @@ Result<QList<CommittedOffset>> AdminClient::Private::committed(const QString& gr
 }
 
 Result<QList<CommittedOffset>> AdminClient::committed(const QString& group) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    return d->library ? d->library->committedOffsets(group).result() : d->committed(group, {}, false);
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    return m_private->library ? m_private->library->committedOffsets(group).result() : m_private->committed(group, {}, false);
 }
 
 Result<QList<CommittedOffset>> AdminClient::stableCommitted(const QString& group,
                                                             const QList<TopicPartition>& partitions) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    return d->library ? client::stableOffsets(d->library->config(), group, partitions, RequestRouter::kTimeout)
-                      : d->committed(group, partitions, true);
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    return m_private->library ? client::stableOffsets(m_private->library->config(), group, partitions, RequestRouter::kTimeout)
+                      : m_private->committed(group, partitions, true);
 }
 
 Result<void> AdminClient::deleteGroup(const ApprovedPlan& plan, const QString& group) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return firstOf(d->library->deleteGroups(plan, {group}).result());
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library)
+        return firstOf(m_private->library->deleteGroups(plan, {group}).result());
     const QString what = QStringLiteral("delete group %1").arg(group);
     protocol::DeleteGroupsRequest request;
     request.groupsNames = {group.toStdString()};
-    const auto answer = d->ofCoordinator<protocol::DeleteGroupsResponse>(
+    const auto answer = m_private->ofCoordinator<protocol::DeleteGroupsResponse>(
         group, request, what, {}, RequestRouter::Kind::Change,
         [](const auto& response) { return firstCode(response.results); });
     return answer ? outcomeOf(what, answer->results) : std::unexpected(answer.error());
@@ -184,10 +184,10 @@ Result<void> AdminClient::deleteGroup(const ApprovedPlan& plan, const QString& g
 
 Result<QList<CommittedOffset>> AdminClient::commitOffsets(const ApprovedPlan& plan, const QString& group,
                                                           const QList<CommittedOffset>& offsets) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return d->library->alterCommittedOffsets(plan, group, offsets).result();
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library)
+        return m_private->library->alterCommittedOffsets(plan, group, offsets).result();
     const QString what = QStringLiteral("set offsets of group %1").arg(group);
     protocol::OffsetCommitRequest request; // of no member: taken while the group is empty
     request.groupId = group.toStdString();
@@ -198,7 +198,7 @@ Result<QList<CommittedOffset>> AdminClient::commitOffsets(const ApprovedPlan& pl
         each.committedLeaderEpoch = offset.leaderEpoch;
         each.committedMetadata = offset.metadata.toStdString();
     }
-    const auto answer = d->ofCoordinator<protocol::OffsetCommitResponse>(
+    const auto answer = m_private->ofCoordinator<protocol::OffsetCommitResponse>(
         group, request, what, {.last = 9}, RequestRouter::Kind::Change, // from 10 on topics are named by ids
         [](const auto& response) { return firstPartitionCode(response.topics); });
     if (!answer)
@@ -217,17 +217,17 @@ Result<QList<CommittedOffset>> AdminClient::commitOffsets(const ApprovedPlan& pl
 
 Result<QList<CommittedOffset>> AdminClient::deleteOffsets(const ApprovedPlan& plan, const QString& group,
                                                           const QList<CommittedOffset>& offsets) {
-    if (d->unusable)
-        return std::unexpected(*d->unusable);
-    if (d->library)
-        return d->library->deleteCommittedOffsets(plan, group, offsets).result();
+    if (m_private->unusable)
+        return std::unexpected(*m_private->unusable);
+    if (m_private->library)
+        return m_private->library->deleteCommittedOffsets(plan, group, offsets).result();
     const QString what = QStringLiteral("delete offsets of group %1").arg(group);
     protocol::OffsetDeleteRequest request;
     request.groupId = group.toStdString();
     for (const auto& offset : offsets)
         topicOf(request.topics, offset.partition.topic).partitions.emplace_back().partitionIndex =
             offset.partition.partition;
-    const auto answer = d->ofCoordinator<protocol::OffsetDeleteResponse>(
+    const auto answer = m_private->ofCoordinator<protocol::OffsetDeleteResponse>(
         group, request, what, {}, RequestRouter::Kind::Change, [](const auto& response) {
             return response.errorCode != 0 ? response.errorCode : firstPartitionCode(response.topics);
         });

@@ -91,18 +91,18 @@ qint64 inspectBatches(const PartitionData& data, const InspectRange& range, Tran
 } // namespace
 
 TransactionInspector::TransactionInspector(const client::ClientConfig& config)
-    : d(std::make_unique<ClientRuntime>(config))
+    : m_private(std::make_unique<ClientRuntime>(config))
     , m_servers(config.bootstrapServers.split(u',', Qt::SkipEmptyParts)) {}
 
 TransactionInspector::~TransactionInspector() = default;
 
 void TransactionInspector::cancel() {
-    d->cancel();
+    m_private->cancel();
 }
 
 Result<TransactionsSeen> TransactionInspector::at(const QString& topic, QList<InspectRange> ranges,
                                                   std::chrono::milliseconds timeout, qint64 bytesMax) {
-    const auto layout = TRY(layoutOf(*d, m_servers, topic, timeout));
+    const auto layout = TRY(layoutOf(*m_private, m_servers, topic, timeout));
     TransactionsSeen seen;
     qint64 bytes = 0;
     std::optional<Error> failed;
@@ -132,7 +132,7 @@ Result<TransactionsSeen> TransactionInspector::at(const QString& topic, QList<In
                 partition.fetchOffset = ranges[it.value()].from;
                 partition.partitionMaxBytes = kPartitionBytesMax;
             }
-            const auto answer = d->wait<protocol::FetchResponse>(layout.brokers.at(leader), request,
+            const auto answer = m_private->wait<protocol::FetchResponse>(layout.brokers.at(leader), request,
                                                                  QStringLiteral("transactions of %1").arg(topic),
                                                                  timeout, {.first = kFetchFirst, .last = kFetchLast});
             if (!answer || answer->errorCode != 0) {

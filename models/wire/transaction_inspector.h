@@ -56,7 +56,7 @@ public:
     void cancel();
 
 private:
-    std::unique_ptr<ClientRuntime> d;
+    std::unique_ptr<ClientRuntime> m_private;
     QStringList m_servers;
 };
 
