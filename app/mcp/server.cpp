@@ -16,6 +16,7 @@ using namespace Qt::StringLiterals;
 
 constexpr qsizetype kLineBytesMax = 8 << 20;
 constexpr qsizetype kCallsAtOnceMax = 32;
+constexpr auto kLastAnswersWait = std::chrono::seconds(30);
 constexpr int kListLifetimeMs = 3'600'000;
 
 /// In this revision, each request names its version and there is no handshake.
@@ -82,9 +83,14 @@ public:
             cancel(message[u"params"][u"requestId"]);
     }
 
+    /// A script that has closed our input still gets its answers, but a query cannot keep the process for ever.
     void waitForCalls() {
         std::unique_lock lock(m_mutex);
-        m_callEnded.wait(lock, [this] { return m_calls.isEmpty(); });
+        const auto ended = [this] { return m_calls.isEmpty(); };
+        m_callEnded.wait_for(lock, kLastAnswersWait, ended);
+        for (const auto& cancellation : std::as_const(m_calls))
+            cancellation->request();
+        m_callEnded.wait(lock, ended);
     }
 
 private:

@@ -3,6 +3,6 @@ samsa_qt_library(models_alerts
           reading.cpp rule.cpp state_report.cpp watched_rule.cpp webhook_sender.cpp
   LINKS models_base models_session models_store models_wire
   PRIVATE_LINKS models_http)
-# Separate, so that `samsa watch` does not load the keychain's libraries.
+# Separate, because monitoring itself needs no keychain.
 samsa_qt_library(models_alerts_secrets SOURCES saved_webhook.cpp LINKS models_alerts models_secrets)
 samsa_cold(models_alerts models_alerts_secrets)

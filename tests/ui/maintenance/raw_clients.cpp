@@ -90,10 +90,10 @@ bool RawClients::addToTransaction(const QString& topic) {
     });
 }
 
-bool RawClients::joinClassicGroup(const QString& group, const std::string& protocolType) {
+bool RawClients::joinClassicGroup(const QString& group, const std::string& protocolType, const std::string& instanceId) {
     protocol::JoinGroupRequest request;
     request.groupId = group.toStdString();
-    request.groupInstanceId = "static";
+    request.groupInstanceId = instanceId;
     request.sessionTimeoutMs = request.rebalanceTimeoutMs = kLongMs;
     request.protocolType = protocolType;
     request.protocols.emplace_back().name = "range";

@@ -21,7 +21,8 @@ public:
     bool produce(const QString& topic, qint64 timestampMs, int bytes, bool transactional = false);
     bool initTransactions(const QString& id);
     bool addToTransaction(const QString& topic);
-    bool joinClassicGroup(const QString& group, const std::string& protocolType = "test");
+    bool joinClassicGroup(const QString& group, const std::string& protocolType = "test",
+                          const std::string& instanceId = "static");
     bool joinConsumerGroup(const QString& group, const QString& topic, bool leave = false);
     bool joinShareGroup(const QString& group, const QString& topic, bool leave = false);
     /// Takes messages from partition 0 and releases them.

@@ -1,0 +1,350 @@
+// Takes every registered operation through JSON, plan, lock, audit and undo. README.md describes the cluster.
+#include "app/commands/inputs.h"
+#include "models/workbench/all_operations.h"
+#include "tests/support/cluster_home.h"
+#include "tests/support/command.h"
+#include "tests/support/test_registry.h"
+#include "tests/ui/maintenance/raw_clients.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QJsonArray>
+#include <QTest>
+
+using namespace models;
+using namespace Qt::StringLiterals;
+using operations::Operation;
+using workbench::allOperations;
+
+namespace {
+
+constexpr int kPatienceMs = 60'000;
+
+QStringList missingParts(const Operation& operation) {
+    QStringList missing;
+    if (operation.title.isEmpty())
+        missing.append(u"a title"_s);
+    if (operation.examples.isEmpty())
+        missing.append(u"an example"_s);
+    if (bool(operation.query) == bool(operation.change))
+        missing.append(u"either a query or a change"_s);
+    for (const auto& parameter : operation.parameters)
+        if (parameter.help.isEmpty())
+            missing.append(u"help for "_s + parameter.name);
+    return missing;
+}
+
+/// Whether the audit log can name the change, and read it back as it was written.
+QStringList missingParts(const operations::Change& change, const operations::Registry& registry) {
+    QStringList missing;
+    const auto read = registry.changeFromJson(change->toJson());
+    if (!read || (*read)->toJson() != change->toJson())
+        missing.append(u"JSON that can be read back"_s);
+    const auto kinds = change->type().kinds;
+    if (std::ranges::none_of(kinds, [&](const operations::StoredKind& kind) {
+            return kind.name == change->auditKind() && registry.titleOfKind(kind.name) == kind.title;
+        }))
+        missing.append(u"a title in the audit log"_s);
+    return missing;
+}
+
+QStringList missingParts(const operations::Plan& plan) {
+    QStringList missing;
+    for (const auto& [text, name] :
+         {std::pair(plan.title, "title"), std::pair(plan.action, "action"), std::pair(plan.doneText, "doneText"),
+          std::pair(plan.target, "target"), std::pair(plan.undoText, "undoText"),
+          std::pair(plan.expectation, "expectation"), std::pair(plan.samsaCommand, "a samsa command")})
+        if (text.isEmpty())
+            missing.append(QLatin1String(name));
+    return missing;
+}
+
+/// A change whose author forgot to declare it, and whose fromJson() drops a field.
+struct Forgetful {
+    QString topic;
+    static operations::ChangeType type() { return {{{u"Forgetful"_s, u"Forget"_s}}, {}}; }
+    static Result<Forgetful> fromJson(const QJsonObject&) { return Forgetful(); }
+    [[nodiscard]] QJsonObject toJson() const { return {{u"kind"_s, u"Forgetful"_s}, {u"topic"_s, topic}}; }
+    [[nodiscard]] QList<QStringList> commands() const { return {}; }
+    Result<operations::Plan> plan(operations::Context&) const { return operations::Plan(); }
+    Result<QString> apply(const client::ApprovedPlan&, operations::Context&) const { return QString(); }
+    Result<operations::Verified> verify(const operations::Plan&, operations::Context&) const { return {}; }
+};
+
+Result<operations::Arguments> argumentsOfWords(const Operation& operation, const QStringList& words, bool readFiles) {
+    QByteArrayList bytes;
+    for (const auto& word : words)
+        bytes.append(word.toUtf8());
+    const auto syntax = app::commands::syntaxOf(operation);
+    const auto parsed = app::commands::parse(syntax, bytes);
+    if (!parsed.problem.isEmpty())
+        return fail(ErrorCode::Invalid, operation.id, parsed.problem);
+    return check(operation, readFiles ? TRY(app::commands::withInputs(syntax, parsed)) : parsed.own);
+}
+
+} // namespace
+
+#define VERIFY_RESULT(result) QVERIFY2(result, (result) ? "" : qPrintable((result).error().toString()))
+#define VERIFY_EXIT(outcome, expected) QVERIFY2((outcome).code == (expected), ((outcome).out + (outcome).err).constData())
+
+class EveryOperationTest : public QObject {
+    Q_OBJECT
+    std::unique_ptr<tests::ClusterHome> m_home;
+    QString m_servers;
+    QString m_firstDirectory = QDir::currentPath();
+    bool m_isPristine = false; ///< Whether the cluster is as README.md describes it.
+
+    static tests::Outcome run(const QStringList& words, bool onCluster = true) {
+        return tests::samsa(words + QStringList{u"--json"_s} + (onCluster ? u"-c dev"_s.split(u' ') : QStringList()));
+    }
+    /// Repeats a command of the set-up until it succeeds, because brokers hear of each step a moment later.
+    static void must(const QString& line) {
+        const auto words = line.split(u' ') << u"--yes"_s;
+        tests::Outcome outcome;
+        const bool done = QTest::qWaitFor(
+            [&] { return outcome.code == 0 || (outcome = run(words, words[0] != u"connection")).code == 0; },
+            kPatienceMs);
+        QVERIFY2(done, (line.toUtf8() + ": " + outcome.err).constData());
+    }
+    static void write(const QString& name, const QByteArray& content) {
+        QFile file(name);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
+    }
+    static tests::RawClients rawClients() {
+        workbench::Workbench bench({u"test"_s});
+        return tests::RawClients(bench.open({u"dev"_s}).value()->info().config);
+    }
+    static void send(const QString& topic, int messages, int bytes) {
+        auto clients = rawClients();
+        for (int i = 0; i < messages; ++i)
+            while (!clients.produce(topic, QDateTime::currentMSecsSinceEpoch(), bytes))
+                QTest::qWait(50);
+    }
+    static QJsonObject newestEntry() {
+        return run({u"audit"_s, u"list"_s}, false).json().value(u"entries").toArray().first().toObject();
+    }
+
+    void startCluster() {
+        m_home.reset();
+        m_home = std::make_unique<tests::ClusterHome>();
+        qputenv("SAMSA_BROKER", SAMSA_BROKER_PATH);
+        QVERIFY(QDir::setCurrent(m_home->path()));
+        const auto started = tests::samsa(
+            u"cluster up dev --secure --registry --log-dirs 2 --json --port %1 --set auto.leader.rebalance.enable=false "
+            "--set offsets.topic.num.partitions=1 --set transaction.state.log.num.partitions=1"_s
+                .arg(tests::ClusterHome::freePorts())
+                .split(u' '));
+        VERIFY_EXIT(started, 0);
+        m_servers = started.json().value(u"bootstrapServers").toString();
+        write(u"first.avsc"_s, R"({"type":"record","name":"Order","fields":[]})");
+        write(u"schema.avsc"_s, R"({"type":"record","name":"Order","fields":[{"name":"n","type":"int","default":0}]})");
+        write(u"moves.json"_s, R"({"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3]}]})");
+        write(u"password.txt"_s, "correct horse battery\n");
+        for (const auto& topic : {u"orders"_s, u"payments"_s}) {
+            must(u"topic create %1 --partitions 3 --replicas 2"_s.arg(topic));
+            // This is refused if the partitions happen to be there already.
+            (void)run(u"partition assign %1-0=1,2 %1-1=2,3 %1-2=3,1 --throttle none --yes"_s.arg(topic).split(u' '));
+        }
+        must(u"partition moves --wait"_s);
+        (void)run(u"partition elect --yes"_s.split(u' '));
+        send(u"orders"_s, 30, 100);
+        send(u"payments"_s, 30, 100);
+        for (const auto& line :
+             {u"group reset billing --topic orders --to-latest"_s, u"quota set producer_byte_rate=1MB/s --user alice"_s,
+              u"acl add alice --topic orders --operation Read"_s, u"schema add orders-value first.avsc"_s,
+              u"schema add orders-value schema.avsc"_s, u"connection add staging --servers "_s + m_servers})
+            must(line);
+    }
+
+    /// Gives an example the state that it needs beyond the common cluster. Returns false if it needs none.
+    static bool prepare(const Operation& operation) {
+        const QString& id = operation.id;
+        if (operation.verb() == u"unset" && operation.noun() != u"quota") {
+            const auto* set = allOperations().find(operation.noun() + u" set"_s);
+            must((QStringList{set->id} + set->examples.first()).join(u' '));
+        } else if (id == u"partition cancel" || id == u"partition throttle") {
+            send(u"orders"_s, 14, 900'000);
+            must(u"partition assign orders-0=1,3 --throttle 1kB/s"_s);
+        } else if (id == u"partition elect") {
+            must(u"partition assign orders-0=2,1 --throttle none"_s);
+        } else if (id == u"broker fill" || id == u"partition balance") {
+            must(u"broker drain 3 --topic orders --topic payments --throttle none"_s);
+            must(u"partition moves --wait"_s);
+        } else if (id == u"broker unregister") {
+            tests::samsa(u"cluster kill dev 3"_s.split(u' '));
+            must(u"broker unregister 3 --plan"_s);
+        } else if (id == u"schema restore") {
+            must(u"schema add refunds-value first.avsc"_s);
+            must(u"schema delete refunds-value"_s);
+        } else if (id == u"transaction abort" || id == u"group remove-member") {
+            auto clients = rawClients();
+            const auto eventually = [](const std::function<bool()>& step) {
+                bool done = false;
+                QVERIFY(QTest::qWaitFor([&] { return done = done || step(); }, kPatienceMs));
+            };
+            eventually([&] { return clients.joinClassicGroup(u"shipping"_s, "test", "shipping-1"); });
+            eventually([&] { return clients.initTransactions(u"checkout"_s); });
+            eventually([&] { return clients.addToTransaction(u"payments"_s); });
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    static void addRows(bool changes) {
+        QTest::addColumn<QString>("id");
+        for (const auto& operation : allOperations().operations())
+            if (bool(operation.change) == changes)
+                QTest::newRow(qPrintable(operation.id)) << operation.id;
+    }
+
+    /// The plan and its undo survive JSON, and the command that the plan shows makes the same plan.
+    static void checkPlan(const Operation& operation) {
+        workbench::Workbench bench({u"test"_s});
+        const auto cluster = bench.open({operation.needs.cluster() ? u"dev"_s : QString()}).value();
+        const auto planOf = [&cluster](const Operation& chosen, const QStringList& words) -> Result<operations::Plan> {
+            auto context = cluster->context();
+            return TRY(cluster->pipeline()).plan(TRY(chosen.change(TRY(argumentsOfWords(chosen, words, true)), context)));
+        };
+        const auto plan = planOf(operation, operation.examples.first());
+        VERIFY_RESULT(plan);
+        QCOMPARE(missingParts(*plan), QStringList());
+        if (plan->undo)
+            QCOMPARE(missingParts(plan->undo, allOperations()), QStringList());
+        const auto isSecret = [](const auto& each) { return each.type == operations::Parameter::Type::Secret && each.required; };
+        if (std::ranges::any_of(operation.parameters, isSecret)) { // Neither JSON nor a command may hold the secret.
+            QVERIFY(!QJsonDocument(plan->change->toJson()).toJson().contains("horse"));
+            QVERIFY(!QJsonDocument(toJson(*plan)).toJson().contains("horse"));
+            return;
+        }
+        if (operation.id == u"topic send") { // The same holds for the content of a message.
+            QVERIFY(!QJsonDocument(plan->change->toJson()).toJson().contains("amount"));
+            QVERIFY(!plan->samsaCommand.contains(u"amount"));
+            return;
+        }
+        QCOMPARE(missingParts(plan->change, allOperations()), QStringList());
+        QList<operations::PlanLine> lines;
+        for (const auto& words : plan->change->commands()) {
+            const auto* shown = allOperations().find(words.first(2).join(u' '));
+            QVERIFY2(shown != nullptr, qPrintable(plan->samsaCommand));
+            const auto again = planOf(*shown, words.sliced(2));
+            VERIFY_RESULT(again);
+            lines += again->lines;
+        }
+        for (const auto& line : plan->lines)
+            QVERIFY2(std::ranges::any_of(lines, [&line](const auto& each) { return each.what == line.what && each.after == line.after; }),
+                     qPrintable(u"%1 lacks %2: %3"_s.arg(plan->samsaCommand, line.what, line.after)));
+    }
+
+private slots:
+    void cleanupTestCase() {
+        QDir::setCurrent(m_firstDirectory);
+        m_home.reset();
+    }
+
+    void anOperationThatLacksAPartIsNoticed() {
+        QCOMPARE(missingParts(Operation{.id = u"topic forget"_s, .title = {}, .parameters = {{u"topic"_s}}}).size(), 4);
+        QCOMPARE(missingParts(operations::Plan()).size(), 7);
+        operations::Registry registry;
+        QCOMPARE(missingParts(Forgetful{u"orders"_s}, registry).size(), 2);
+        registry.addChange<Forgetful>();
+        QCOMPARE(missingParts(Forgetful{u"orders"_s}, registry), QStringList{u"JSON that can be read back"_s});
+    }
+
+    void everyDeclarationIsComplete() {
+        QVERIFY(allOperations().operations().size() > 50);
+        for (const auto& operation : allOperations().operations()) {
+            QVERIFY2(missingParts(operation).isEmpty(), qPrintable(operation.id + u": "_s + missingParts(operation).join(u", ")));
+            QCOMPARE(allOperations().find(operation.id), &operation);
+            for (const auto& example : operation.examples) {
+                const auto arguments = argumentsOfWords(operation, example, false);
+                VERIFY_RESULT(arguments);
+            }
+        }
+    }
+
+    void aQueryAnswersAndChangesNothing_data() { addRows(false); }
+    void aQueryAnswersAndChangesNothing() {
+        QFETCH(QString, id);
+        if (!std::exchange(m_isPristine, true))
+            startCluster();
+        const auto& operation = *allOperations().find(id);
+        const auto before = newestEntry();
+        const auto answer = run(id.split(u' ') + operation.examples.first(), operation.needs.cluster());
+        VERIFY_EXIT(answer, answer.json().value(u"ok").toBool(true) ? 0 : 3);
+        const auto sections = answer.json().value(u"certainty").toObject().keys();
+        QVERIFY2(!sections.isEmpty(), (answer.out + answer.err).constData());
+        for (const auto& section : sections)
+            QVERIFY(answer.json().value(section).isArray() || answer.json().value(section).isObject());
+        QCOMPARE(newestEntry(), before);
+    }
+
+    void aChangeIsPlannedLockedAuditedAndUndone_data() { addRows(true); }
+    void aChangeIsPlannedLockedAuditedAndUndone() {
+        QFETCH(QString, id);
+        const auto& operation = *allOperations().find(id);
+        const bool onCluster = operation.needs.cluster();
+        if (!std::exchange(m_isPristine, false))
+            startCluster();
+        const bool prepared = prepare(operation);
+        checkPlan(operation);
+        if (QTest::currentTestFailed())
+            return;
+
+        const QStringList words = id.split(u' ') + operation.examples.first();
+        QStringList consent{u"--yes"_s};
+        if (onCluster) {
+            must(u"connection add prod --production --servers "_s + m_servers);
+            consent << u"--unlock"_s << u"prod"_s;
+        }
+        const auto before = newestEntry();
+        const auto planned = run(words + consent + QStringList{u"--plan"_s}, onCluster);
+        VERIFY_EXIT(planned, 0);
+        const auto unconfirmed = run(words + consent.sliced(1), onCluster);
+        VERIFY_EXIT(unconfirmed, 3);
+        QCOMPARE(newestEntry(), before);
+        if (onCluster) {
+            const auto locked = run(words + consent.first(1));
+            VERIFY_EXIT(locked, 3);
+            QCOMPARE(locked.json().value(u"error")[u"code"].toString(), u"ReadOnly"_s);
+            QCOMPARE(newestEntry().value(u"outcome").toString(), u"refused"_s);
+        }
+
+        const auto applied = run(words + consent, onCluster);
+        VERIFY_EXIT(applied, 0);
+        const QJsonValue plan = applied.json().value(u"plan");
+        QCOMPARE(plan[u"lines"], planned.json().value(u"plan")[u"lines"]); // Nothing before has changed anything.
+        const auto entry = newestEntry();
+        QCOMPARE(entry.value(u"id"), applied.json().value(u"auditId"));
+        QCOMPARE(entry.value(u"kind"), plan[u"kind"]);
+        QCOMPARE(entry.value(u"outcome").toString(), u"done"_s);
+        QVERIFY(!entry.value(u"user").toString().isEmpty());
+        if (operation.needs.kafka)
+            QCOMPARE(entry.value(u"principal").toString(), u"User:admin"_s);
+
+        const QStringList undo = QStringList{u"undo"_s, QString::number(entry.value(u"id").toInt())} + consent;
+        if (!plan[u"canUndo"].toBool()) {
+            const auto refused = run(undo, false);
+            VERIFY_EXIT(refused, 3);
+            return;
+        }
+        const bool moves = (operation.noun() == u"partition" || operation.noun() == u"broker") && id != u"partition throttle" && id != u"partition cancel";
+        if (moves)
+            must(u"partition moves --wait"_s);
+        const auto undone = run(undo, false);
+        VERIFY_EXIT(undone, 0);
+        const auto twice = run(undo, false);
+        VERIFY_EXIT(twice, 3);
+        if (moves)
+            must(u"partition moves --wait"_s);
+        // The undo has restored the state, so the change can be planned again.
+        const auto again = run(words + QStringList{u"--plan"_s}, onCluster);
+        VERIFY_EXIT(again, 0);
+        if (onCluster)
+            must(u"connection remove prod --confirm prod"_s);
+        m_isPristine = !prepared && !moves && operation.noun() != u"schema";
+    }
+};
+
+SAMSA_TEST(EveryOperationTest)
+#include "every_operation_test.moc"
