@@ -5,8 +5,8 @@ find_program(SAMSA_LRELEASE NAMES lrelease HINTS /usr/lib/qt6/bin REQUIRED)
 set(languages en)
 add_custom_target(update_translations
   COMMAND "${SAMSA_LUPDATE}" -silent -no-obsolete -locations none -pluralonly -I "${PROJECT_SOURCE_DIR}"
-          "${PROJECT_SOURCE_DIR}/ui" "${PROJECT_SOURCE_DIR}/models" "${PROJECT_SOURCE_DIR}/app/desktop"
-          "${PROJECT_SOURCE_DIR}/app/desktop_main.cpp" -ts "${CMAKE_CURRENT_SOURCE_DIR}/samsa_en.ts"
+          "${PROJECT_SOURCE_DIR}/ui" "${PROJECT_SOURCE_DIR}/models" "${PROJECT_SOURCE_DIR}/app"
+          -ts "${CMAKE_CURRENT_SOURCE_DIR}/samsa_en.ts"
   COMMAND "${SAMSA_PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/english_plurals.py" "${CMAKE_CURRENT_SOURCE_DIR}/samsa_en.ts"
   VERBATIM)
 set(files "")
