@@ -13,9 +13,10 @@ using namespace Qt::StringLiterals;
 class McpTest : public QObject {
     Q_OBJECT
 
-    static QList<QJsonObject> responsesTo(const QByteArray& lines, const QStringList& options = {}) {
+    /// The lines have backticks in place of double quotes.
+    static QList<QJsonObject> responsesTo(QByteArray lines, const QStringList& options = {}) {
         const tests::ClusterHome home;
-        const auto outcome = tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), QStringList{u"mcp"_s} + options, lines);
+        const auto outcome = tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), QStringList{u"mcp"_s} + options, lines.replace('`', '"'));
         QList<QJsonObject> responses;
         for (const auto& line : outcome.out.split('\n'))
             if (outcome.code == 0 && !line.isEmpty())
@@ -23,7 +24,7 @@ class McpTest : public QObject {
         return responses;
     }
     static QByteArray request(const QByteArray& method, const QByteArray& parameters = "{}") {
-        return R"({"jsonrpc":"2.0","id":7,"method":")" + method + R"(","params":)" + parameters + "}\r\n";
+        return "{`jsonrpc`:`2.0`,`id`:7,`method`:`" + method + "`,`params`:" + parameters + "}\r\n";
     }
 
 private slots:
@@ -34,9 +35,9 @@ private slots:
         QTest::newRow("a batch") << "[]\n"_ba << -32600;
         QTest::newRow("too long") << QByteArray(9 << 20, '[') + '\n' << -32600;
         QTest::newRow("an unknown method") << request("resources/list") << -32601;
-        QTest::newRow("a change on a read-only server") << request("tools/call", R"({"name":"apply_plan"})") << -32602;
+        QTest::newRow("a change on a read-only server") << request("tools/call", "{`name`:`apply_plan`}") << -32602;
         QTest::newRow("an unknown version")
-            << request("tools/list", R"({"_meta":{"io.modelcontextprotocol/protocolVersion":"2031-01-01"}})") << -32022;
+            << request("tools/list", "{`_meta`:{`io.modelcontextprotocol/protocolVersion`:`2031-01-01`}}") << -32022;
     }
     void aBadRequestGetsAnErrorAndTheServerGoesOn() {
         QFETCH(QByteArray, line);
@@ -60,8 +61,8 @@ private slots:
     void aCancelledCallGetsNoAnswer() {
         QTcpServer silent;
         QVERIFY(silent.listen(QHostAddress::LocalHost));
-        const QByteArray cancel = R"({"jsonrpc":"2.0","method":"notifications/cancelled","params":{"requestId":7}})";
-        const auto responses = responsesTo(request("tools/call", R"({"name":"list_topics"})") + cancel + '\n' + request("ping"),
+        const QByteArray cancel = "{`jsonrpc`:`2.0`,`method`:`notifications/cancelled`,`params`:{`requestId`:7}}";
+        const auto responses = responsesTo(request("tools/call", "{`name`:`list_topics`}") + cancel + '\n' + request("ping"),
                                            {u"-b"_s, u"127.0.0.1:%1"_s.arg(silent.serverPort())});
         QCOMPARE(responses.size(), 1);
         QCOMPARE(responses[0][u"result"], QJsonValue(QJsonObject()));

@@ -139,7 +139,7 @@ private slots:
              R"({"$ref":"#/definitions/Box%3Ca~1b%3E","definitions":{"Box<a/b>":{"type":"string"}}})",
              R"({"type":"integer"})", "integer is no longer allowed");
         json("additionalItems restricts only a tuple", R"({"items":{"type":"string"}})", R"({"additionalItems":false})",
-             "no longer allowed");
+             "any type was allowed before");
         json("within itself", R"({"type":"object","additionalProperties":false,"properties":{"next":{"$ref":"#/"}}})",
              "{\"type\":\"object\",\"additionalProperties\":false,\"properties\":{\"next\":{\"$ref\":\"#/\"}}}");
     }
