@@ -26,7 +26,9 @@ QString outcomeText(const operations::Plan& plan, const Applied& applied) {
         const QString text = Text::tr("%1: accepted, but the cluster does not show it yet").arg(plan.title);
         return seen.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, seen);
     }
-    return repeatsWords(plan.doneText, seen) ? plan.doneText : Text::tr("%1: %2").arg(plan.doneText, seen);
+    // A sentence about the target, such as "orders is gone", only confirms what was done.
+    const bool addsNothing = seen.startsWith(plan.target + u' ') || repeatsWords(plan.doneText, seen);
+    return addsNothing ? plan.doneText : Text::tr("%1: %2").arg(plan.doneText, seen);
 }
 
 } // namespace models::changes

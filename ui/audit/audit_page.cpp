@@ -272,7 +272,9 @@ void AuditPage::fillChoices() {
                 box->addItem(text, now);
             box->setCurrentIndex(std::max(0, box->findData(now)));
         };
-        fill(m_cluster, m_choices.clusters);
+        auto clusters = m_choices.clusters; // Changes to saved connections belong to no cluster.
+        clusters.removeIf([](const auto& cluster) { return cluster.first.isEmpty(); });
+        fill(m_cluster, clusters);
         QList<std::pair<QString, QString>> kinds;
         for (const auto& kind : m_choices.kinds)
             kinds.append({kind, models::audit::kindText(m_tools.registry, kind)});
@@ -315,8 +317,6 @@ const AuditEntry* AuditPage::chosen() const {
 QString AuditPage::undoProblem(const AuditEntry& entry) const {
     if (const QString refusal = undoRefusal(entry); !refusal.isEmpty())
         return refusal;
-    if (entry.clusterKey.isEmpty())
-        return tr("This change belongs to no cluster. Undo it with: samsa undo %1").arg(entry.id);
     if (m_tools.changes(entry.clusterKey) == nullptr)
         return tr("%1 is not among your clusters. Undo it with: samsa undo %2")
             .arg(entry.clusterName, QString::number(entry.id));
@@ -328,7 +328,9 @@ void AuditPage::refresh() {
     m_card->setVisible(entry != nullptr);
     if (entry) {
         m_card->setTitle(models::audit::kindText(m_tools.registry, entry->kind));
-        m_card->setNote(tr("%1 on %2", "topic, cluster").arg(entry->target.left(200), entry->clusterName));
+        const QString target = entry->target.left(200);
+        const bool namesCluster = !entry->clusterName.isEmpty() && entry->clusterName != target;
+        m_card->setNote(namesCluster ? tr("%1 on %2", "topic, cluster").arg(target, entry->clusterName) : target);
         m_entry->show(*entry);
     }
     m_undo->setRefusal(entry ? undoProblem(*entry) : tr("Select a change first"));

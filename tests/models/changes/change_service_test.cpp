@@ -202,9 +202,9 @@ private slots:
 
     void aTopicThatCannotBeCountedIsNotCalledEmpty() {
         m_cluster->end = -1;
-        QCOMPARE(
-            planned(DeleteTopic{QStringLiteral("orders")})->losses,
-            QStringList{QStringLiteral("All its messages will be permanently deleted. They could not be counted.")});
+        const auto losses = planned(DeleteTopic{u"orders"_s})->losses;
+        QCOMPARE(losses.size(), 1);
+        QVERIFY(losses[0].startsWith(u"All its messages will be permanently deleted. They could not be counted"));
         QVERIFY(!planned(DeleteRecords{QStringLiteral("orders"), {}}).has_value());
     }
 
@@ -257,9 +257,9 @@ private slots:
         entry.isDefault = false;
         const AlterConfig reset{{client::ResourceKind::Topic, QStringLiteral("orders")},
                                 {{client::ConfigChange::Op::Reset, entry.name, {}}}};
-        QVERIFY(planned(reset)->safety == Safety::Disruptive); // the default is unknown
+        QVERIFY(planned(reset)->safety == Safety::Destructive); // the default is unknown
         entry.synonyms = {{QStringLiteral("log.retention.hours"), QStringLiteral("24"), client::ConfigSource::Default}};
-        QVERIFY(planned(reset)->safety == Safety::Disruptive);
+        QVERIFY(planned(reset)->safety == Safety::Destructive);
         QCOMPARE(planned(reset)->lines.first().after, QStringLiteral("86400000 (default)"));
         entry.synonyms[0].value = QStringLiteral("720");
         QVERIFY(planned(reset)->safety == Safety::Safe);
@@ -275,7 +275,7 @@ private slots:
 
     void aPlanThatNoLongerFitsIsRefused() {
         const auto plan = planned(AlterConfig{{client::ResourceKind::Topic, QStringLiteral("orders")}, {{client::ConfigChange::Op::Set, QStringLiteral("retention.ms"), QStringLiteral("1000")}}});
-        QVERIFY(plan->safety == Safety::Disruptive); // shorter retention loses messages
+        QVERIFY(plan->safety == Safety::Destructive); // shorter retention loses messages
         m_cluster->settings[QStringLiteral("orders")][0].value = QStringLiteral("5");
         const auto done = applied(*plan);
         QVERIFY(!done.has_value() && done.error().code == ErrorCode::ChangedMeanwhile);

@@ -32,7 +32,7 @@ private slots:
         QCOMPARE(entry.principal, u"alice"_s);
         QCOMPARE(entry.via, u"test"_s);
         QVERIFY(!entry.actor.isEmpty());
-        QCOMPARE(entry.undo, uR"({"kind":"SetCounter","name":"it's","value":0,"version":1})"_s);
+        QCOMPARE(entry.undo, u"{\"kind\":\"SetCounter\",\"name\":\"it's\",\"value\":0,\"version\":1}"_s);
         QVERIFY(!(entry.before + entry.after + entry.leftBehind).contains(u"private"));
     }
 
@@ -185,6 +185,8 @@ private slots:
         plan.title = u"Kill broker 2"_s;
         plan.doneText = u"Killed broker 2"_s;
         QCOMPARE(outcomeText(plan, {1, u"killed"_s, true}), u"Killed broker 2"_s);
+        plan.target = u"dev/2"_s;
+        QCOMPARE(outcomeText(plan, {1, u"dev/2 is gone"_s, true}), u"Killed broker 2"_s);
         QCOMPARE(outcomeText(plan, {1, u"running"_s, false}),
                  u"Kill broker 2: accepted, but the cluster does not show it yet (running)"_s);
     }
