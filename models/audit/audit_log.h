@@ -30,11 +30,11 @@ struct AuditEntry {
     QString detail;  ///< why it failed, or what was verified
     QString actor;   ///< login name
     QString undo;    ///< the change that takes it back, as models/changes writes it; empty = it cannot be undone
-    QString leftBehind;  ///< what that change has to find; empty = not known
-    QString undoText;    ///< how it is undone, or why not; empty: written by a Samsa that did not keep it
-    qint64 undoneBy = 0; ///< the row of the change that took it back; 0 = it stands
-    QString principal;   ///< The identity with which Samsa logged in to Kafka. Empty if it is unknown.
-    QString via;         ///< "window", "command line" or "MCP". Empty if it is unknown.
+    QString leftBehind;     ///< what that change has to find; empty = not known
+    QString undoText;       ///< how it is undone, or why not; empty: written by a Samsa that did not keep it
+    qint64 undoneBy = 0;    ///< the row of the change that took it back; 0 = it stands
+    QString principal;      ///< The identity with which Samsa logged in to Kafka. Empty if it is unknown.
+    QString via;            ///< "window", "command line" or "MCP". Empty if it is unknown.
     QString samsaCommand;   ///< The samsa commands that do the same, one on each line.
     qint64 undoes = 0;      ///< The entry that this one takes back.
     bool continues = false; ///< The cluster finishes the change later, so `detail` describes only its start.

@@ -26,7 +26,7 @@ Result<audit::AuditEntry> lastChange(audit::AuditLog& log, const QString& cluste
 
 Result<audit::AuditEntry> entryToUndo(audit::AuditLog& log, const QString& clusterKey, qint64 id) {
     TRY(takeCommandNotes(log));
-    const auto entry = TRY(id == 0 ? lastChange(log, clusterKey) : log.entry(id).result());
+    auto entry = TRY(id == 0 ? lastChange(log, clusterKey) : log.entry(id).result());
     if (!clusterKey.isEmpty())
         TRY(checkCluster(entry, clusterKey));
     if (id == 0)

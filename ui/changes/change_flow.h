@@ -11,7 +11,7 @@
 namespace models::changes {
 class ChangeService;
 struct Applied;
-}
+} // namespace models::changes
 namespace models::audit {
 struct AuditEntry;
 }
@@ -19,7 +19,7 @@ struct AuditEntry;
 namespace ui::widgets {
 class Dialog;
 class PlanDialog;
-}
+} // namespace ui::widgets
 
 namespace ui::changes {
 
