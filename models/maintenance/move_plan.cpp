@@ -118,12 +118,10 @@ void describeRates(const QList<RateDecision>& rates, Plan& plan) {
         const int id = leader.broker;
         lines.append({Text::tr("throttle of broker %1").arg(id), both(leader.present, follower.present),
                       both(leader.after, follower.after), leader.kept || follower.kept ? Text::tr("kept") : QString()});
-        const QString theirs = both(leader.theirs, follower.theirs);
+        // One sentence covers all brokers, because the lines already show their rates.
         plan.assumptions.append({u"throttle:%1"_s.arg(id),
                                  leader.theirs.value_or(u"none"_s) + u'/' + follower.theirs.value_or(u"none"_s),
-                                 leader.theirs || follower.theirs
-                                     ? Text::tr("Somebody else's throttle on broker %1 is %2.").arg(id).arg(theirs)
-                                     : Text::tr("Nobody else throttles broker %1.").arg(id),
+                                 i == 0 ? Text::tr("Nobody else changes the throttles of these brokers.") : QString(),
                                  Text::tr("somebody else changed the throttle of broker %1").arg(id)});
     }
     plan.lines = lines + plan.lines;
@@ -183,10 +181,10 @@ Result<QList<RateDecision>> planThrottle(MovePartitions& move, const Traffic& tr
     describeRates(*rates, plan);
     describeEffectOnOthers(*rates, move.throttle, others, plan);
     const auto count = static_cast<int>(others.size());
-    plan.assumptions.append({u"other-moves"_s, QString::number(count),
-                             count == 0 ? Text::tr("No other partition is moving.")
-                                        : Text::tr("No more than %Ln other move(s) are running.", nullptr, count),
-                             Text::tr("another move was started, and it may rely on the throttle"), count});
+    plan.assumptions.append(
+        {u"other-moves"_s, QString::number(count),
+         count == 0 ? Text::tr("No other partition is moving.") : Text::tr("No further move is started."),
+         Text::tr("another move was started, and it may rely on the throttle"), count});
     return rates;
 }
 
@@ -197,7 +195,7 @@ void describeBalance(const QMap<int, BrokerLoad>& before, const Placement& after
     };
     QList<PlanLine> lines;
     for (const auto& [id, load] : after.loads().asKeyValueRange())
-        if (load != before.value(id))
+        if (text(load) != text(before.value(id)))
             lines.append({Text::tr("broker %1").arg(id), text(before.value(id)), text(load)});
     plan.lines = lines + plan.lines;
 }

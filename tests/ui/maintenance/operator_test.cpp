@@ -17,6 +17,7 @@
 #include "models/wire/maintenance_client.h"
 #include "models/wire/share_deliveries.h"
 #include "models/workbench/all_operations.h"
+#include "tests/support/operation_rig.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/maintenance/operator_rig.h"
@@ -171,12 +172,11 @@ private slots:
         const client::ConfigResource leader{client::ResourceKind::Broker, QString::number(stateOf(topic).leader)};
         QVERIFY(m_rig->apply(
             AlterConfig{{client::ResourceKind::Topic, topic}, {{ConfigChange::Op::Set, replicas, u"7:7"_s}}}));
-        const QString theirs = unique("theirs"); // It is throttled by hand, as by another tool.
-        QVERIFY(create(theirs) && m_rig->apply(AlterConfig{{client::ResourceKind::Topic, theirs},
-                                                           {{ConfigChange::Op::Set, replicas, u"0:1"_s}}}));
-        QVERIFY(m_rig->apply(AlterConfig{
-            leader, {{ConfigChange::Op::Set, leaderRate, u"777"_s}, {ConfigChange::Op::Set, followerRate, u"777"_s}}}));
-        EVENTUALLY(setting(leader, leaderRate) == u"777");
+        const QString theirs = unique("theirs");
+        const tests::OperationRig otherTool(m_rig->session.config().client); // It has its own samsa.db.
+        QVERIFY(create(theirs) &&
+                otherTool.run(MovePartitions{MovePartitions::Goal::ReplicationFactor, 3, {theirs}, 777}));
+        EVENTUALLY(m_admin->maintenance().moves().value().isEmpty() && setting(leader, leaderRate) == u"777");
 
         auto cleaner = std::make_unique<ThrottleCleaner>(&m_rig->session, &m_rig->changes, m_rig->database);
         QVERIFY(m_rig->apply(MovePartitions{MovePartitions::Goal::ReplicationFactor, 2, {topic}, 1000, {}, true}));
