@@ -90,7 +90,8 @@ bool RawClients::addToTransaction(const QString& topic) {
     });
 }
 
-bool RawClients::joinClassicGroup(const QString& group, const std::string& protocolType, const std::string& instanceId) {
+bool RawClients::joinClassicGroup(const QString& group, const std::string& protocolType,
+                                  const std::string& instanceId) {
     protocol::JoinGroupRequest request;
     request.groupId = group.toStdString();
     request.groupInstanceId = instanceId;
