@@ -7,6 +7,7 @@
 
 #include <QJsonDocument>
 #include <QUuid>
+#include <tuple>
 
 namespace app::mcp {
 namespace {
@@ -43,6 +44,17 @@ QJsonObject objectSchema(const QJsonObject& properties, const QJsonArray& requir
             {u"properties"_s, properties},
             {u"required"_s, required},
             {u"additionalProperties"_s, false}};
+}
+
+/// A server that was started for one cluster does not show what was done elsewhere.
+Result<void> requireEntryOfCluster(const models::operations::Context& context, qint64 id) {
+    auto* log = TRY(context.backend<models::audit::AuditLog>());
+    const auto entry = TRY(log->entry(id).result());
+    const auto& cluster = context.cluster();
+    const QStringList keys = cluster.config.servers() + QStringList{cluster.key, cluster.config.bootstrapServers};
+    if (entry.clusterKey.isEmpty() || !keys.contains(entry.clusterKey))
+        return fail(ErrorCode::NotFound, {}, u"the audit log has no entry %1 of this cluster"_s.arg(id));
+    return {};
 }
 
 } // namespace
@@ -218,7 +230,11 @@ Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bo
 Result<QJsonObject> Toolbox::runQuery(Call& call, const Operation& operation) {
     const auto arguments = TRY(argumentsOf(operation, call.arguments));
     const auto cluster = TRY(open(call, operation.needs.cluster()));
+    if (operation.noun() == u"audit") // This finds the saved connection under which an address's changes are logged.
+        std::ignore = cluster->lock();
     auto context = cluster->context();
+    if (operation.id == u"audit describe" && !m_options.address.isEmpty())
+        TRY(requireEntryOfCluster(context, arguments.integer(u"id"_s)));
     QJsonObject answer = toJson(TRY(operation.query(arguments, context)));
     if (answer.contains(u"messages") && answer.value(u"messages").isArray()) {
         answer.insert(u"untrustedMessages", answer.take(u"messages"));
@@ -236,6 +252,8 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
         auto context = cluster->context();
         if (call.operation != &kUndo)
             return pipeline.plan(TRY(call.operation->change(arguments, context)));
+        if (arguments.integer(u"id"_s, 0) != 0 && !m_options.address.isEmpty())
+            TRY(requireEntryOfCluster(context, arguments.integer(u"id"_s)));
         auto* log = TRY(context.backend<models::audit::AuditLog>());
         const auto entry = TRY(models::changes::entryToUndo(*log, cluster->info().key, arguments.integer(u"id"_s, 0)));
         // An undo must not reach what the tools do not offer, such as saved connections or local brokers.
