@@ -21,6 +21,8 @@ using models::workbench::allOperations;
 
 constexpr auto kPlanLifetime = std::chrono::minutes(15);
 constexpr qsizetype kStoredPlansMax = 1000;
+const QString kLockedText =
+    u"The cluster is locked. Only the user can apply this change, in Samsa's window or on the command line."_s;
 
 /// The operations that have a tool of their own, by the tool's name.
 const QMap<QString, QString> kNamedTools{
@@ -265,8 +267,8 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
 
     QJsonObject answer{{u"plan"_s, toJson(plan)}, {u"cluster"_s, cluster->info().name}, {u"applied"_s, false}};
     if (pipeline.setup().locked) {
-        answer.insert(u"cannotApply", u"The cluster is locked. Only the user can apply this change, in Samsa's window "
-                                      "or on the command line."_s);
+        const auto& reason = *pipeline.setup().locked;
+        answer.insert(u"cannotApply", reason.code == ErrorCode::ReadOnly ? kLockedText : reason.why);
         return answer;
     }
     const std::lock_guard lock(m_mutex);
@@ -296,7 +298,11 @@ Result<QJsonObject> Toolbox::applyPlan(Call& call) {
     const auto pipeline = TRY(cluster->pipeline());
     if (cluster->info().key != stored.clusterKey)
         return fail(ErrorCode::ChangedMeanwhile, stored.plan.title, u"the name now belongs to another cluster"_s);
-    const auto applied = TRY(pipeline.apply(stored.plan));
+    const auto outcome = pipeline.apply(stored.plan);
+    // The pipeline's own words tell how to unlock, which an assistant with a shell would take as advice.
+    if (!outcome && outcome.error().code == ErrorCode::ReadOnly && pipeline.setup().locked)
+        return fail(ErrorCode::ReadOnly, stored.plan.title, kLockedText);
+    const auto applied = TRY(outcome);
     return QJsonObject{{u"applied"_s, true},
                        {u"result"_s, stored.plan.doneText},
                        {u"verified"_s, applied.verified},
