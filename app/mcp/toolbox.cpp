@@ -168,7 +168,7 @@ bool Toolbox::offers(const Operation& operation) const {
 }
 
 QJsonObject Toolbox::call(const QString& tool, QJsonObject arguments, Cancellation& cancellation) {
-    const qsizetype skipRows = std::max(0, arguments.take(u"skipRows").toInt());
+    const qsizetype skipRows = std::max(0, arguments.take(u"skipRows").toVariant().toInt());
     Call call{arguments, &cancellation, m_options.address};
     if (call.address.isEmpty() && tool != u"apply_plan")
         call.address.name = call.arguments.take(u"cluster").toString();
