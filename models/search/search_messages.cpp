@@ -36,12 +36,19 @@ public:
         std::vector<serdes::HeaderView> headers;
         QStringList headerTexts;
         QJsonArray headerJson;
+        qsizetype headerCharacters = 0;
         wire::HeaderCursor cursor(record);
         for (serdes::HeaderView header; cursor.next(header.name, header.value);) {
             headers.push_back(header);
+            if (headerCharacters > kSampleCharactersMax) {
+                if (headers.size() == static_cast<std::size_t>(headerTexts.size()) + 1)
+                    problems.append(SampleText::tr("A long text is cut; `samsa search` prints all of it."));
+                continue;
+            }
             const QString name = textOf(header.name, problems);
             const QString value = textOf(header.value, problems);
             headerTexts.append(name + u'=' + value);
+            headerCharacters += headerTexts.last().size();
             headerJson.append(QJsonObject{{u"key"_s, name},
                                           {u"value"_s, header.value.data() == nullptr ? QJsonValue() : value}});
         }
@@ -78,6 +85,7 @@ private:
         if (text.size() > kSampleCharactersMax) {
             problems.append(SampleText::tr("A long text is cut; `samsa search` prints all of it."));
             text.truncate(kSampleCharactersMax - (text[kSampleCharactersMax].isLowSurrogate() ? 1 : 0));
+            text.squeeze(); // Otherwise each row would keep the memory of its whole message.
         }
         return text;
     }
