@@ -232,7 +232,8 @@ Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bo
 Result<QJsonObject> Toolbox::runQuery(Call& call, const Operation& operation) {
     const auto arguments = TRY(argumentsOf(operation, call.arguments));
     const auto cluster = TRY(open(call, operation.needs.cluster()));
-    if (operation.noun() == u"audit") // This finds the saved connection under which an address's changes are logged.
+    // The changes of an address are logged under its saved connection, which only lock() finds.
+    if (operation.noun() == u"audit" && call.address.name.isEmpty() && !call.address.isEmpty())
         std::ignore = cluster->lock();
     auto context = cluster->context();
     if (operation.id == u"audit describe" && !m_options.address.isEmpty())
