@@ -7,6 +7,7 @@
 
 #include <QJsonDocument>
 #include <QUuid>
+#include <tuple>
 
 namespace app::mcp {
 namespace {
@@ -20,6 +21,8 @@ using models::workbench::allOperations;
 
 constexpr auto kPlanLifetime = std::chrono::minutes(15);
 constexpr qsizetype kStoredPlansMax = 1000;
+const QString kLockedText =
+    u"The cluster is locked. Only the user can apply this change, in Samsa's window or on the command line."_s;
 
 /// The operations that have a tool of their own, by the tool's name.
 const QMap<QString, QString> kNamedTools{
@@ -43,6 +46,17 @@ QJsonObject objectSchema(const QJsonObject& properties, const QJsonArray& requir
             {u"properties"_s, properties},
             {u"required"_s, required},
             {u"additionalProperties"_s, false}};
+}
+
+/// A server that was started for one cluster does not show what was done elsewhere.
+Result<void> requireEntryOfCluster(const models::operations::Context& context, qint64 id) {
+    auto* log = TRY(context.backend<models::audit::AuditLog>());
+    const auto entry = TRY(log->entry(id).result());
+    const auto& cluster = context.cluster();
+    const QStringList keys = cluster.config.servers() + QStringList{cluster.key, cluster.config.bootstrapServers};
+    if (entry.clusterKey.isEmpty() || !keys.contains(entry.clusterKey))
+        return fail(ErrorCode::NotFound, {}, u"the audit log has no entry %1 of this cluster"_s.arg(id));
+    return {};
 }
 
 } // namespace
@@ -154,7 +168,7 @@ bool Toolbox::offers(const Operation& operation) const {
 }
 
 QJsonObject Toolbox::call(const QString& tool, QJsonObject arguments, Cancellation& cancellation) {
-    const qsizetype skipRows = std::max(0, arguments.take(u"skipRows").toInt());
+    const qsizetype skipRows = std::max(0, arguments.take(u"skipRows").toVariant().toInt());
     Call call{arguments, &cancellation, m_options.address};
     if (call.address.isEmpty() && tool != u"apply_plan")
         call.address.name = call.arguments.take(u"cluster").toString();
@@ -218,7 +232,12 @@ Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bo
 Result<QJsonObject> Toolbox::runQuery(Call& call, const Operation& operation) {
     const auto arguments = TRY(argumentsOf(operation, call.arguments));
     const auto cluster = TRY(open(call, operation.needs.cluster()));
+    // The changes of an address are logged under its saved connection, which only lock() finds.
+    if (operation.noun() == u"audit" && call.address.name.isEmpty() && !call.address.isEmpty())
+        std::ignore = cluster->lock();
     auto context = cluster->context();
+    if (operation.id == u"audit describe" && !m_options.address.isEmpty())
+        TRY(requireEntryOfCluster(context, arguments.integer(u"id"_s)));
     QJsonObject answer = toJson(TRY(operation.query(arguments, context)));
     if (answer.contains(u"messages") && answer.value(u"messages").isArray()) {
         answer.insert(u"untrustedMessages", answer.take(u"messages"));
@@ -236,6 +255,8 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
         auto context = cluster->context();
         if (call.operation != &kUndo)
             return pipeline.plan(TRY(call.operation->change(arguments, context)));
+        if (arguments.integer(u"id"_s, 0) != 0 && !m_options.address.isEmpty())
+            TRY(requireEntryOfCluster(context, arguments.integer(u"id"_s)));
         auto* log = TRY(context.backend<models::audit::AuditLog>());
         const auto entry = TRY(models::changes::entryToUndo(*log, cluster->info().key, arguments.integer(u"id"_s, 0)));
         // An undo must not reach what the tools do not offer, such as saved connections or local brokers.
@@ -247,8 +268,8 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
 
     QJsonObject answer{{u"plan"_s, toJson(plan)}, {u"cluster"_s, cluster->info().name}, {u"applied"_s, false}};
     if (pipeline.setup().locked) {
-        answer.insert(u"cannotApply", u"The cluster is locked. Only the user can apply this change, in Samsa's window "
-                                      "or on the command line."_s);
+        const auto& reason = *pipeline.setup().locked;
+        answer.insert(u"cannotApply", reason.code == ErrorCode::ReadOnly ? kLockedText : reason.why);
         return answer;
     }
     const std::lock_guard lock(m_mutex);
@@ -278,7 +299,11 @@ Result<QJsonObject> Toolbox::applyPlan(Call& call) {
     const auto pipeline = TRY(cluster->pipeline());
     if (cluster->info().key != stored.clusterKey)
         return fail(ErrorCode::ChangedMeanwhile, stored.plan.title, u"the name now belongs to another cluster"_s);
-    const auto applied = TRY(pipeline.apply(stored.plan));
+    const auto outcome = pipeline.apply(stored.plan);
+    // The pipeline's own words tell how to unlock, which an assistant with a shell would take as advice.
+    if (!outcome && outcome.error().code == ErrorCode::ReadOnly && pipeline.setup().locked)
+        return fail(ErrorCode::ReadOnly, stored.plan.title, kLockedText);
+    const auto applied = TRY(outcome);
     return QJsonObject{{u"applied"_s, true},
                        {u"result"_s, stored.plan.doneText},
                        {u"verified"_s, applied.verified},
