@@ -360,7 +360,11 @@ void ReplicaFetcher::cut(State& state, LeaderEpoch epoch, Offset endOffset, Offs
         else
             target = std::min({ours.endOffset, endOffset, end});
     }
-    if (partition.refusesTruncation(target, leaderCommitted))
+    // Compaction can remove every batch of an epoch, and a leader that copied the compacted log does not know that
+    // epoch. It lacks nothing then: its next epoch begins after our committed records, which are fetched again.
+    const bool compactedAway =
+        log.config().compact && std::min(endOffset, leaderCommitted) >= partition.highWatermark();
+    if (!compactedAway && partition.refusesTruncation(target, leaderCommitted))
         return;
     if (target < partition.highWatermark() && endOffset < partition.highWatermark())
         log::notice(kFetcherLog,

@@ -42,8 +42,10 @@ struct Follower {
     std::int32_t session = 0;
     bool othersAreFenced = false;
     std::vector<IsrProposal> proposed;
+    storage::LogConfig config;
 
-    Follower() {
+    explicit Follower(bool compact = false) {
+        config.compact = compact;
         if (const auto formatted = storage::formatDirectory(disk, "/data", {"cluster", kSelf, reservedUuid(150)}); !formatted)
             qFatal("format: %s", formatted.error().message.c_str());
         storage::LogManagerOptions options;
@@ -59,7 +61,7 @@ struct Follower {
     }
 
     std::shared_ptr<Partition> make(PartitionIndex index) {
-        auto log = logs->createLog({"records", index}, reservedUuid(200), storage::LogConfig{}, std::nullopt);
+        auto log = logs->createLog({"records", index}, reservedUuid(200), config, std::nullopt);
         if (!log)
             qFatal("createLog: %s", log.error().message.c_str());
         auto made = std::make_shared<Partition>(
@@ -120,7 +122,8 @@ struct Follower {
     }
     void append(const char* value, LeaderEpoch epoch) {
         protocol::RecordBatchBuilder builder;
-        builder.append(1'700'000'000'000, std::nullopt, asBytes(std::string_view(value)));
+        const auto bytes = asBytes(std::string_view(value));
+        builder.append(1'700'000'000'000, config.compact ? std::optional(bytes) : std::nullopt, bytes);
         const auto appended = partition->log().appendAsLeader(builder.build(), epoch, {});
         QVERIFY2(appended, appended ? "" : appended.error().message.c_str());
         settle();
@@ -275,6 +278,27 @@ private slots:
         QCOMPARE(endAfter(0, 1, 50), Offset{3}); // the leader has written other records since
         QCOMPARE(endAfter(0, 2, 50), Offset{2}); // one batch, as after a flipped bit in its epoch
         QCOMPARE(endAfter(5, 1, 1), Offset{1});
+    }
+
+    void aFollowerCutsAnEpochThatCompactionRemovedFromItsLeader() {
+        const auto endAfter = [](bool compact, Offset leaderEnd) {
+            Follower f(compact);
+            f.append("one", 3);
+            f.append("two", 5);
+            f.append("three", 5);
+            f.partition->takeLeaderOffsets(3, 0);
+            f.follow(7);
+            f.take().done(Follower::about(0, [&](auto& p) {
+                p.divergingEpoch.epoch = 3;
+                p.divergingEpoch.endOffset = leaderEnd;
+                p.highWatermark = 50;
+            }));
+            f.settle();
+            return f.partition->log().logEndOffset();
+        };
+        QCOMPARE(endAfter(true, 10), Offset{1});
+        QCOMPARE(endAfter(true, 1), Offset{3}); // the leader has written other records at these offsets
+        QCOMPARE(endAfter(false, 10), Offset{3});
     }
 
     /// Its own high watermark is no proof: after a crash that of a new leader may be far below what was committed.
