@@ -70,7 +70,8 @@ void Partition::follow(const PartitionFacts& facts) {
         m_isr.lead(facts, m_log->logEndOffset(), m_seams.scheduler.now());
     else
         m_isr.update(facts);
-    if (countedOn())
+    // A replica that was elected uncleanly and has handed over is eligible, but may still have to drop records.
+    if (countedOn() && (!facts.recovering || facts.lossless))
         m_countedOnIn = leaderEpoch();
     if (wasLeader || newEpoch) {
         failWaiters(ReplicaError::NotLeaderOrFollower);

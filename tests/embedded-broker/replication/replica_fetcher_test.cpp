@@ -301,6 +301,22 @@ private slots:
         QCOMPARE(endAfter(false, 10), Offset{3});
     }
 
+    void aReplicaThatHandedOverAfterAnUncleanElectionFollowsItsSuccessor() {
+        Follower f;
+        for (const char* value : {"one", "two", "three"})
+            f.append(value, 3);
+        f.partition->takeLeaderOffsets(3, 0);
+        f.partition->follow({.leader = kLeader,
+                             .leaderEpoch = 7,
+                             .partitionEpoch = 9,
+                             .replicas = {1, 2, 3},
+                             .isr = {kLeader},
+                             .recovering = true,
+                             .elr = {kSelf},
+                             .uncleanEpoch = 7});
+        QVERIFY(!f.partition->refusesTruncation(1, 1));
+    }
+
     /// Its own high watermark is no proof: after a crash that of a new leader may be far below what was committed.
     void aFollowerIsInDoubtUntilItHasWhatItsLeaderBeganWith() {
         Follower leader;
