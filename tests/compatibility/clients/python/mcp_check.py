@@ -57,7 +57,7 @@ async def check(mode, version, home):
         tools = (await client.list_tools()).tools
         fact("there are at most a dozen tools, and only one of them changes anything",
              len(tools) <= 12 and [each.name for each in tools if not each.annotations.read_only_hint] == ["apply_plan"])
-        planned = await call(client, "plan_change", operation="topic create", arguments={"topic": topic, "partitions": 2})
+        planned = await call(client, "plan_change", operation="topic create", arguments={"name": topic, "partitions": 2})
         fact("a plan changes nothing", topic not in admin.list_topics(timeout=30).topics, planned)
         approval = {"planId": planned["planId"], "title": planned["plan"]["title"]}
         applied = await call(client, "apply_plan", **approval)
@@ -96,6 +96,15 @@ async def check(mode, version, home):
         fact("a plan for production has no ID", "planId" not in planned and "locked" in planned["cannotApply"], planned)
         refused = await call(client, "plan_change", cluster="prod", operation="connection remove")
         fact("and its connection is out of reach", refused["code"] == "NotFound", refused)
+
+    async with server(home, mode, *address) as client:
+        listed = subprocess.run([SAMSA, "audit", "list", "--json"], check=True, capture_output=True,
+                                env={**os.environ, "SAMSA_HOME": home})
+        connection_entry = json.loads(listed.stdout)["entries"][0]["id"]
+        own = await call(client, "query", operation="audit describe", arguments={"id": 1})
+        other = await call(client, "query", operation="audit describe", arguments={"id": connection_entry})
+        fact("a server for one cluster shows only that cluster's audit entries",
+             "entry" in own and other.get("code") == "NotFound", (own, other))
 
 
 for each_mode, each_version in (("auto", "2026-07-28"), ("legacy", "2025-11-25")):
