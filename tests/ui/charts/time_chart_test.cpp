@@ -1,5 +1,6 @@
 // The chart as a widget: it draws, speaks, follows the theme and the keyboard.
 #include "tests/support/test_registry.h"
+#include "ui/charts/chart_plot.h"
 #include "ui/charts/time_chart.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/style.h"
@@ -53,6 +54,26 @@ private slots:
         QVERIFY(std::abs(first[1].toDouble() - m_store.series(topic(QStringLiteral("orders")))->valueAt(time.toMSecsSinceEpoch())) < 1e-3);
         // What was not measured is empty, not zero.
         QVERIFY(std::any_of(lines.begin(), lines.end(), [](const QString& line) { return line.endsWith(u','); }));
+    }
+
+    void theLabelsOfALowPlotDoNotTouch() {
+        for (const int height : {60, 70, 90, 200}) {
+            ChartPlot plot;
+            plot.setTime(kNow - 60'000, kNow);
+            plot.setScale(scaleFor(7000, Unit::Messages, {}), Unit::Messages);
+            plot.fit({400, height});
+            const QImage image = plot.picture(1).toImage();
+            int labels = 0, inkedRows = 0;
+            for (int y = 0; y < plot.plotRect().bottom() + 8; ++y) {
+                bool inked = false;
+                for (int x = 0; x < plot.plotRect().left() - 4; ++x)
+                    inked = inked || image.pixel(x, y) != image.pixel(0, 0);
+                inkedRows = inked ? inkedRows + 1 : 0;
+                labels += inkedRows == 1 ? 1 : 0;
+                QVERIFY2(inkedRows < plot.fontMetrics().height(), qPrintable(QString::number(height)));
+            }
+            QVERIFY(labels >= (height == 200 ? 5 : 2));
+        }
     }
 
     void savesAPicture() {

@@ -5,6 +5,7 @@
 #include "ui/connections/test_panel.h"
 #include "ui/connections/unlock_dialog.h"
 #include "ui/connections/vault_dialog.h"
+#include "ui/widgets/plan_dialog.h"
 
 #include <QLineEdit>
 #include <QPushButton>
@@ -152,9 +153,15 @@ void showCertificate(Stage& stage) {
 }
 
 void showRemove(Stage& stage) {
-    auto* remove = button(dialogOf(stage, profileOf(u"PLAIN"_s)), u"Remove"_s);
+    stage.go(u"overview"_s);
+    auto* edit = stage.actions().find(u"connection.edit"_s);
+    QVERIFY(edit);
+    edit->trigger();
+    QTRY_VERIFY(stage.main().findChild<ConnectionDialog*>());
+    auto* remove = button(stage.main().findChild<ConnectionDialog*>(), u"Remove"_s);
     QVERIFY(remove);
     remove->click();
+    QTRY_VERIFY_WITH_TIMEOUT(stage.main().findChild<ui::widgets::PlanDialog*>(), 30'000);
 }
 
 void showNewVault(Stage& stage) {

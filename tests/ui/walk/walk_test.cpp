@@ -1,6 +1,8 @@
 // Every page in every state, both themes, two sizes, three languages (the scale is the process's: see CMakeLists.txt). README.md says how
 // a page or a dialog joins.
 #include "tests/support/test_registry.h"
+#include "models/base/format.h"
+#include "models/maintenance/throttle_notes.h"
 #include "tests/ui/walk/connection_states.h"
 #include "tests/ui/walk/faults.h"
 #include "tests/ui/walk/stage.h"
@@ -25,7 +27,10 @@
 #include <QDir>
 #include <QElapsedTimer>
 #include <QRegularExpression>
+#include <QFileDialog>
+#include <QLineEdit>
 #include <QTest>
+#include <QTimer>
 #include <QTranslator>
 #include <cstdio>
 
@@ -94,6 +99,9 @@ const QList<Over>& overs() {
         {"one setting of many topics", "topics", true, press("topics.setting")},
         {"move partitions", "topics", true, press("topics.move")},
         {"move partitions of a broker", "brokers", false, press("brokers.move")},
+        {"place replicas by hand", "brokers", false, press("brokers.assign")},
+        {"reassign from a file", "brokers", false, press("brokers.reassign")},
+        {"balance by size", "brokers", false, press("brokers.balance")},
         {"set a throttle", "brokers", false, press("brokers.throttle")},
         {"move replicas", "brokers", false,
          [](Stage& stage) {
@@ -234,7 +242,10 @@ const QList<Over>& overs() {
                  ->open();
          },
          true},
-        {"delete a cluster", "overview", false, press("local.delete"), true},
+        {"delete a cluster", "overview", false, [](Stage& stage) {
+press("local.delete")(stage);
+QTRY_VERIFY_WITH_TIMEOUT(overIn(stage.main()), 30'000);
+}, true},
         {"an interrupted replay", "topics", false,
          [](Stage& stage) {
              ui::shell::Task task{u"Replay orders to orders-again"_s,
@@ -438,6 +449,45 @@ private slots:
         QVERIFY(notice->isVisible());
         emit services.alertsUnblocked(stage.cluster(), u"Unlock the vault."_s);
         QVERIFY(!notice->isVisible());
+    }
+
+    void aThrottleThatIsStillSetIsShownAndHoldsUpQuitting() {
+        Stage stage(State::Empty);
+        const models::client::ConfigResource broker{models::client::ResourceKind::Broker, u"1"_s};
+        models::maintenance::holdThrottleNotes(*stage.services().database, stage.cluster(), {{broker, u"leader.replication.throttled.rate"_s, u"100000"_s, {}}}).waitForFinished();
+        stage.go(u"overview"_s);
+        const auto shown = [&stage] {
+            return std::ranges::count(stage.main().page()->header().pills, u"throttle still set"_s, &ui::shell::Pill::text);
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(shown(), 1, 30'000);
+        QVERIFY(!stage.main().close());
+        auto* question = overIn(stage.main());
+        QVERIFY(question && question->accessibleName() == u"Quit while a throttle is set?");
+        Stage::settle();
+        if (const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !folder.isEmpty())
+            stage.main().grab().save(folder + u"/quit with a throttle.png"_s);
+        QVERIFY(!stage.main().close());
+        QCOMPARE(overIn(stage.main()), question);
+    }
+
+    void anExportLeavesAnAuditEntry() {
+        Stage stage(State::Full);
+        stage.go(u"messages"_s, u"orders"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(stage.actions().find(u"messages.export"_s)->isEnabled(), 30'000);
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"orders.ndjson"_s);
+        QTimer::singleShot(0, this, [&] {
+            auto* dialog = stage.main().findChild<QFileDialog*>();
+            dialog->findChild<QLineEdit*>(u"fileNameEdit"_s)->setText(path);
+            static_cast<QDialog*>(dialog)->accept();
+        });
+        press("messages.export")(stage);
+        const auto newest = [&stage] { return stage.services().audit->newest(stage.cluster(), 1).result()->value(0); };
+        QTRY_COMPARE_WITH_TIMEOUT(newest().kind, u"ExportMessages"_s, 30'000);
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(newest().target, u"orders"_s);
+        QCOMPARE(newest().detail, u"Saved %1 messages to %2"_s.arg(models::format::count(file.readAll().count('\n')), path));
     }
 
     void everywhere_data() {
