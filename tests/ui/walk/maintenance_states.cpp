@@ -26,7 +26,8 @@ maintenance::BrokerReport busyBrokers() {
             id == 2 ? 1200 : 0,
             u"INTERNAL://%1:9092,EXTERNAL://%1:9094"_s.arg(host),
             {{u"metadata.version"_s, {25, 7, 30}}, {u"eligible.leader.replicas.version"_s, {1, 0, 1}}},
-            u"50000000"_s};
+            u"50000000"_s,
+            {{u"leader.replication.throttled.rate"_s, u"50000000"_s}}};
         if (id < 4)
             report.directories[id] = QList<client::LogDirectory>{
                 {u"/data/a"_s, false, 900 * kGb, 150 * kGb * id, {{moving, {400 * kGb / id}}, {local, {9 * kGb}}}},
@@ -63,10 +64,12 @@ maintenance::TransactionReport someTransactions(qint64 nowMs) {
 
 void serveMaintenance(Stage& stage) {
     using namespace ui::maintenance;
-    if (auto* poller = stage.main().page()->findChild<models::changes::Poller*>())
+    if (auto* poller = stage.main().page()->findChild<models::changes::Poller*>()) {
+        poller->blockSignals(true); // The page gets its content below, and not from the query.
         poller->setQuery([](const operations::Arguments&, operations::Context&) -> Result<operations::Answer> {
             return operations::Answer();
         });
+    }
     const bool full = stage.state() == State::Full;
     if (!full && stage.state() != State::Empty)
         return;
