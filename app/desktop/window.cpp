@@ -151,7 +151,7 @@ bool Window::mayClose() {
             const auto* changes = m_services.changes(cluster.key);
             const auto* cleaner = changes != nullptr ? changes->findChild<maintenance::ThrottleCleaner*>() : nullptr;
             if (cleaner != nullptr && !cleaner->pendingText().isEmpty())
-                pending.append(tr("%1: %2").arg(cluster.name, cleaner->pendingText()));
+                pending.append(cleaner->pendingText());
         }
     }
     if (pending.isEmpty())

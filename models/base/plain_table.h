@@ -14,7 +14,7 @@ struct PlainCell {
     QString text;
     std::optional<double> number = {}; ///< sorted by; negative = not known
     CellState state = CellState::Normal;
-    std::optional<double> share = {}; ///< 0..1, shown as a bar
+    std::optional<double> share = {};        ///< 0..1, shown as a bar
     QJsonValue json = QJsonValue::Undefined; ///< What programs get, where that is neither the number nor the text.
     bool operator==(const PlainCell&) const = default;
 };

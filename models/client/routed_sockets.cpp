@@ -65,7 +65,9 @@ struct RoutedSockets::State : std::enable_shared_from_this<State> {
         static std::shared_ptr<State> state;
         return state;
     }
-    static State& of(void* opaque) { return everywhere() ? *everywhere() : *native::companionOf(opaque).sockets->m_private; }
+    static State& of(void* opaque) {
+        return everywhere() ? *everywhere() : *native::companionOf(opaque).sockets->m_private;
+    }
 
     int resolve(const char* node, const char* service, addrinfo** result) {
         const std::lock_guard lock(mutex);

@@ -54,6 +54,7 @@ std::vector<QByteArray> argumentsOf(const SshTarget& place, const QByteArray& so
 
 std::vector<char*> pointersTo(std::vector<QByteArray>& texts) {
     std::vector<char*> all;
+    all.reserve(texts.size() + 1);
     for (auto& text : texts)
         all.push_back(text.data());
     all.push_back(nullptr);

@@ -150,7 +150,7 @@ protected:
         m_desktop->key(u"ctrl+Return"_s);
         approve(u"Send message"_s);
         EXPECT(u"the message is written, and where"_s,
-               sight.says(u"^Sent to %1: partition \\d+, offset \\d+$"_s.arg(topic)));
+               sight.says(u"^Sent a message to %1: partition \\d+, offset \\d+$"_s.arg(topic)));
     }
 };
 

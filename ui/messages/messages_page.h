@@ -45,7 +45,7 @@ struct MessagesTools {
     models::JobRunner* jobs = nullptr;
     models::replay::SelectionStore* selections = nullptr;
     models::messages::CompareClipboard* comparing =
-        nullptr; ///< null: messages of this page are compared with each other only
+        nullptr;                              ///< null: messages of this page are compared with each other only
     models::audit::AuditLog* audit = nullptr; ///< Records exports. Null if there is no database.
 };
 

@@ -1,8 +1,8 @@
 // Every page in every state, both themes, two sizes, three languages (the scale is the process's: see CMakeLists.txt). README.md says how
 // a page or a dialog joins.
-#include "tests/support/test_registry.h"
 #include "models/base/format.h"
 #include "models/maintenance/throttle_notes.h"
+#include "tests/support/test_registry.h"
 #include "tests/ui/walk/connection_states.h"
 #include "tests/ui/walk/faults.h"
 #include "tests/ui/walk/stage.h"
@@ -26,9 +26,9 @@
 #include <QComboBox>
 #include <QDir>
 #include <QElapsedTimer>
-#include <QRegularExpression>
 #include <QFileDialog>
 #include <QLineEdit>
+#include <QRegularExpression>
 #include <QTest>
 #include <QTimer>
 #include <QTranslator>
@@ -242,10 +242,12 @@ const QList<Over>& overs() {
                  ->open();
          },
          true},
-        {"delete a cluster", "overview", false, [](Stage& stage) {
-press("local.delete")(stage);
-QTRY_VERIFY_WITH_TIMEOUT(overIn(stage.main()), 30'000);
-}, true},
+        {"delete a cluster", "overview", false,
+         [](Stage& stage) {
+             press("local.delete")(stage);
+             QTRY_VERIFY_WITH_TIMEOUT(overIn(stage.main()), 30'000);
+         },
+         true},
         {"an interrupted replay", "topics", false,
          [](Stage& stage) {
              ui::shell::Task task{u"Replay orders to orders-again"_s,
@@ -454,10 +456,13 @@ private slots:
     void aThrottleThatIsStillSetIsShownAndHoldsUpQuitting() {
         Stage stage(State::Empty);
         const models::client::ConfigResource broker{models::client::ResourceKind::Broker, u"1"_s};
-        models::maintenance::holdThrottleNotes(*stage.services().database, stage.cluster(), {{broker, u"leader.replication.throttled.rate"_s, u"100000"_s, {}}}).waitForFinished();
+        models::maintenance::holdThrottleNotes(*stage.services().database, stage.cluster(),
+                                               {{broker, u"leader.replication.throttled.rate"_s, u"100000"_s, {}}})
+            .waitForFinished();
         stage.go(u"overview"_s);
         const auto shown = [&stage] {
-            return std::ranges::count(stage.main().page()->header().pills, u"throttle still set"_s, &ui::shell::Pill::text);
+            return std::ranges::count(stage.main().page()->header().pills, u"throttle still set"_s,
+                                      &ui::shell::Pill::text);
         };
         QTRY_COMPARE_WITH_TIMEOUT(shown(), 1, 30'000);
         QVERIFY(!stage.main().close());
@@ -487,7 +492,8 @@ private slots:
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(newest().target, u"orders"_s);
-        QCOMPARE(newest().detail, u"Saved %1 messages to %2"_s.arg(models::format::count(file.readAll().count('\n')), path));
+        QCOMPARE(newest().detail,
+                 u"Saved %1 messages to %2"_s.arg(models::format::count(file.readAll().count('\n')), path));
     }
 
     void everywhere_data() {
