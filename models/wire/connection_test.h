@@ -4,8 +4,8 @@
 // can do (security.h) goes through it, and the report says so.
 //
 //     auto test = std::make_shared<ConnectionTest>(config);
-//     std::thread([test] { auto outcome = test->run([](const StepReport& report) { ... }); }).detach();   // blocking,
-//     on a worker test->cancel(); // any thread
+//     task::start([test] { test->run([](const StepReport& report) { ... }); }, task::Lane::Blocking);
+//     test->cancel(); // from any thread
 //
 // Every wait has a bound (TestLimits) and ends at once by cancel(). Nothing secret is sent where the certificate has a
 // problem.
