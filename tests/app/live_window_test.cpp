@@ -142,9 +142,16 @@ private slots:
         QProcess importing;
         importing.start(QStringLiteral(SAMSA_TEST_PROGRAM),
                         QStringList{u"import"_s, file.fileName()} + kcat(u"-y --rate 20 -t "_s + topic));
-        QTRY_VERIFY_WITH_TIMEOUT(arrived() > 0, kWaitMs);
+        // A reader may never reach the end while the import writes, so this one waits for a single message.
+        QCOMPARE(QProcess::execute(u"kcat"_s, kcat(u"-C -q -c 1 -t "_s + topic)), 0);
         importing.kill();
         importing.waitForFinished();
+        // A continued import keeps its rate limit, at which the rest would take minutes.
+        const auto liftRateLimit = [](store::Connection& connection) -> Result<void*> {
+            TRY(connection.execute("UPDATE replay SET rate = 100000"));
+            return nullptr;
+        };
+        QVERIFY(m_desk->services->database->run<void*>(liftRateLimit).result());
         emit m_desk->services->audit->changed(); // as any change would: the window looks again
         const auto offered = [&] {
             if (auto* old = m_desk->dialog())

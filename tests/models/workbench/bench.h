@@ -16,10 +16,10 @@
 
 namespace tests {
 
-/// For a success, this is a value that equals no error code.
+/// The name of the error's code, or "succeeded".
 template <class T>
-models::ErrorCode codeOf(const models::Result<T>& result) {
-    return result ? static_cast<models::ErrorCode>(-1) : result.error().code;
+QString codeOf(const models::Result<T>& result) {
+    return result ? QStringLiteral("succeeded") : models::toString(result.error().code);
 }
 
 inline models::Result<models::changes::Applied> applyTo(models::workbench::Cluster& cluster,

@@ -40,8 +40,8 @@ private slots:
                     !described.contains("planted"));
         }
         QVERIFY(anyFileContains("sasl.username") && !anyFileContains("planted-4417"));
-        QCOMPARE(codeOf(Bench().open({u"shop"_s})), ErrorCode::Locked);
-        QCOMPARE(codeOf(Bench("other words").open({u"shop"_s})), ErrorCode::Locked);
+        QCOMPARE(codeOf(Bench().open({u"shop"_s})), u"Locked"_s);
+        QCOMPARE(codeOf(Bench("other words").open({u"shop"_s})), u"Locked"_s);
         Bench bench("a few words");
         const auto cluster = bench.open({u"shop"_s});
         VERIFY_OK(cluster);
@@ -49,10 +49,10 @@ private slots:
     }
 
     void nothingIsSavedIfTheSecretsCannotBe() {
-        QCOMPARE(codeOf(Bench().change("add", {{"name", u"shop"_s}, {"file", m_login}})), ErrorCode::Locked);
-        QCOMPARE(codeOf(Bench("short").change("add", {{"name", u"shop"_s}, {"file", m_login}})), ErrorCode::Invalid);
+        QCOMPARE(codeOf(Bench().change("add", {{"name", u"shop"_s}, {"file", m_login}})), u"Locked"_s);
+        QCOMPARE(codeOf(Bench("short").change("add", {{"name", u"shop"_s}, {"file", m_login}})), u"Invalid"_s);
         QCOMPARE(codeOf(Bench().change("add", {{"name", u"shop"_s}, {"file", m_login}, {"secrets", u"keychain"_s}})),
-                 ErrorCode::Unsupported);
+                 u"Unsupported"_s);
         QCOMPARE(Bench().clusterNames().value(), QStringList());
     }
 
@@ -65,11 +65,11 @@ private slots:
         VERIFY_OK(opened);
         VERIFY_OK(bench.change("remove", {{"name", u"shop"_s}}));
         QVERIFY(keychain.isEmpty());
-        QCOMPARE(codeOf(bench.open({u"shop"_s})), ErrorCode::NotFound);
+        QCOMPARE(codeOf(bench.open({u"shop"_s})), u"NotFound"_s);
         VERIFY_OK(tests::undoNewest(*bench.profile()));
         const auto listed = bench.query("list").value().value(u"connections").toArray().at(0).toObject();
         QCOMPARE(listed[u"id"].toString(), (*opened)->info().key);
-        QCOMPARE(codeOf(bench.open({u"shop"_s})), ErrorCode::Locked);
+        QCOMPARE(codeOf(bench.open({u"shop"_s})), u"Locked"_s);
         QVERIFY(!anyFileContains("planted-4417"));
     }
 
@@ -90,7 +90,7 @@ private slots:
         QFETCH(QString, file);
         QFETCH(QString, reason);
         const auto added = Bench().change("add", {{"name", u"shop"_s}, {"file", file}});
-        QCOMPARE(codeOf(added), ErrorCode::Invalid);
+        QCOMPARE(codeOf(added), u"Invalid"_s);
         QVERIFY2(added.error().why.contains(reason), qPrintable(added.error().why));
     }
 
@@ -106,11 +106,10 @@ private slots:
     void namesMustBeUsable() {
         Bench bench;
         VERIFY_OK(bench.change("add", {{"name", u"shop"_s}, {"servers", u"127.0.0.1:1"_s}}));
-        QCOMPARE(codeOf(bench.change("add", {{"name", u"shop"_s}, {"servers", u"127.0.0.1:2"_s}})),
-                 ErrorCode::AlreadyExists);
+        QCOMPARE(codeOf(bench.change("add", {{"name", u"shop"_s}, {"servers", u"127.0.0.1:2"_s}})), u"AlreadyExists"_s);
         for (const auto& name : {u" "_s, u"-x"_s, u"local:dev"_s, u"a\nb"_s})
-            QCOMPARE(codeOf(bench.change("add", {{"name", name}, {"servers", u"127.0.0.1:1"_s}})), ErrorCode::Invalid);
-        QCOMPARE(codeOf(bench.query("describe", {{"name", u"other"_s}})), ErrorCode::NotFound);
+            QCOMPARE(codeOf(bench.change("add", {{"name", name}, {"servers", u"127.0.0.1:1"_s}})), u"Invalid"_s);
+        QCOMPARE(codeOf(bench.query("describe", {{"name", u"other"_s}})), u"NotFound"_s);
     }
 
     void aLockIsGivenUpOnlyByName() {
@@ -120,10 +119,9 @@ private slots:
         VERIFY_OK(bench.change("set-access", {{"name", u"shop"_s}, {"access", u"production"_s}}));
         QVERIFY(tests::newestEntry(*bench.profile()).undo.isEmpty());
         QVERIFY(!bench.profile()->pipeline()->planUndo(added));
-        QCOMPARE(codeOf(bench.change("remove", {{"name", u"shop"_s}})), ErrorCode::Refused);
-        QCOMPARE(codeOf(bench.change("remove", {{"name", u"shop"_s}, {"confirm", u"yes"_s}})), ErrorCode::Invalid);
-        QCOMPARE(codeOf(bench.change("set-access", {{"name", u"shop"_s}, {"access", u"read-only"_s}})),
-                 ErrorCode::Refused);
+        QCOMPARE(codeOf(bench.change("remove", {{"name", u"shop"_s}})), u"Refused"_s);
+        QCOMPARE(codeOf(bench.change("remove", {{"name", u"shop"_s}, {"confirm", u"yes"_s}})), u"Invalid"_s);
+        QCOMPARE(codeOf(bench.change("set-access", {{"name", u"shop"_s}, {"access", u"read-only"_s}})), u"Refused"_s);
 
         VERIFY_OK(bench.change("remove", {{"name", u"shop"_s}, {"confirm", u"shop"_s}}));
         QVERIFY(tests::newestEntry(*bench.profile()).before.contains(u"production"_s));

@@ -83,7 +83,7 @@ private slots:
         auto client = broker::cluster::ClusterClient::connect("safe");
         QVERIFY(client->call({.action = broker::cluster::Action::Stop}, broker::seconds(60)));
         QVERIFY(client->waitForEnd(broker::seconds(60)));
-        QCOMPARE(codeOf(bench.open({u"safe"_s})), ErrorCode::Unreachable);
+        QCOMPARE(codeOf(bench.open({u"safe"_s})), u"Unreachable"_s);
         QVERIFY(broker::cluster::removeCluster("safe"));
     }
 
@@ -93,13 +93,13 @@ private slots:
         save(u"c-three"_s, u"dev"_s, m_servers[0]);
         Bench bench;
         for (const auto& name : {u"nobody"_s, u"../dev"_s, u"local:"_s, u"local:../clusters/dev"_s})
-            QCOMPARE(codeOf(bench.open({name})), ErrorCode::NotFound);
+            QCOMPARE(codeOf(bench.open({name})), u"NotFound"_s);
         for (const auto& address : {workbench::ClusterAddress{u"twin"_s},
                                     {u"dev"_s},
                                     {u"c-one"_s, m_servers[0]},
                                     {.servers = u","_s},
                                     {.servers = m_servers[0], .registryUrl = u"no url"_s}})
-            QCOMPARE(codeOf(bench.open(address)), ErrorCode::Invalid);
+            QCOMPARE(codeOf(bench.open(address)), u"Invalid"_s);
         const auto names = bench.clusterNames().value();
         QCOMPARE(names, (QStringList{u"c-one"_s, u"c-two"_s, u"c-three"_s, u"local:dev"_s}));
         for (const auto& name : names)
@@ -141,8 +141,8 @@ private slots:
             const auto cluster = bench.open(address).value();
             const auto lock = cluster->lock().value();
             QVERIFY(lock && lock->connection == u"prod" && lock->production && cluster->info().production);
-            QCOMPARE(codeOf(createTopic(*cluster)), ErrorCode::ReadOnly);
-            QCOMPARE(codeOf(cluster->unlock(u"second"_s)), ErrorCode::ReadOnly);
+            QCOMPARE(codeOf(createTopic(*cluster)), u"ReadOnly"_s);
+            QCOMPARE(codeOf(cluster->unlock(u"second"_s)), u"ReadOnly"_s);
             const qint64 before = tests::newestEntry(*cluster).id;
             VERIFY_OK(cluster->unlock(u"prod"_s));
             QCOMPARE(tests::newestEntry(*cluster).id, before + 1);
@@ -155,11 +155,11 @@ private slots:
         const auto cluster = bench.open({.servers = disguised(0)}).value();
         VERIFY_OK(createTopic(*cluster));
         VERIFY_OK(Bench().change("add", {{"name", u"shop"_s}, {"servers", m_servers[1]}, {"read-only", u"true"_s}}));
-        QCOMPARE(codeOf(createTopic(*cluster)), ErrorCode::ReadOnly);
+        QCOMPARE(codeOf(createTopic(*cluster)), u"ReadOnly"_s);
         VERIFY_OK(cluster->unlock(u"shop"_s));
         VERIFY_OK(createTopic(*cluster));
         VERIFY_OK(Bench().change("set-access", {{"name", u"shop"_s}, {"access", u"production"_s}}));
-        QCOMPARE(codeOf(createTopic(*cluster)), ErrorCode::ReadOnly);
+        QCOMPARE(codeOf(createTopic(*cluster)), u"ReadOnly"_s);
     }
 
     void aLockThatCannotBeCheckedRefusesChanges() {
