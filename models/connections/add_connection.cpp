@@ -120,7 +120,7 @@ operations::ChangeType AddConnection::type() {
 }
 
 Result<AddConnection> AddConnection::fromJson(const QJsonObject& json) {
-    const AddConnection read{profileFromJson(json[u"connection"].toObject()), json[u"restores"].toBool()};
+    AddConnection read{profileFromJson(json[u"connection"].toObject()), json[u"restores"].toBool()};
     if (read.profile.config.servers().isEmpty())
         return fail(ErrorCode::Corrupt, u"AddConnection"_s, Text::tr("the stored change is incomplete"));
     return read;

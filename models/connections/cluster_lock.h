@@ -10,9 +10,9 @@ namespace models::connections {
 
 /// What a cluster says of itself, and how it was reached.
 struct ClusterIdentity {
-    QString id;          ///< empty: not known
-    QStringList servers; ///< host:port
-    QString route{};     ///< samsa.proxy of the connection; empty: direct
+    QString id;           ///< empty: not known
+    QStringList servers;  ///< host:port
+    QString route{};      ///< samsa.proxy of the connection; empty: direct
     QString connection{}; ///< The ID of the saved connection through which it was reached, if any.
     bool operator==(const ClusterIdentity&) const = default;
 };

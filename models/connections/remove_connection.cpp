@@ -34,7 +34,7 @@ operations::ChangeType RemoveConnection::type() {
 }
 
 Result<RemoveConnection> RemoveConnection::fromJson(const QJsonObject& json) {
-    const RemoveConnection read{json[u"id"].toString(), json[u"name"].toString()};
+    RemoveConnection read{json[u"id"].toString(), json[u"name"].toString()};
     if (read.id.isEmpty())
         return fail(ErrorCode::Corrupt, u"RemoveConnection"_s, Text::tr("the stored change is incomplete"));
     return read;

@@ -95,8 +95,8 @@ QString certificateSeen(const TestEndpoint& place, const QDateTime& now) {
     if (place.chain.isEmpty())
         return endpointName(place);
     const auto& own = place.chain.first();
-    const QString who = Words::tr("%1 presents the certificate %2, issued by %3.")
-                            .arg(endpointName(place), own.subject.left(200), own.issuer.left(200));
+    QString who = Words::tr("%1 presents the certificate %2, issued by %3.")
+                      .arg(endpointName(place), own.subject.left(200), own.issuer.left(200));
     switch (place.finding) {
     case Finding::CertificateExpired:
         // It may be one of the chain: the first that is over is the one.

@@ -56,6 +56,8 @@ Result<operations::Answer> testConnection(const operations::Arguments& arguments
     PlainTable steps{
         {{u"step"_s, Text::tr("Step")}, {u"result"_s, Text::tr("Result")}, {u"detail"_s, Text::tr("Detail")}}};
     for (const auto& report : outcome.steps) {
+        if (report.step == wire::TestStep::Route && form.way == RouteKind::Direct)
+            continue;
         const auto words = describeStep(report, usesSasl(form.protocol) ? nameOf(form.mechanism) : QString());
         const QString id = QLatin1String(kStepIds[static_cast<int>(report.step)]);
         steps.rows.append({id,

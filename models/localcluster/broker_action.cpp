@@ -92,7 +92,7 @@ QString BrokerAction::auditKind() const {
 
 Result<BrokerAction> BrokerAction::fromJson(const QJsonObject& json) {
     const int action = json[u"action"].toInt(-1);
-    const BrokerAction read{static_cast<Kind>(action), json[u"cluster"].toString(), json[u"broker"].toInt(-1)};
+    BrokerAction read{static_cast<Kind>(action), json[u"cluster"].toString(), json[u"broker"].toInt(-1)};
     if (action < 0 || action >= std::ssize(kActionWords) || read.cluster.isEmpty() || read.broker < 0)
         return fail(ErrorCode::Corrupt, u"BrokerAction"_s, Text::tr("the stored change is incomplete"));
     return read;

@@ -58,7 +58,7 @@ QString DeleteCluster::auditKind() const {
 }
 
 Result<DeleteCluster> DeleteCluster::fromJson(const QJsonObject& json) {
-    const DeleteCluster read{json[u"cluster"].toString(), json[u"kind"].toString() == u"ResetCluster"};
+    DeleteCluster read{json[u"cluster"].toString(), json[u"kind"].toString() == u"ResetCluster"};
     if (read.cluster.isEmpty())
         return fail(ErrorCode::Corrupt, read.auditKind(), Text::tr("the stored change is incomplete"));
     return read;

@@ -134,7 +134,7 @@ private slots:
         VERIFY_OK(bench.change("add", {{"name", u"shop"_s}, {"servers", u"127.0.0.1:1"_s}}));
         const auto answer = bench.query("test", {{"name", u"shop"_s}}).value();
         QCOMPARE(answer[u"ok"].toBool(true), false);
-        const auto ports = answer[u"steps"].toArray().at(2).toObject();
+        const auto ports = answer[u"steps"].toArray().at(1).toObject();
         QCOMPARE(ports[u"step"].toString(), u"ports"_s);
         QCOMPARE(ports[u"result"].toString(), u"failed"_s);
     }
