@@ -42,19 +42,19 @@ QStringList removalTimes(const TopicForecast& picture) {
     for (const auto& partition : picture.partitions)
         atOnce += partition.when == When::Now ? partition.removableRecords : 0;
     if (atOnce >= picture.eventualRecords)
-        return {EstimateText::tr("The log cleaner removes them in its next rounds.")};
+        return {EstimateText::tr("The log cleaner compacts the topic in its next rounds.")};
     QStringList sentences;
     if (atOnce >= 1)
-        sentences.append(EstimateText::tr("The log cleaner removes about %1 of them in its next rounds.")
-                             .arg(format::count(std::llround(atOnce))));
+        sentences.append(EstimateText::tr("The log cleaner removes about %1 in its next rounds.")
+                             .arg(topics::messagesText(std::llround(atOnce))));
     if (picture.eventualInMs < 0)
         sentences.append(EstimateText::tr(
             "Messages in the active segments are removed only after a new message makes those segments roll."));
     else if (picture.eventualInMs == 0)
-        sentences.append(EstimateText::tr("All of them can be removed as soon as new messages make the active segments "
+        sentences.append(EstimateText::tr("Compaction can finish as soon as new messages make the active segments "
                                           "roll and enough of the log is dirty."));
     else
-        sentences.append(EstimateText::tr("All of them can be removed %1 at the earliest, once the active segments "
+        sentences.append(EstimateText::tr("Compaction finishes %1 at the earliest, once the active segments "
                                           "have rolled. Segments roll only while messages arrive.")
                              .arg(whenText(When::ByRatio, picture.eventualInMs)));
     return sentences;
@@ -94,7 +94,7 @@ topics::CleanupSentences compareCompaction(const TopicSurvey& survey, const Comp
     } else if (after.eventualRecords < 1) {
         if (!inForce.compacts || earlier)
             sentences.losses.append(EstimateText::tr("Compaction will permanently remove all but the newest message of "
-                                                     "each key. How many that is is unknown."));
+                                                     "each key. Their number is unknown."));
     } else if (!inForce.compacts || earlier) {
         sentences.losses.append(
             (inForce.compacts

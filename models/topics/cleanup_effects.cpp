@@ -289,7 +289,7 @@ Result<void> describeInheritedCleanup(operations::Context& context, const client
                 .arg(broker.name));
     if (!newlyCompacted.isEmpty())
         sentences.losses.append(Text::tr("Compaction will permanently remove all but the newest message of each key in "
-                                         "%1. How many that is was not estimated.")
+                                         "%1. The amount was not estimated.")
                                     .arg(changes::someOf(newlyCompacted)));
     if (!unreadable.isEmpty())
         sentences.losses.append(

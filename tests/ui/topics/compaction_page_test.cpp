@@ -75,6 +75,16 @@ class CompactionPageTest : public QObject {
     std::unique_ptr<changes::ChangeService> m_changes;
     std::unique_ptr<CompactionPage> m_page;
 
+    void showSize(qint64 bytes, int generation) {
+        session::TopicsSnapshot topics;
+        session::Topic topic;
+        topic.name = kTopic;
+        topic.bytes = bytes;
+        topic.partitions = {session::Partition{}, session::Partition{}, session::Partition{}};
+        topics.topics = {topic};
+        topics.rowOfName = {{kTopic, 0}};
+        SessionFiller::show(*m_session, {}, topics, {}, generation);
+    }
     void show(qint64 bytes, bool settings = true) {
         session::SessionConfig config;
         config.key = config.name = QStringLiteral("here");
@@ -96,14 +106,7 @@ class CompactionPageTest : public QObject {
                       entry("segment.bytes", "1073741824", client::ConfigSource::Default),
                       entry("other", "1", client::ConfigSource::Default)}),
             1);
-        session::TopicsSnapshot topics;
-        session::Topic topic;
-        topic.name = kTopic;
-        topic.bytes = bytes;
-        topic.partitions = {session::Partition{}, session::Partition{}, session::Partition{}};
-        topics.topics = {topic};
-        topics.rowOfName = {{kTopic, 0}};
-        SessionFiller::show(*m_session, {}, topics, {}, 1);
+        showSize(bytes, 1);
         m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), nullptr);
         m_page = std::make_unique<CompactionPage>(m_context, m_session.get(), m_changes.get(), ui::topics::CompactionTools{&m_jobs, {}});
         m_page->resize(1200, 800);
@@ -188,6 +191,15 @@ private slots:
         QVERIFY(tests::heard(told, kWaitMs));
         QCOMPARE(goes(), QStringLiteral("nothing"));
         QCOMPARE(m_page->header().pills.size(), 1);
+    }
+
+    void anAnalysisIsOutOfDateOnceTheTopicShrinks() {
+        show(300'000'000'000);
+        take();
+        showSize(310'000'000'000, 2);
+        QVERIFY2(!said().contains(u"out of date"), qPrintable(said()));
+        showSize(30'000'000'000, 3);
+        QTRY_VERIFY2_WITH_TIMEOUT(said().contains(u"out of date"), qPrintable(said()), kWaitMs);
     }
 
     void anotherTopicForgetsTheOneBefore() {
