@@ -217,7 +217,8 @@ QString whyNotPlainText(const SampleLines& lines) {
         return why;
     // URLs, times of day and the levels of logs have colons, too.
     const auto keyed =
-        std::max(count(R"(^\S*#\S)") - count(R"(^\w+://)"), count(R"(^(?!\S*\d\d:\d\d|(?:debug|info|warn|warning|error|critical):)[\w.\-]*:(?:[^\s/\\]|$))"));
+        std::max(count(R"(^\S*#\S)") - count(R"(^\w+://)"),
+                 count(R"(^(?!\S*\d\d:\d\d|(?:debug|info|warn|warning|error|critical):)[\w.\-]*:(?:[^\s/\\]|$))"));
     if (sample.size() > 1 && keyed == std::ssize(sample))
         return Text::tr("its lines look like keys followed by values, as kcat -K and kafkactl print them. %1")
             .arg(exportAsJson());

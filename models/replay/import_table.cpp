@@ -43,8 +43,8 @@ QString cellText(std::string_view bytes) {
 struct TableRow {
     QStringList cells;
     QSet<qsizetype> indented; ///< The cells that have spaces before their opening quote.
-    bool badQuotes = false; ///< a quoted cell is not closed, or text follows its closing quote
-    bool filler = false;    ///< it is blank, or a rule or a fence of Markdown
+    bool badQuotes = false;   ///< a quoted cell is not closed, or text follows its closing quote
+    bool filler = false;      ///< it is blank, or a rule or a fence of Markdown
     [[nodiscard]] qsizetype filled() const {
         return std::ranges::count_if(cells, [](const QString& cell) { return !cell.trimmed().isEmpty(); });
     }
@@ -164,8 +164,8 @@ bool countsColumns(const QStringList& cells) {
 
 /// "s,kg,°C" or "[s],[kg]", as instruments write below the names.
 bool namesUnits(const TableRow& row) {
-    static const QRegularExpression unit(
-        QStringLiteral(R"(^\s*(?:[(\[][^\d\s][^,]{0,11}[)\]]|[-%]|°[CF]|[kmcµ]?[gmsAVW]|min|[kMG]?(?:Hz|Pa|B)|k?m/[sh]|k?Wh|EUR|USD)?\s*$)"));
+    static const QRegularExpression unit(QStringLiteral(
+        R"(^\s*(?:[(\[][^\d\s][^,]{0,11}[)\]]|[-%]|°[CF]|[kmcµ]?[gmsAVW]|min|[kMG]?(?:Hz|Pa|B)|k?m/[sh]|k?Wh|EUR|USD)?\s*$)"));
     return row.filled() > 1 &&
            std::ranges::all_of(row.cells, [](const QString& cell) { return unit.match(cell).hasMatch(); }) &&
            std::ranges::any_of(row.cells, [](const QString& cell) { return cell.trimmed().size() > 1; });
@@ -173,8 +173,9 @@ bool namesUnits(const TableRow& row) {
 
 /// Whether the cells name columns rather than hold data. `next` is the row below, if there is one.
 bool isHeader(const QStringList& cells, const TableRow* next) {
-    static const QRegularExpression name(QStringLiteral(R"(^(?![{\[](?![\p{L}_][\p{L}\d_ ]*\]$))(?=.*\p{L}|[_$@#%]).{1,100}$)"),
-                                         QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression name(
+        QStringLiteral(R"(^(?![{\[](?![\p{L}_][\p{L}\d_ ]*\]$))(?=.*\p{L}|[_$@#%]).{1,100}$)"),
+        QRegularExpression::DotMatchesEverythingOption);
     static const QRegularExpression period(QStringLiteral(R"(^(?:19|20)\d\d(?:[-/]\d\d){0,2}$)")),
         digits(QStringLiteral(R"(\d+)"));
     const qsizetype index = cells.first().trimmed().isEmpty() ? 1 : 0;

@@ -175,8 +175,8 @@ bool ImportText::more(std::string& to) {
             m_private->beginDecoding(text);
         const std::size_t before = to.size();
         if (m_private->decoder)
-            to +=
-                QString((*m_private->decoder)(QByteArrayView(text.data(), static_cast<qsizetype>(text.size())))).toStdString();
+            to += QString((*m_private->decoder)(QByteArrayView(text.data(), static_cast<qsizetype>(text.size()))))
+                      .toStdString();
         else
             to += text;
         if (first)

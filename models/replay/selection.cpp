@@ -2,9 +2,9 @@
 
 namespace models::replay {
 
-QString SelectionStore::put(Selection selection) {
+QString SelectionStore::put(const Selection& selection) {
     const QString name = QString::number(m_next++);
-    m_selections.insert(name, std::move(selection));
+    m_selections.insert(name, selection);
     m_order.append(name);
     while (m_order.size() > kKept)
         m_selections.remove(m_order.takeFirst());

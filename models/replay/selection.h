@@ -22,7 +22,7 @@ class SelectionStore {
 public:
     static constexpr int kKept = 16;
     /// Its name; the oldest one goes when there are too many.
-    QString put(Selection selection);
+    QString put(const Selection& selection);
     [[nodiscard]] std::optional<Selection> find(const QString& name) const;
 
 private:

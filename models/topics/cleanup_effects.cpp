@@ -193,7 +193,7 @@ void describeCompaction(operations::Context& context, const client::TopicState& 
         sentences.warnings += estimate->warnings;
     } else if (policyIncludes(after, u"compact") && !policyIncludes(before, u"compact")) {
         sentences.losses.append(Text::tr("Compaction will permanently remove all but the newest message of each key. "
-                                         "How many that is could not be estimated: %1")
+                                         "The amount could not be estimated: %1")
                                     .arg(estimate.error().why));
     } else if (policyIncludes(after, u"compact")) {
         sentences.warnings.append(

@@ -147,7 +147,7 @@ std::expected<QString, QString> withUnit(const QString& typed, std::span<const A
     if (const auto whole = number->times(found->factor, plainFactor))
         return QString::number(*whole);
     if (static_cast<double>(number->digits) / std::pow(10.0, number->decimals) *
-            static_cast<double>(found->factor / plainFactor) >=
+            (static_cast<double>(found->factor) / static_cast<double>(plainFactor)) >=
         static_cast<double>(kLargest))
         return std::unexpected(SettingGuideText::tr("That number is too large for Kafka."));
     return std::unexpected(

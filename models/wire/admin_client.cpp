@@ -81,8 +81,8 @@ Result<client::ClusterMetadata> AdminClient::metadata() {
 }
 
 Result<QSet<int>> AdminClient::requests() {
-    const auto answer = TRY(m_private->router.any<protocol::ApiVersionsResponse>(protocol::ApiVersionsRequest{},
-                                                                         QStringLiteral("API versions"), {.last = 0}));
+    const auto answer = TRY(m_private->router.any<protocol::ApiVersionsResponse>(
+        protocol::ApiVersionsRequest{}, QStringLiteral("API versions"), {.last = 0}));
     QSet<int> keys;
     for (const auto& api : answer.apiKeys)
         keys.insert(api.apiKey);
@@ -314,10 +314,11 @@ Result<void> AdminClient::alterConfigs(const ApprovedPlan& plan, const client::C
         const auto nodes = TRY(m_private->router.brokers());
         for (const auto& node : nodes)
             if (QString::number(node.id) == resource.name) // it checks what it is to become
-                answer = m_private->router.at<Response>({node.host, node.port}, request, what, {}, RequestRouter::Kind::Change);
+                answer = m_private->router.at<Response>({node.host, node.port}, request, what, {},
+                                                        RequestRouter::Kind::Change);
     } else {
         answer = m_private->ofController<Response>(request, what, {},
-                                           [](const auto& response) { return firstCode(response.responses); });
+                                                   [](const auto& response) { return firstCode(response.responses); });
     }
     return answer ? outcomeOf(what, answer->responses) : std::unexpected(answer.error());
 }

@@ -68,11 +68,13 @@ private slots:
         row("an inch mark", "id,name\n1,Monitor 27` wide\n2,Cable\n", csv,
             {"~|{`id`:`1`,`name`:`Monitor 27\\` wide`}", "~|{`id`:`2`,`name`:`Cable`}"});
         row("years as columns", "region,2025,2026\nnorth,1,2\n", csv, {"~|{`region`:`north`,`2025`:`1`,`2026`:`2`}"});
-        row("a space before a quote", "id, name, n\n1, `Smith,\nJ`, 2\n", csv, {"~|{`id`:`1`,`name`:`Smith,\\nJ`,`n`:`2`}"});
+        row("a space before a quote", "id, name, n\n1, `Smith,\nJ`, 2\n", csv,
+            {"~|{`id`:`1`,`name`:`Smith,\\nJ`,`n`:`2`}"});
         row("counted columns", "name,1,2,3\na,7,8,9\n", csv, {"~|{`name`:`a`,`1`:`7`,`2`:`8`,`3`:`9`}"}, "has numbers");
         row("names in brackets", "[id],[name]\n1,a\n", csv, {"~|{`[id]`:`1`,`[name]`:`a`}"});
         row("times of day", "time,message\n14:00:05,up\n", csv, {"~|{`time`:`14:00:05`,`message`:`up`}"});
-        row("a row of units", "length,mass\ncm,kg\n1,2\n", csv, {"~|{`length`:`cm`,`mass`:`kg`}", "~|{`length`:`1`,`mass`:`2`}"}, "units");
+        row("a row of units", "length,mass\ncm,kg\n1,2\n", csv,
+            {"~|{`length`:`cm`,`mass`:`kg`}", "~|{`length`:`1`,`mass`:`2`}"}, "units");
         row("a repeated name", "n,n,n_2\na,b,c\n", csv, {"~|{`n`:`a`,`n_3`:`b`,`n_2`:`c`}"});
         row("pandas' index", ",id\n0,7\n", csv, {"~|{`1`:`0`,`id`:`7`}"});
         row("pandas' numbered columns", ",0,1\n0,a,b\n", csv, {"~|{`1_2`:`0`,`0`:`a`,`1`:`b`}"});
