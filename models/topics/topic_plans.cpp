@@ -38,15 +38,15 @@ void warnOfReaders(operations::Context& context, const QString& topic, operation
                                                           : Text::tr("%1 groups read it: %2"))
                                  .arg(format::count(groups.size()), names));
     const auto visibility = changes::groupVisibility(context);
-    if (visibility.isExact())
-        plan.assumptions.append({u"sees-all-groups"_s, u"yes"_s, Text::tr("This login sees every group."),
-                                 Text::tr("this login no longer sees every group")});
-    else {
-        plan.assumptions.append({u"sees-all-groups"_s, u"no"_s, Text::tr("This login may not see every group."),
-                                 Text::tr("this login now sees groups that were hidden")});
+    // The assumption breaks when groups become hidden, but not when they become visible.
+    const qint64 hidden = visibility.isExact() ? 0 : 1;
+    plan.assumptions.append(
+        {u"groups-hidden"_s, QString::number(hidden),
+         hidden == 0 ? Text::tr("This login sees every group.") : Text::tr("This login may not see every group."),
+         Text::tr("some groups can no longer be seen"), hidden});
+    if (hidden > 0)
         plan.warnings.append(
             Text::tr("Groups that are not listed here may read it, because %1.").arg(visibility.reason));
-    }
 }
 
 void warnOfRegistryTopic(const QString& topic, operations::Plan& plan) {
