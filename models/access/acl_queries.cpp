@@ -113,8 +113,10 @@ Result<operations::Answer> checkAccess(const operations::Arguments& arguments, o
                                   {u"acl"_s, Text::tr("Deciding ACL")},
                                   {u"exceptFromHosts"_s, Text::tr("Except from")}}}};
     const auto rules = readAcls(context);
-    if (hasNoAuthorizer(rules))
+    if (hasNoAuthorizer(rules)) {
+        section.emptyText = Text::tr("No ACL decides.");
         return operations::Answer{{section}, {noAuthorizerNote()}};
+    }
     if (!rules)
         return std::unexpected(rules.error());
     section.emptyText = Text::tr("No ACL allows it.");

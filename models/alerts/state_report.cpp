@@ -13,48 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString jsonName(session::HealthLevel level) {
-    switch (level) {
-    case session::HealthLevel::Good:
-        return u"good"_s;
-    case session::HealthLevel::Unknown:
-        return u"unknown"_s;
-    case session::HealthLevel::Warning:
-        return u"warning"_s;
-    case session::HealthLevel::Bad:
-        return u"bad"_s;
-    }
-    std::unreachable();
-}
-
-QString jsonName(session::BrokerState state) {
-    switch (state) {
-    case session::BrokerState::Up:
-        return u"up"_s;
-    case session::BrokerState::Down:
-        return u"down"_s;
-    case session::BrokerState::NotResponding:
-        return u"not-responding"_s;
-    case session::BrokerState::Unknown:
-        return u"unknown"_s;
-    }
-    std::unreachable();
-}
-
-QString jsonName(session::QuorumState state) {
-    switch (state) {
-    case session::QuorumState::HasLeader:
-        return u"has-leader"_s;
-    case session::QuorumState::Lost:
-        return u"lost"_s;
-    case session::QuorumState::InDoubt:
-        return u"unknown"_s;
-    case session::QuorumState::NotVisible:
-        return u"not-visible"_s;
-    }
-    std::unreachable();
-}
-
 QString jsonName(session::GroupHealth health) {
     switch (health) {
     case session::GroupHealth::Unknown:
@@ -87,7 +45,7 @@ QJsonArray brokersJson(const session::ClusterSession& session) {
     QJsonArray brokers;
     if (session.brokers())
         for (const auto& broker : session.brokers()->brokers)
-            brokers.append(withText({{u"id"_s, broker.id}, {u"state"_s, jsonName(broker.state)}}, u"reason"_s,
+            brokers.append(withText({{u"id"_s, broker.id}, {u"state"_s, stableName(broker.state)}}, u"reason"_s,
                                     broker.stateReason));
     return brokers;
 }
@@ -95,7 +53,7 @@ QJsonArray brokersJson(const session::ClusterSession& session) {
 QJsonObject quorumJson(const session::QuorumStatus& quorum) {
     const bool hasLeader = quorum.state == session::QuorumState::HasLeader;
     return withText(
-        {{u"state"_s, jsonName(quorum.state)}, {u"leader"_s, hasLeader ? QJsonValue(quorum.lastLeader) : QJsonValue()}},
+        {{u"state"_s, stableName(quorum.state)}, {u"leader"_s, hasLeader ? QJsonValue(quorum.lastLeader) : QJsonValue()}},
         u"reason"_s, quorum.reason);
 }
 
@@ -146,7 +104,7 @@ QJsonObject stateReport(const Monitor& monitor, qint64 nowMs) {
         {u"time"_s, QDateTime::fromMSecsSinceEpoch(nowMs).toUTC().toString(Qt::ISODateWithMs)},
         {u"cluster"_s, session.name()},
         {u"connected"_s, session.state() == session::SessionState::Connected},
-        {u"health"_s, jsonName(health.level)},
+        {u"health"_s, stableName(health.level)},
         {u"brokers"_s, brokersJson(session)},
         {u"brokersDown"_s, models::toJson(health.brokersDown)},
         {u"quorum"_s, quorumJson(health.quorum)},

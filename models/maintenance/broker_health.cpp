@@ -62,7 +62,7 @@ PlainCell problemCell(const Figure& count, CellState ifFound) {
     return cell;
 }
 
-operations::Section brokerHealthSection(const session::BrokersSnapshot& brokers, const Certainty& down) {
+operations::Section brokerHealthSection(const session::BrokersSnapshot& brokers, const Certainty& down, const Certainty& inSync) {
     PlainTable table{{{u"id"_s, Text::tr("Broker"), true},
                       {u"address"_s, Text::tr("Address")},
                       {u"state"_s, Text::tr("State")},
@@ -76,7 +76,7 @@ operations::Section brokerHealthSection(const session::BrokersSnapshot& brokers,
                             broker.host.isEmpty() ? operations::nullCell()
                                                   : PlainCell{broker.host + u':' + QString::number(broker.port)},
                             brokerHealthCell(broker.state), countCell(broker.leaders), countCell(broker.replicas),
-                            countCell(broker.notInSync),
+                            problemCell(session::problemCount(broker.notInSync, inSync), CellState::Warning),
                             broker.stateReason.isEmpty() ? operations::nullCell() : PlainCell{broker.stateReason}}});
     return {u"brokers"_s, Text::tr("Brokers"), table, down.isExact() ? Certainty() : Certainty::atLeast(down.reason)};
 }
@@ -129,7 +129,7 @@ Result<operations::Answer> checkBrokerHealth(const operations::Arguments&, opera
            problemCell(health.offline, CellState::Error), problemCell(health.underMinIsr, CellState::Error),
            problemCell(health.underReplicated, CellState::Warning)}}}};
     operations::Answer answer{{{u"cluster"_s, Text::tr("Cluster"), summary, {}, true},
-                               brokerHealthSection(*seen.brokers, health.brokersDown.certainty),
+                               brokerHealthSection(*seen.brokers, health.brokersDown.certainty, health.underReplicated.certainty),
                                troubledTopicSection(*seen.topics, health.offline.certainty)}};
     if (health.quorum.state == session::QuorumState::Lost)
         answer.notes.append(Text::tr("The quorum is lost because %1.").arg(health.quorum.reason));

@@ -1,7 +1,7 @@
 #include "models/registry/subject_catalog.h"
 
 #include "models/base/task.h"
-#include "models/registry/subject_client.h"
+#include "models/registry/subject_reads.h"
 #include "models/registry/text.h"
 
 #include <QCoreApplication>
@@ -107,18 +107,7 @@ void SubjectCatalog::refresh(bool quietly) {
     m_asked.clear();
     m_textProblems.clear();
     ask<Result<SubjectList>>(
-        [](SubjectClient& client) -> Result<SubjectList> {
-            const auto alive = TRY(client.subjects(false));
-            const auto all = client.subjects(true);
-            const auto level = client.level({});
-            const QSet<QString> living(alive.names.begin(), alive.names.end());
-            SubjectList list;
-            for (const auto& name : all ? all->names : alive.names)
-                list.subjects.append({.name = name, .deleted = !living.contains(name), .type = {}});
-            list.level = level.value_or(QString());
-            list.mayBeIncomplete = alive.mayBeIncomplete || (all && all->mayBeIncomplete);
-            return list;
-        },
+        readSubjects,
         [this](const Result<SubjectList>& list) {
             m_listRequested = false;
             if (!list && m_state == State::Failed && m_error.code == list.error().code)
@@ -223,12 +212,7 @@ void SubjectCatalog::want(const QStringList& subjects) {
         [wanted](SubjectClient& client) {
             QList<SchemaVersion> found;
             for (const auto& name : wanted) {
-                auto version = client.version(name, -1, false);
-                if (!version && version.error().code == ErrorCode::NotFound) { // all of it is deleted
-                    const auto numbers = client.versions(name, true);
-                    if (numbers && !numbers->isEmpty())
-                        version = client.version(name, numbers->last(), true);
-                }
+                const auto version = readNewestVersion(client, name);
                 if (version)
                     found.append(*version);
                 else if (version.error().code != ErrorCode::NotFound &&
@@ -250,29 +234,7 @@ void SubjectCatalog::look(const QString& subject) {
         return;
     }
     ask<SubjectDetail>(
-        [subject](SubjectClient& client) {
-            SubjectDetail detail;
-            detail.name = subject;
-            const auto all = client.versions(subject, true);
-            if (!all) {
-                detail.error = all.error();
-                return detail;
-            }
-            detail.versions = *all;
-            const auto listed = client.versions(subject, false);
-            if (!listed &&
-                listed.error().code != ErrorCode::NotFound) { // a failure does not mean that they are deleted
-                detail.versions.clear();
-                detail.error = listed.error();
-                return detail;
-            }
-            const auto alive = listed.value_or(QList<int>());
-            for (const int version : *all)
-                if (!alive.contains(version))
-                    detail.deleted.append(version);
-            detail.level = client.level(subject).value_or(QString());
-            return detail;
-        },
+        [subject](SubjectClient& client) { return readSubjectDetail(client, subject); },
         [this](const SubjectDetail& detail) {
             if (detail.name != m_looked)
                 return;

@@ -6,6 +6,7 @@
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace models;
@@ -41,6 +42,8 @@ private slots:
         const auto withoutQuorum = look();
         QCOMPARE(withoutQuorum[u"cluster"][u"health"].toString(), u"bad"_s);
         QVERIFY(withoutQuorum[u"cluster"][u"offline"][u"certainty"].toString() != u"exact");
+
+        QVERIFY(withoutQuorum[u"brokers"][1][u"outOfSync"][u"certainty"].toString().contains(QRegularExpression(u"at-least|unknown"_s)));
 
         cluster.killNode(1);
         QVERIFY(rig.query("broker health").error().code == ErrorCode::Unreachable);

@@ -30,6 +30,15 @@ struct GroupCluster : wire::AdminClient {
     GroupCluster()
         : AdminClient(client::ClientConfig()) {}
 
+    /// Gives a share group the same offsets.
+    struct ShareOffsets : wire::MaintenanceClient {
+        explicit ShareOffsets(GroupCluster& owner) : MaintenanceClient(owner.AdminClient::maintenance()), cluster(owner) {}
+        Result<QList<client::CommittedOffset>> startOffsets(const QString& id) override { return cluster.committed(id); }
+        GroupCluster& cluster;
+    };
+    ShareOffsets shareOffsets{*this};
+    wire::MaintenanceClient& maintenance() override { return shareOffsets; }
+
     QString groupType;
     QString topicId = u"first"_s;
     QString groupState = QStringLiteral("Empty");
@@ -185,6 +194,29 @@ private slots:
                  QByteArray(
                      "{\"group\":\"billing\",\"kind\":\"ResetOffsets\",\"offsets\":[{\"epoch\":3,\"metadata\":\"note\","
                      "\"offset\":\"40\",\"partition\":0,\"topic\":\"orders\"}]}"));
+    }
+
+    /// Kafka reports the start offset 0 and no lag for a share group that has acknowledged all 50 messages.
+    void aShareGroupIsJudgedByItsLag() {
+        m_cluster->groupType = u"share"_s;
+        m_cluster->now = {{GroupCluster::at(1), {GroupCluster::at(1), 0, 0, {}, std::nullopt, 0}}};
+        auto plan = planned(reset(To::Earliest));
+        QVERIFY2(plan.has_value(), plan ? "" : qPrintable(plan.error().toString()));
+        QCOMPARE(plan->lines[0].note, u"50 read again"_s);
+        QVERIFY(!plan->undo && plan->undoText.contains(u"acknowledgements"));
+        QCOMPARE(planned(plan->change)->expectation, plan->expectation);
+
+        plan = planned(reset(To::Latest));
+        QVERIFY(!plan->consequences.join(u' ').contains(u"skipped"));
+        QVERIFY2(plan->undoText.contains(u"up to 50 messages would be delivered again"), qPrintable(plan->undoText));
+        QCOMPARE(plan->undo->toJson().value(u"kind").toString(), u"ResetShareOffsets"_s);
+
+        m_cluster->now.first().lag = 8;
+        QCOMPARE(planned(reset(To::Latest))->lines[0].note, u"8 skipped"_s);
+        m_cluster->now.first().lag = 50; // Nothing is acknowledged.
+        QVERIFY(planned(reset(To::Earliest)).error().code == ErrorCode::AlreadyExists);
+        m_cluster->now.first().lag = client::kUnknown;
+        QVERIFY(planned(reset(To::Earliest))->warnings.join(u' ').contains(u"does not report this group's lag"));
     }
 
     void aRecreatedTopicStopsThePlan() {

@@ -152,7 +152,7 @@ private slots:
 
         QCOMPARE(admin.context.notices.last().actionText, u"Undo"_s);
         admin.context.notices.last().action();
-        QVERIFY(admin.approve(u"Add ACL for User:alice"_s, u"Add ACL"_s));
+        QVERIFY(admin.approve(u"Undo “Change ACLs”: Add ACL for User:alice"_s, u"Add ACL"_s));
         QTRY_VERIFY_WITH_TIMEOUT(seesOrders(u"alice"_s), 20'000);
         const auto rows = m_audit->newest({}, 10).result().value();
         int closed = 0;
