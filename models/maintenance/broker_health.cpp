@@ -62,7 +62,8 @@ PlainCell problemCell(const Figure& count, CellState ifFound) {
     return cell;
 }
 
-operations::Section brokerHealthSection(const session::BrokersSnapshot& brokers, const Certainty& down, const Certainty& inSync) {
+operations::Section brokerHealthSection(const session::BrokersSnapshot& brokers, const Certainty& down,
+                                        const Certainty& inSync) {
     PlainTable table{{{u"id"_s, Text::tr("Broker"), true},
                       {u"address"_s, Text::tr("Address")},
                       {u"state"_s, Text::tr("State")},
@@ -128,9 +129,10 @@ Result<operations::Answer> checkBrokerHealth(const operations::Arguments&, opera
            quorumHealthCell(health.quorum.state), leader < 0 ? operations::nullCell() : idCell(leader),
            problemCell(health.offline, CellState::Error), problemCell(health.underMinIsr, CellState::Error),
            problemCell(health.underReplicated, CellState::Warning)}}}};
-    operations::Answer answer{{{u"cluster"_s, Text::tr("Cluster"), summary, {}, true},
-                               brokerHealthSection(*seen.brokers, health.brokersDown.certainty, health.underReplicated.certainty),
-                               troubledTopicSection(*seen.topics, health.offline.certainty)}};
+    operations::Answer answer{
+        {{u"cluster"_s, Text::tr("Cluster"), summary, {}, true},
+         brokerHealthSection(*seen.brokers, health.brokersDown.certainty, health.underReplicated.certainty),
+         troubledTopicSection(*seen.topics, health.offline.certainty)}};
     if (health.quorum.state == session::QuorumState::Lost)
         answer.notes.append(Text::tr("The quorum is lost because %1.").arg(health.quorum.reason));
     else if (health.quorum.state != session::QuorumState::HasLeader)

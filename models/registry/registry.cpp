@@ -382,8 +382,8 @@ Lookup Registry::findForSubject(const SchemaId& id, const QString& subject, Wait
     }
     if (known) // what is being asked for again is said as it was: no flicker
         return entry.lookup;
-    if (wait == Wait::Yes &&
-        m_private->changed.wait_for(lock, m_private->patience.schema + m_private->patience.answer, [&] { return !m_private->entries[key].asked; }))
+    if (wait == Wait::Yes && m_private->changed.wait_for(lock, m_private->patience.schema + m_private->patience.answer,
+                                                         [&] { return !m_private->entries[key].asked; }))
         return m_private->entries[key].lookup;
     return {.pending = true,
             .problem = wait == Wait::Yes ? Text::tr("The schema registry did not answer in time.") : QString()};

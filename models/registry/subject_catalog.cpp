@@ -106,40 +106,38 @@ void SubjectCatalog::refresh(bool quietly) {
         m_state = State::Asking;
     m_asked.clear();
     m_textProblems.clear();
-    ask<Result<SubjectList>>(
-        readSubjects,
-        [this](const Result<SubjectList>& list) {
-            m_listRequested = false;
-            if (!list && m_state == State::Failed && m_error.code == list.error().code)
-                return; // said already; libcurl's words have a time in them
-            if (!list) {
-                m_state = State::Failed;
-                m_error = list.error();
-                emit changed();
-                return;
-            }
-            // What was known of a subject stands until it is heard again.
-            auto fresh = *list;
-            for (auto& each : fresh.subjects)
-                if (const auto known = m_places.constFind(each.name); known != m_places.cend()) {
-                    const auto& before = m_list.subjects.at(*known);
-                    const bool deleted = each.deleted;
-                    each = before;
-                    each.deleted = deleted;
-                    if (m_fetchIndividually)
-                        each.type.clear(); // asked for anew when it is in sight
-                }
-            m_list = std::move(fresh);
-            m_places.clear();
-            for (int i = 0; i < m_list.subjects.size(); ++i)
-                m_places.insert(m_list.subjects.at(i).name, i);
-            m_state = State::Known;
-            m_texts.clear(); // a subject that was deleted permanently begins with version 1 again
+    ask<Result<SubjectList>>(readSubjects, [this](const Result<SubjectList>& list) {
+        m_listRequested = false;
+        if (!list && m_state == State::Failed && m_error.code == list.error().code)
+            return; // said already; libcurl's words have a time in them
+        if (!list) {
+            m_state = State::Failed;
+            m_error = list.error();
             emit changed();
-            fetchLatest(0);
-            if (!m_looked.isEmpty())
-                look(m_looked);
-        });
+            return;
+        }
+        // What was known of a subject stands until it is heard again.
+        auto fresh = *list;
+        for (auto& each : fresh.subjects)
+            if (const auto known = m_places.constFind(each.name); known != m_places.cend()) {
+                const auto& before = m_list.subjects.at(*known);
+                const bool deleted = each.deleted;
+                each = before;
+                each.deleted = deleted;
+                if (m_fetchIndividually)
+                    each.type.clear(); // asked for anew when it is in sight
+            }
+        m_list = std::move(fresh);
+        m_places.clear();
+        for (int i = 0; i < m_list.subjects.size(); ++i)
+            m_places.insert(m_list.subjects.at(i).name, i);
+        m_state = State::Known;
+        m_texts.clear(); // a subject that was deleted permanently begins with version 1 again
+        emit changed();
+        fetchLatest(0);
+        if (!m_looked.isEmpty())
+            look(m_looked);
+    });
     if (!quietly)
         emit changed();
 }
@@ -233,18 +231,17 @@ void SubjectCatalog::look(const QString& subject) {
         emit detailChanged();
         return;
     }
-    ask<SubjectDetail>(
-        [subject](SubjectClient& client) { return readSubjectDetail(client, subject); },
-        [this](const SubjectDetail& detail) {
-            if (detail.name != m_looked)
-                return;
-            if (detail == m_detail) {
-                emit textReceived(); // schemas may have gone with refresh()
-                return;
-            }
-            m_detail = detail;
-            emit detailChanged();
-        });
+    ask<SubjectDetail>([subject](SubjectClient& client) { return readSubjectDetail(client, subject); },
+                       [this](const SubjectDetail& detail) {
+                           if (detail.name != m_looked)
+                               return;
+                           if (detail == m_detail) {
+                               emit textReceived(); // schemas may have gone with refresh()
+                               return;
+                           }
+                           m_detail = detail;
+                           emit detailChanged();
+                       });
 }
 
 const SchemaVersion* SubjectCatalog::text(const QString& subject, int version) {

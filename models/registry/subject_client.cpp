@@ -157,8 +157,8 @@ Result<SubjectNames> SubjectClient::subjects(bool deletedToo) {
 }
 
 Result<QList<SchemaVersion>> SubjectClient::latest(int offset, int limit) {
-    const auto answer = m_private->ask("GET", u"/schemas?latestOnly=true&offset=%1&limit=%2"_s.arg(offset).arg(limit), {},
-                               Text::tr("list schemas"));
+    const auto answer = m_private->ask("GET", u"/schemas?latestOnly=true&offset=%1&limit=%2"_s.arg(offset).arg(limit),
+                                       {}, Text::tr("list schemas"));
     if (!answer || !answer->isArray())
         return fail(ErrorCode::Unsupported, Text::tr("list schemas"), answer ? QString() : answer.error().why);
     QList<SchemaVersion> all;
@@ -170,9 +170,9 @@ Result<QList<SchemaVersion>> SubjectClient::latest(int offset, int limit) {
 }
 
 Result<QList<int>> SubjectClient::versions(const QString& subject, bool deletedToo) {
-    const auto answer = TRY(
-        m_private->ask("GET", u"/subjects/%1/versions%2"_s.arg(encoded(subject), deletedToo ? u"?deleted=true"_s : QString()),
-               {}, subject));
+    const auto answer = TRY(m_private->ask(
+        "GET", u"/subjects/%1/versions%2"_s.arg(encoded(subject), deletedToo ? u"?deleted=true"_s : QString()), {},
+        subject));
     QList<int> numbers;
     for (const auto& each : answer.toArray())
         numbers.append(each.toInt());
@@ -191,7 +191,7 @@ Result<SchemaVersion> SubjectClient::version(const QString& subject, int version
 
 Result<QString> SubjectClient::level(const QString& subject) {
     const auto answer = m_private->ask("GET", subject.isEmpty() ? u"/config"_s : u"/config/"_s + encoded(subject), {},
-                               subject.isEmpty() ? Text::tr("compatibility level") : subject);
+                                       subject.isEmpty() ? Text::tr("compatibility level") : subject);
     if (!answer && answer.error().code == ErrorCode::NotFound)
         return QString();
     if (!answer)
@@ -238,9 +238,9 @@ Result<int> SubjectClient::add(const client::ApprovedPlan&, const QString& subje
 
 Result<void> SubjectClient::remove(const client::ApprovedPlan&, const QString& subject, int version, bool permanent) {
     TRY(m_private->change("DELETE",
-                  u"/subjects/%1/versions/%2%3"_s.arg( // at once: %2F and %3A are no places
-                      encoded(subject), QString::number(version), permanent ? u"?permanent=true"_s : QString()),
-                  {}, subject));
+                          u"/subjects/%1/versions/%2%3"_s.arg( // at once: %2F and %3A are no places
+                              encoded(subject), QString::number(version), permanent ? u"?permanent=true"_s : QString()),
+                          {}, subject));
     return {};
 }
 
@@ -250,8 +250,8 @@ Result<void> SubjectClient::setLevel(const client::ApprovedPlan&, const QString&
         level.isEmpty()
             ? m_private->change("DELETE", path, {}, subject)
             : m_private->change("PUT", path,
-                        QJsonDocument(QJsonObject{{u"compatibility"_s, level}}).toJson(QJsonDocument::Compact),
-                        subject);
+                                QJsonDocument(QJsonObject{{u"compatibility"_s, level}}).toJson(QJsonDocument::Compact),
+                                subject);
     if (!answer)
         return std::unexpected(answer.error());
     return {};

@@ -100,7 +100,7 @@ void PollThread::pollCommitted() {
     const auto ids = m_view.groupIds();
     const int count = std::min<int>(kGroupsPerRound, static_cast<int>(ids.size()));
     for (int i = 0; i < count; ++i) {
-        const QString id = ids[(m_nextGroup + i) % ids.size()];
+        const QString& id = ids[(m_nextGroup + i) % ids.size()];
         if (m_committedInFlight.contains(id))
             continue;
         m_committedInFlight.insert(id);

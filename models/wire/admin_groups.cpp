@@ -40,8 +40,8 @@ Result<QList<client::GroupListing>> AdminClient::groups() {
     const QString what = QStringLiteral("list groups");
     std::vector<client::Answer<QList<client::GroupListing>>> asked;
     for (const auto& node : nodes)
-        asked.push_back(answered<Response>(*m_private->router.runtime(), {node.host, node.port}, protocol::ListGroupsRequest{},
-                                           what, RequestRouter::kWaitTimeout, {},
+        asked.push_back(answered<Response>(*m_private->router.runtime(), {node.host, node.port},
+                                           protocol::ListGroupsRequest{}, what, RequestRouter::kWaitTimeout, {},
                                            [what](const Response& answer) -> Result<QList<client::GroupListing>> {
                                                if (answer.errorCode != 0)
                                                    return std::unexpected(kafkaError(what, answer.errorCode));
@@ -88,8 +88,8 @@ Result<client::GroupDescription> AdminClient::group(const QString& id) {
     protocol::ConsumerGroupDescribeRequest request;
     request.groupIds = {id.toStdString()};
     const auto codeOf = [](const auto& response) { return firstCode(response.groups); };
-    const auto answer = m_private->router.found<protocol::ConsumerGroupDescribeResponse>(find, request, what, {},
-                                                                                 RequestRouter::Kind::Question, codeOf);
+    const auto answer = m_private->router.found<protocol::ConsumerGroupDescribeResponse>(
+        find, request, what, {}, RequestRouter::Kind::Question, codeOf);
     if (!answer && answer.error().code != ErrorCode::Unsupported)
         return std::unexpected(answer.error());
     if (answer && !answer->groups.empty() && answer->groups[0].errorCode != kGroupIdNotFound &&
@@ -157,15 +157,17 @@ Result<QList<CommittedOffset>> AdminClient::Private::committed(const QString& gr
 Result<QList<CommittedOffset>> AdminClient::committed(const QString& group) {
     if (m_private->unusable)
         return std::unexpected(*m_private->unusable);
-    return m_private->library ? m_private->library->committedOffsets(group).result() : m_private->committed(group, {}, false);
+    return m_private->library ? m_private->library->committedOffsets(group).result()
+                              : m_private->committed(group, {}, false);
 }
 
 Result<QList<CommittedOffset>> AdminClient::stableCommitted(const QString& group,
                                                             const QList<TopicPartition>& partitions) {
     if (m_private->unusable)
         return std::unexpected(*m_private->unusable);
-    return m_private->library ? client::stableOffsets(m_private->library->config(), group, partitions, RequestRouter::kTimeout)
-                      : m_private->committed(group, partitions, true);
+    return m_private->library
+               ? client::stableOffsets(m_private->library->config(), group, partitions, RequestRouter::kTimeout)
+               : m_private->committed(group, partitions, true);
 }
 
 Result<void> AdminClient::deleteGroup(const ApprovedPlan& plan, const QString& group) {

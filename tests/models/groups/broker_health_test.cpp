@@ -43,7 +43,8 @@ private slots:
         QCOMPARE(withoutQuorum[u"cluster"][u"health"].toString(), u"bad"_s);
         QVERIFY(withoutQuorum[u"cluster"][u"offline"][u"certainty"].toString() != u"exact");
 
-        QVERIFY(withoutQuorum[u"brokers"][1][u"outOfSync"][u"certainty"].toString().contains(QRegularExpression(u"at-least|unknown"_s)));
+        QVERIFY(withoutQuorum[u"brokers"][1][u"outOfSync"][u"certainty"].toString().contains(
+            QRegularExpression(u"at-least|unknown"_s)));
 
         cluster.killNode(1);
         QVERIFY(rig.query("broker health").error().code == ErrorCode::Unreachable);

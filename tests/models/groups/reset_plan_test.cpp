@@ -32,8 +32,12 @@ struct GroupCluster : wire::AdminClient {
 
     /// Gives a share group the same offsets.
     struct ShareOffsets : wire::MaintenanceClient {
-        explicit ShareOffsets(GroupCluster& owner) : MaintenanceClient(owner.AdminClient::maintenance()), cluster(owner) {}
-        Result<QList<client::CommittedOffset>> startOffsets(const QString& id) override { return cluster.committed(id); }
+        explicit ShareOffsets(GroupCluster& owner)
+            : MaintenanceClient(owner.AdminClient::maintenance())
+            , cluster(owner) {}
+        Result<QList<client::CommittedOffset>> startOffsets(const QString& id) override {
+            return cluster.committed(id);
+        }
         GroupCluster& cluster;
     };
     ShareOffsets shareOffsets{*this};

@@ -19,7 +19,9 @@ class VerdictTextTest : public QObject {
 
 private slots:
     void saysWhyWithTheFacts() {
-        const auto why = [](Assessment judgement, qint64 lag = 1204) { return verdictReason(judgement, lag, kNow); };
+        const auto why = [](const Assessment& judgement, qint64 lag = 1204) {
+            return verdictReason(judgement, lag, kNow);
+        };
         QCOMPARE(why(judged(Verdict::Stop)),
                  QStringLiteral("Nobody has read orders-3 for 2 min 10 s; 1,204 messages waiting."));
         QCOMPARE(why(judged(Verdict::Stall)),

@@ -64,7 +64,7 @@ struct Rig {
             return readOnly ? std::optional(Error{ErrorCode::ReadOnly, {}, u"the connection is read-only"_s})
                             : std::nullopt;
         };
-        const auto backends = std::make_shared<operations::Backends>();
+        auto backends = std::make_shared<operations::Backends>();
         backends->provide<wire::AdminClient>(
             [fake = cluster]() -> Result<std::shared_ptr<wire::AdminClient>> { return fake; });
         target.connected = [] { return true; };
