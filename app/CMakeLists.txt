@@ -37,6 +37,7 @@ samsa_cold(app_cli app_rdkafka samsa-cli samsa-demo)
 
 if(SAMSA_BUILD_DESKTOP)
   include(delay_load.cmake)
+  find_package(OpenSSL 3.0 REQUIRED)
   samsa_qt_library(app_common
     SOURCES common/apply_plan.cpp common/interrupts.cpp common/open_cluster.cpp common/quit_signals.cpp common/terminal.cpp
     LINKS models_serdes models_workbench Qt6::Core)
@@ -62,11 +63,12 @@ if(SAMSA_BUILD_DESKTOP)
   set_source_files_properties(commands/streaming_commands.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   add_executable(samsa-commands commands/main.cpp)
   target_link_libraries(samsa-commands PRIVATE project_warnings app_commands samsa_translations)
-  samsa_delay_load(samsa-commands rdkafka rd_kafka_ curl curl_)
+  # The loader looks for each symbol in one library after the other, so those that have most of them come first.
+  target_link_options(samsa-commands PRIVATE "LINKER:--push-state,--no-as-needed,$<TARGET_FILE:Qt6::Core>,-lstdc++,-lc,$<TARGET_FILE:OpenSSL::Crypto>,--pop-state")
+  samsa_delay_load(samsa-commands rdkafka rd_kafka_ curl curl_ sqlite3 sqlite3_)
   add_dependencies(samsa samsa-commands)
 
   # The schema registry of a local cluster. The engine knows it as a program that stands beside the broker.
-  find_package(OpenSSL 3.0 REQUIRED)
   pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)
   samsa_qt_library(app_registry_protobuf SOURCES registry/protobuf_language.cpp LINKS broker_base models_serdes)
   pkg_check_modules(RE2 REQUIRED re2)

@@ -96,11 +96,14 @@ QString optionEntry(const Option& option) {
 } // namespace
 
 QStringList verbsOf(const models::operations::Registry& registry, const QString& noun) {
-    QStringList verbs;
+    QStringList queries;
+    QStringList changes;
     for (const auto& operation : registry.operations())
         if (operation.noun() == noun)
-            verbs.append(operation.verb());
-    return verbs;
+            (operation.query ? queries : changes).append(operation.verb());
+    if (queries.removeOne(u"list"_s))
+        queries.prepend(u"list"_s);
+    return queries + changes;
 }
 
 QStringList commandNames(const models::operations::Registry& registry) {
@@ -128,9 +131,8 @@ QString overviewHelp(const models::operations::Registry& registry) {
 QString nounHelp(const models::operations::Registry& registry, const QString& noun) {
     QString text =
         Text::tr("The %1 commands.").arg(noun) + u"\nUsage: samsa %1 VERB [OPTIONS]\n\nSubcommands:\n"_s.arg(noun);
-    for (const auto& operation : registry.operations())
-        if (operation.noun() == noun)
-            text += helpEntry(operation.verb(), operation.title);
+    for (const auto& verb : verbsOf(registry, noun))
+        text += helpEntry(verb, registry.find(noun + u' ' + verb)->title);
     return text;
 }
 

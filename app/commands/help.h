@@ -6,6 +6,7 @@
 
 namespace app::commands {
 
+/// Returns "list" first, then the other queries, then the changes.
 QStringList verbsOf(const models::operations::Registry& registry, const QString& noun);
 /// Every word that can follow "samsa".
 QStringList commandNames(const models::operations::Registry& registry);

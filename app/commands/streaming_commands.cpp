@@ -97,9 +97,10 @@ int runSearch(int argc, char** argv) {
 
 int runReplay(int argc, char** argv) {
     replay::Request request;
-    CLI::App cli{"Send a topic's messages again, unchanged or edited, to a topic on any cluster. After a crash or an "
-                 "interruption, run the same command to continue.",
-                 "samsa replay"};
+    CLI::App cli{
+        "Send a topic's messages again, unchanged or edited, to a topic on any cluster. The options -c, -b and "
+        "-F name the source. After a crash or an interruption, run the same command to continue.",
+        "samsa replay"};
     addClusterOptions(cli, request.source);
     cli.add_option("-t,--topic", request.topic, "the topic to read")->required();
     addText(cli, "--to-cluster", request.target.name,

@@ -61,7 +61,7 @@ def option_of(head, text):
     many = rest.endswith("...")
     rest = rest.removesuffix("...").strip()
     choices = re.search(r"\{([^}]*)\}", rest)
-    argument = re.split(r"[:\s]", rest)[0]
+    argument = "" if rest.startswith(("Excludes:", "Needs:")) else re.split(r"[:\s]", rest)[0]
     kind = re.search(r":(FILE|TIME|SIZE)\b", rest)
     if kind:
         argument = kind.group(1)

@@ -282,6 +282,10 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
     totals.over = interrupted || printer.closed() ||
                   (end ? *end != SearchEnd::Finished
                        : end.error().code != ErrorCode::NotFound && end.error().code != ErrorCode::NotAuthorized);
+    if (!end && interrupted) { // The signal came before the first message was read.
+        printToStderr(QStringLiteral("interrupted"));
+        return kInterrupted;
+    }
     if (!end)
         return failed(end.error());
     const auto progress = search.progress();

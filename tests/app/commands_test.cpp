@@ -1,5 +1,6 @@
 // What all generated commands have in common, through the real program: output, confirmation, the lock, undo, secrets
 // and Ctrl+C. tests/app/operations takes each operation through its example.
+#include "models/search/search.h"
 #include "tests/app/terminal_run.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
@@ -201,9 +202,24 @@ private slots:
         QVERIFY2(held.err.contains("incomplete") && held.err.contains("open transaction") && !held.err.contains("done"),
                  held.err);
         QCOMPARE(typed(search).code, 0);
+
+        // The window's search reports the transaction once, however often it continues, and only while it is open.
+        models::search::Search window;
+        models::search::SearchOptions committed;
+        committed.scan.readCommitted = true;
+        window.start({m_servers, {}, {}}, u"held"_s,
+                     *models::search::Pattern::make(models::search::PatternKind::Text, u"n"_s), committed);
+        QTRY_VERIFY_WITH_TIMEOUT(!window.isRunning(), 60'000);
+        window.goOn();
+        QTRY_VERIFY_WITH_TIMEOUT(!window.isRunning(), 60'000);
+        QVERIFY(window.problems().size() == 1 && window.progress().problems == 1 && window.progress().matched == 1);
+
         QVERIFY(rd_kafka_commit_transaction(producer.get(), 60'000) == nullptr);
         QTRY_COMPARE_WITH_TIMEOUT(typed(search + u" --committed"_s).out, "2\n", 60'000);
         QCOMPARE(typed(search + u" --committed"_s).code, 0);
+        window.goOn();
+        QTRY_VERIFY_WITH_TIMEOUT(!window.isRunning(), 60'000);
+        QVERIFY(window.problems().isEmpty() && window.progress().problems == 0 && window.progress().matched == 2);
     }
 
     void anInterruptEndsAWaitingCommand() {

@@ -68,7 +68,7 @@ private slots:
         const QString port = QString::number(tests::ClusterHome::freePorts());
         QCOMPARE(tests::samsa(u"cluster up dev --brokers 1 --port %1"_s.arg(port).split(u' ')).code, 0);
         QCOMPARE(tests::samsa(u"topic create orders -c dev -y"_s.split(u' ')).code, 0);
-        QCOMPARE(tests::samsa(u"topic send orders --value one -c dev -y"_s.split(u' ')).code, 0);
+        QCOMPARE(tests::samsa(u"topic send orders one -c dev -y"_s.split(u' ')).code, 0);
         const QString odd = u"bill $(echo x) `y` *;'z'"_s;
         QCOMPARE(tests::run(u"kcat"_s, {u"-b"_s, u"127.0.0.1:"_s + port, u"-X"_s, u"auto.offset.reset=earliest"_s,
                                         u"-e"_s, u"-G"_s, odd, u"orders"_s})
