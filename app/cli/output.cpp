@@ -162,15 +162,15 @@ void print(const std::string& text) {
 }
 
 namespace {
-std::string g_reported;
+std::string lastReportedText;
 } // namespace
 
 const std::string& lastReported() {
-    return g_reported;
+    return lastReportedText;
 }
 
 int report(const broker::Error& error) {
-    g_reported = error.message;
+    lastReportedText = error.message;
     fmt::print(stderr, "samsa: {}\n", error.message);
     return error.code == broker::ErrorCode::NoSuchCluster ? kNoSuchCluster : kFailure;
 }

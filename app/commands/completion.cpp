@@ -161,9 +161,7 @@ QByteArray continuation(const TypedLine& line, const QByteArray& text) {
         const bool isPlain = static_cast<unsigned char>(byte) >= 0x80 ||
                              QChar::isLetterOrNumber(static_cast<uchar>(byte)) ||
                              QByteArrayView("_-.,/%+").contains(byte);
-        if (isPlain)
-            escaped += byte;
-        else if (line.openQuote == 0)
+        if (!isPlain && line.openQuote == 0)
             escaped += QByteArray("\\") + byte;
         else if (byte == line.openQuote || (line.openQuote == '"' && QByteArrayView("$`\\!").contains(byte)))
             escaped += line.openQuote + QByteArray("\\") + byte + line.openQuote; // Escaped outside the quotes.

@@ -1,14 +1,6 @@
 #include "app/common/apply_plan.h"
 
-#include "app/common/text.h"
-
 namespace app::common {
-
-QString lockAdvice(const models::workbench::Lock& lock) {
-    return (lock.production ? Text::tr("'%1' is marked production; to write to it anyway, add --unlock with its name")
-                            : Text::tr("'%1' is marked read-only; to write to it anyway, add --unlock with its name"))
-        .arg(lock.connection);
-}
 
 models::Result<void> refuseIfLocked(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
                                     const models::operations::Plan& plan, const QString& unlock) {

@@ -6,9 +6,6 @@
 
 namespace app::common {
 
-/// "'shop' is marked production; to write to it anyway, add --unlock with its name"
-QString lockAdvice(const models::workbench::Lock& lock);
-
 /// ReadOnly if the cluster is locked and `unlock` is not the name of its connection. The audit log records the refusal.
 models::Result<void> refuseIfLocked(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
                                     const models::operations::Plan& plan, const QString& unlock);

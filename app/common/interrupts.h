@@ -2,9 +2,8 @@
 // What SIGINT, SIGTERM and SIGHUP do to a command that blocks. A program with an event loop uses QuitSignals instead.
 
 #include <functional>
+#include <termios.h>
 #include <thread>
-
-struct termios;
 
 namespace app::common {
 

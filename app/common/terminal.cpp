@@ -67,7 +67,7 @@ models::Result<QByteArray> askSecret(const QString& question) {
     restoreOnInterrupt(terminal, &before);
     ::tcsetattr(terminal, TCSAFLUSH, &silent);
     ::dprintf(terminal, "%s ", qUtf8Printable(models::serdes::safeText(question)));
-    const QByteArray secret = readTypedLine(terminal);
+    QByteArray secret = readTypedLine(terminal);
     ::tcsetattr(terminal, TCSANOW, &before);
     restoreOnInterrupt(-1, nullptr);
     ::close(terminal);

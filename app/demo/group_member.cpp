@@ -8,8 +8,9 @@ namespace app::demo {
 
 using Clock = std::chrono::steady_clock;
 
-broker::Result<std::unique_ptr<GroupMember>>
-GroupMember::start(common::Handle consumer, std::vector<std::string> topics, Capacity capacity, std::string name) {
+broker::Result<std::unique_ptr<GroupMember>> GroupMember::start(common::Handle consumer,
+                                                                const std::vector<std::string>& topics,
+                                                                Capacity capacity, const std::string& name) {
     rd_kafka_poll_set_consumer(consumer.get());
     const common::PartitionList list(rd_kafka_topic_partition_list_new(static_cast<int>(topics.size())));
     for (const auto& topic : topics)

@@ -18,8 +18,8 @@ public:
     using Capacity = std::function<double(std::chrono::steady_clock::duration sinceStart)>;
 
     /// Subscribes and starts its thread. `consumer` is a consumer with its group.id set.
-    static broker::Result<std::unique_ptr<GroupMember>> start(common::Handle consumer, std::vector<std::string> topics,
-                                                              Capacity capacity, std::string name);
+    static broker::Result<std::unique_ptr<GroupMember>>
+    start(common::Handle consumer, const std::vector<std::string>& topics, Capacity capacity, const std::string& name);
     /// Stops and leaves the group; waits for the thread.
     ~GroupMember();
 

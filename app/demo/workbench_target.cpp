@@ -1,4 +1,3 @@
-#include "app/common/apply_plan.h"
 #include "app/common/exit_code.h"
 #include "app/common/interrupts.h"
 #include "app/common/open_cluster.h"
@@ -59,9 +58,11 @@ Result<void> passLock(workbench::Cluster& cluster, const QString& unlock) {
     const auto lock = TRY(cluster.lock());
     if (!lock)
         return {};
-    if (lock->connection != unlock)
-        return fail(ErrorCode::ReadOnly, u"nothing was written"_s, common::lockAdvice(*lock));
-    return cluster.unlock(unlock);
+    if (lock->connection == unlock)
+        return cluster.unlock(unlock);
+    if (const auto refusal = TRY(cluster.pipeline()).setup().locked)
+        return std::unexpected(*refusal);
+    return {};
 }
 
 } // namespace

@@ -7,35 +7,36 @@ import os
 import re
 import subprocess
 import sys
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 
 @dataclass
 class Option:
-    names: list  # "-b", "--bootstrap-server"
+    names: list[str]  # "-b", "--bootstrap-server"
     argument: str  # "" for a flag
-    choices: list
+    choices: list[str]
     text: str
     many: bool = False
 
 
 @dataclass
 class Command:
-    path: list  # ["cluster", "up"]
+    path: list[str]  # ["cluster", "up"]
     summary: str = ""
     usage: str = ""
     examples: list[str] = field(default_factory=list)
-    positionals: list = field(default_factory=list)  # (name, text)
+    positionals: list[tuple[str, str]] = field(default_factory=list)  # (name, text)
     takes_file: bool = False
-    options: list = field(default_factory=list)
-    subcommands: list = field(default_factory=list)
+    options: list[Option] = field(default_factory=list)
+    subcommands: list["Command"] = field(default_factory=list)
 
     @property
-    def name(self):
+    def name(self) -> str:
         return " ".join(["samsa", *self.path])
 
 
-def help_text(samsa, path):
+def help_text(samsa: str, path: list[str]) -> str:
     run = subprocess.run([samsa, *path, "--help"], capture_output=True, text=True, check=False,
                          env={**os.environ, "LC_ALL": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen"})
     if run.returncode != 0 or not run.stdout.strip():
@@ -43,7 +44,7 @@ def help_text(samsa, path):
     return run.stdout
 
 
-def entries(lines):
+def entries(lines: list[str]) -> list[list[str]]:
     """Two columns: what is named, and its text, which may begin on the next line."""
     found = []
     for line in lines:
@@ -55,7 +56,7 @@ def entries(lines):
     return found
 
 
-def option_of(head, text):
+def option_of(head: str, text: str) -> Option:
     names, _, rest = head.partition(" ")
     rest = rest.replace("REQUIRED", "").strip()
     many = rest.endswith("...")
@@ -68,9 +69,10 @@ def option_of(head, text):
     return Option(names.split(","), argument, choices.group(1).split(",") if choices else [], text, many)
 
 
-def read_command(samsa, path):
+def read_command(samsa: str, path: list[str]) -> Command:
     command = Command(path)
-    section, blocks = "summary", {}
+    section = "summary"
+    blocks: dict[str, list[str]] = {}
     for line in help_text(samsa, path).splitlines():
         if line.startswith("Usage:"):
             command.usage, section = line.removeprefix("Usage:").strip(), "after usage"
@@ -97,7 +99,7 @@ def read_command(samsa, path):
     return command
 
 
-def read_all(samsa):
+def read_all(samsa: str) -> tuple[str, list[Command]]:
     overview = help_text(samsa, [])
     names = []
     for match in re.finditer(r"^ +samsa ([a-z][a-z-]*)", overview, re.M):
@@ -107,12 +109,12 @@ def read_all(samsa):
 
 
 # --- man pages -------------------------------------------------------------------------------------------------------
-def roff(text):
+def roff(text: str) -> str:
     text = text.replace("\\", "\\e").replace("-", "\\-")
     return "\\&" + text if text[:1] in ".'" else text
 
 
-def option_lines(options):
+def option_lines(options: list[Option]) -> list[str]:
     lines = []
     for option in options:
         names = ", ".join(f"\\fB{roff(name)}\\fR" for name in option.names)
@@ -126,12 +128,12 @@ def example_lines(command: Command) -> list[str]:
     return [".PP", ".nf", *map(roff, command.examples), ".fi"] if command.examples else []
 
 
-def page_head(title, summary):
+def page_head(title: str, summary: str) -> list[str]:
     return [f'.TH "{title.upper()}" "1" "" "Samsa" "User Commands"', ".SH NAME",
             f"{roff(title)} \\- {roff(summary[:1].lower() + summary[1:].rstrip('.'))}"]
 
 
-def man_page(command):
+def man_page(command: Command) -> str:
     lines = page_head("-".join(["samsa", *command.path]), command.summary.split(". ")[0])
     lines += [".SH SYNOPSIS", f"\\fB{roff(command.usage)}\\fR", ".SH DESCRIPTION", roff(command.summary)]
     for name, text in command.positionals:
@@ -152,7 +154,7 @@ def man_page(command):
     return "\n".join(lines) + "\n"
 
 
-def man_overview(overview, commands):
+def man_overview(overview: str, commands: list[Command]) -> str:
     lines = page_head("samsa", "desktop workbench for Apache Kafka")
     lines += [".SH DESCRIPTION", ".nf", *(roff(line) for line in overview.strip().splitlines()), ".fi", ".SH SEE ALSO",
               ", ".join(f"\\fBsamsa\\-{command.path[0]}\\fR(1)" for command in commands)]
@@ -160,7 +162,7 @@ def man_overview(overview, commands):
 
 
 # --- completion ------------------------------------------------------------------------------------------------------
-def flattened(commands):
+def flattened(commands: list[Command]) -> Iterator[Command]:
     for command in commands:
         yield command
         yield from flattened(command.subcommands)
@@ -309,7 +311,7 @@ def zsh(commands: list[Command]) -> str:
     return "\n".join([*lines, "  esac", "  _describe 'samsa' choices", "}", '_samsa "$@"', ""])
 
 
-def main():
+def main() -> None:
     if len(sys.argv) != 3:
         sys.exit(__doc__)
     samsa, out = sys.argv[1:]

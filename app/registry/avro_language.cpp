@@ -222,8 +222,9 @@ private:
             for (const auto& alias : object.at("aliases"))
                 if (alias.is_string()) {
                     const std::string other = alias.get<std::string>();
-                    made.aliases.push_back(
-                        other.find('.') != std::string::npos || inside.empty() ? other : std::string(inside).append(".").append(other));
+                    made.aliases.push_back(other.find('.') != std::string::npos || inside.empty()
+                                               ? other
+                                               : std::string(inside).append(".").append(other));
                 }
         }
         const std::string full = made.fullName();

@@ -178,8 +178,13 @@ public:
         auto order = TRY(orderOf(m_request));
         m_source = TRY(common::openCluster(m_workbench, m_request.source));
         m_target = m_source;
-        if (!m_request.target.isEmpty())
-            m_target = TRY(common::openCluster(m_workbench, m_request.target));
+        if (!m_request.target.isEmpty()) {
+            auto target = common::openCluster(m_workbench, m_request.target);
+            if (!target && target.error().what == u"-b") // The workbench knows only the options of the source.
+                return fail(ErrorCode::Invalid, u"--to"_qs,
+                            u"name the target with either --to-cluster NAME or --to HOST:PORT"_qs);
+            m_target = TRY(target);
+        }
         order.source = m_source->info().config;
         order.target = m_target->info().config;
         // The target keeps its back ends alive, so the pointer need not own the database.

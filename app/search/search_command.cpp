@@ -198,8 +198,8 @@ int wrongPattern(const QString& text, const models::search::ExpressionProblem& p
 struct Totals {
     qint64 matched = 0, bytes = 0;
     int searched = 0;
-    bool over = false;                                  ///< the other topics are not searched
-    std::shared_ptr<workbench::Cluster> cluster;        ///< Opened for the first topic.
+    bool over = false;                           ///< the other topics are not searched
+    std::shared_ptr<workbench::Cluster> cluster; ///< Opened for the first topic.
 };
 
 int outputRefused(const Printer& printer) {

@@ -92,7 +92,7 @@ Result<QList<Rule>> chosenRules(const Options& options, bool usesTls) {
 
 /// Reads a secret from the file, if one is named, or else from the variable.
 Result<QString> takeSecret(const std::string& option, const std::string& path, const char* variable) {
-    const QString inherited = qEnvironmentVariable(variable);
+    QString inherited = qEnvironmentVariable(variable);
     qunsetenv(variable); // ssh and kinit must not inherit it
     if (path.empty())
         return inherited;
