@@ -198,8 +198,8 @@ int wrongPattern(const QString& text, const models::search::ExpressionProblem& p
 struct Totals {
     qint64 matched = 0, bytes = 0;
     int searched = 0;
-    bool over = false;                                  ///< the other topics are not searched
-    std::shared_ptr<workbench::Cluster> cluster;        ///< Opened for the first topic.
+    bool over = false;                           ///< the other topics are not searched
+    std::shared_ptr<workbench::Cluster> cluster; ///< Opened for the first topic.
 };
 
 int outputRefused(const Printer& printer) {
@@ -282,6 +282,10 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
     totals.over = interrupted || printer.closed() ||
                   (end ? *end != SearchEnd::Finished
                        : end.error().code != ErrorCode::NotFound && end.error().code != ErrorCode::NotAuthorized);
+    if (!end && interrupted) { // The signal came before the first message was read.
+        printToStderr(QStringLiteral("interrupted"));
+        return kInterrupted;
+    }
     if (!end)
         return failed(end.error());
     const auto progress = search.progress();
