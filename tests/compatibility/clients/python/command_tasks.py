@@ -243,7 +243,7 @@ def what_changed_in_the_last_hour(c):
     assert ("fresh", 0) not in c.partitions()
     done = c.change(*create)
     row(c.ask("audit", "list", "--since", "1h")["entries"], id=done["auditId"], kind="CreateTopic", target="fresh",
-        outcome="done", principal="User:admin")
+        outcome="done", principal="admin")
     entry = c.ask("audit", "describe", done["auditId"], via=())["entry"]
     assert "kafka-topics.sh" in entry["kafkaCommand"] and "samsa topic create fresh" in entry["samsaCommand"], entry
     c.agrees("topics @ --describe --topic fresh", r"PartitionCount: 2\s+ReplicationFactor: 2\s")
@@ -467,10 +467,10 @@ def a_restricted_login(c):
     same(listed("transaction", "list"), [])
     same([each["state"] for each in c.ask("broker", "list", via=alice)["brokers"]], ["up"] * 3)
     for words in (("broker", "disks"), ("quota", "list")):
-        same(c.ask(*words, via=alice, code=1)["error"]["code"], "Denied")
+        same(c.ask(*words, via=alice, code=1)["error"]["code"], "NotAuthorized")
 
     # With all rights on the cluster and on one topic, a drain would leave the hidden topics behind.
-    c.change("acl", "add", "alice", "--cluster-resource", "--topic", "orders", "--operation", "All")
+    c.change("acl", "add", "alice", "--on-cluster", "--topic", "orders", "--operation", "All")
     until(lambda: c.ask("broker", "disks", via=alice))
     before = c.replicas()
     broker = next(each for each in before["orders", 0] if each in before["big", 0])

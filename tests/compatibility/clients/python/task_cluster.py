@@ -109,8 +109,12 @@ class Cluster:
         at = words.index("@")
         words[at:at + 1] = ["--bootstrap-server", self.servers, "--command-config", f"{self.security}/admin.properties"]
         self.tools_used.append(f"kafka-{name}.sh")
+        # The first tool saves the classes that it loaded, so that the others start faster.
+        archive = os.path.join(os.environ["SAMSA_HOME"], "kafka-tools.jsa")
+        option = "SharedArchiveFile" if os.path.exists(archive) else "ArchiveClassesAtExit"
+        java = {"KAFKA_OPTS": f"-XX:{option}={archive} -XX:+UseSerialGC -Xlog:disable"}
         done = subprocess.run([f"{self.kafka_home}/bin/kafka-{name}.sh", *words], capture_output=True, text=True,
-                              timeout=180)
+                              timeout=180, env={**os.environ, **java})
         assert done.returncode == 0, f"kafka-{command} failed:\n{done.stdout}{done.stderr}"
         return done.stdout
 
