@@ -63,6 +63,8 @@ class Cluster:
         words = ["cluster", "up", NAME, "--secure", "--json", "--racks", "3", "--log-dirs", "2"]
         if self.apache:
             words += ["--engine", "apache", "--kafka-home", self.kafka_home]
+            # The brokers live for minutes, so the JVM's optimizing compiler would cost more than it saves.
+            os.environ.setdefault("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
         for setting in SETTINGS + (APACHE_SETTINGS if self.apache else []):
             words += ["--set", setting]
         self.connect(json.loads(self.run(*words).stdout))
