@@ -98,8 +98,9 @@ std::unexpected<Error> refuse(const Pipeline::Setup& setup, const Plan& plan, co
     return fail(reason.code, plan.title, reason.why, reason.kafkaCode);
 }
 
+/// A connection may also break after its request was sent.
 bool hadNoAnswer(const Error& error) {
-    return error.code == ErrorCode::TimedOut || error.code == ErrorCode::Cancelled;
+    return error.code == ErrorCode::TimedOut || error.code == ErrorCode::Cancelled || error.code == ErrorCode::Unreachable;
 }
 
 Applied verifyChange(const Pipeline::Setup& setup, const Plan& plan) {

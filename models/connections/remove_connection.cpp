@@ -69,9 +69,9 @@ Result<operations::Plan> RemoveConnection::plan(operations::Context& context) co
     if (hasSavedSecrets(profile))
         plan.losses.append(Text::tr("Its passwords and keys %1 are deleted.").arg(placeText(profile.place)));
     if (profile.opensReadOnly())
-        plan.losses.append(Text::tr("It is marked %1. Without it, this lock no longer protects the cluster.")
+        plan.warnings.append(Text::tr("It is marked %1. Without it, this lock no longer protects the cluster.")
                                .arg(accessText(profile.access())));
-    if (!plan.losses.isEmpty())
+    if (!plan.losses.isEmpty() || profile.opensReadOnly()) // Giving up a lock is confirmed like a loss.
         plan.safety = operations::Safety::Destructive;
 
     auto edited = profile;
@@ -88,8 +88,8 @@ Result<operations::Plan> RemoveConnection::plan(operations::Context& context) co
     restored.place = SecretStorage::Session;
     plan.undo = AddConnection{restored, true};
     plan.undoText = hasSavedSecrets(profile)
-                        ? Text::tr("Add the connection again. Its passwords and keys must then be entered again.")
-                        : Text::tr("Add the connection again.");
+                        ? Text::tr("Undo adds the connection again. Its passwords and keys must then be entered again.")
+                        : Text::tr("Undo adds the connection again.");
     return plan;
 }
 

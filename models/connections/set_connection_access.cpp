@@ -66,7 +66,7 @@ Result<operations::Plan> SetConnectionAccess::plan(operations::Context& context)
     plan.expectation = operations::fingerprint({u"connection access"_s, id, accessName(profile.access())});
     if (weakens) {
         plan.safety = operations::Safety::Destructive;
-        plan.losses.append(
+        plan.warnings.append(
             access == Access::Writable
                 ? Text::tr("This connection no longer locks its cluster.")
                 : Text::tr("The cluster stays locked, but this connection no longer makes it production."));

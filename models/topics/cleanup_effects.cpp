@@ -223,6 +223,11 @@ bool describeTopicCleanup(operations::Context& context, const client::TopicState
         else if (removalSettings().contains(name))
             sentences.losses.append(unknownDefaultSentence(name));
     }
+    const QString tiered = QStringLiteral("remote.storage.enable");
+    const auto isOn = [](const QString& value) { return value.trimmed().compare(u"true", Qt::CaseInsensitive) == 0; };
+    if (isOn(before.value(tiered)) && changed.contains(tiered) && !isOn(changed.value(tiered).value_or(QString())))
+        sentences.losses.append(Text::tr("Turning off tiered storage permanently deletes the messages that are only "
+                                         "in remote storage. They were not counted."));
     const auto limits = stricterRetention(topic, before, after);
     if (limits.any())
         describeRetention(context, {limits}, false, sentences);
