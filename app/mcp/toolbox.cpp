@@ -287,7 +287,8 @@ Result<QJsonObject> Toolbox::applyPlan(Call& call) {
     std::unique_lock lock(m_mutex);
     const auto found = m_plans.constFind(id);
     if (found == m_plans.cend() || found->expiry.hasExpired())
-        return fail(ErrorCode::NotFound, u"planId"_s, u"this plan is unknown, used or expired; plan the change again"_s);
+        return fail(ErrorCode::NotFound, u"planId"_s,
+                    u"this plan is unknown, used or expired; plan the change again"_s);
     if (call.arguments.value(u"title") != found->plan.title)
         return fail(ErrorCode::Invalid, u"title"_s, u"this plan's title is \"%1\""_s.arg(found->plan.title));
     const StoredPlan stored = m_plans.take(id);
@@ -304,12 +305,9 @@ Result<QJsonObject> Toolbox::applyPlan(Call& call) {
     if (!outcome && outcome.error().code == ErrorCode::ReadOnly && pipeline.setup().locked)
         return fail(ErrorCode::ReadOnly, stored.plan.title, kLockedText);
     const auto applied = TRY(outcome);
-    return QJsonObject{{u"applied"_s, true},
-                       {u"result"_s, stored.plan.doneText},
-                       {u"verified"_s, applied.verified},
-                       {u"seen"_s, applied.seen},
-                       {u"auditId"_s, applied.auditRow},
-                       {u"undo"_s, stored.plan.undoText}};
+    return QJsonObject{
+        {u"applied"_s, true},      {u"result"_s, stored.plan.doneText}, {u"verified"_s, applied.verified},
+        {u"seen"_s, applied.seen}, {u"auditId"_s, applied.auditRow},    {u"undo"_s, stored.plan.undoText}};
 }
 
 } // namespace app::mcp

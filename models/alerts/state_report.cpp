@@ -52,9 +52,9 @@ QJsonArray brokersJson(const session::ClusterSession& session) {
 
 QJsonObject quorumJson(const session::QuorumStatus& quorum) {
     const bool hasLeader = quorum.state == session::QuorumState::HasLeader;
-    return withText(
-        {{u"state"_s, stableName(quorum.state)}, {u"leader"_s, hasLeader ? QJsonValue(quorum.lastLeader) : QJsonValue()}},
-        u"reason"_s, quorum.reason);
+    return withText({{u"state"_s, stableName(quorum.state)},
+                     {u"leader"_s, hasLeader ? QJsonValue(quorum.lastLeader) : QJsonValue()}},
+                    u"reason"_s, quorum.reason);
 }
 
 QJsonArray groupsJson(const session::ClusterSession& session, qint64 nowMs) {

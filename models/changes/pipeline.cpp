@@ -100,7 +100,8 @@ std::unexpected<Error> refuse(const Pipeline::Setup& setup, const Plan& plan, co
 
 /// A connection may also break after its request was sent.
 bool hadNoAnswer(const Error& error) {
-    return error.code == ErrorCode::TimedOut || error.code == ErrorCode::Cancelled || error.code == ErrorCode::Unreachable;
+    return error.code == ErrorCode::TimedOut || error.code == ErrorCode::Cancelled ||
+           error.code == ErrorCode::Unreachable;
 }
 
 Applied verifyChange(const Pipeline::Setup& setup, const Plan& plan) {

@@ -70,7 +70,7 @@ Result<operations::Plan> RemoveConnection::plan(operations::Context& context) co
         plan.losses.append(Text::tr("Its passwords and keys %1 are deleted.").arg(placeText(profile.place)));
     if (profile.opensReadOnly())
         plan.warnings.append(Text::tr("It is marked %1. Without it, this lock no longer protects the cluster.")
-                               .arg(accessText(profile.access())));
+                                 .arg(accessText(profile.access())));
     if (!plan.losses.isEmpty() || profile.opensReadOnly()) // Giving up a lock is confirmed like a loss.
         plan.safety = operations::Safety::Destructive;
 

@@ -269,7 +269,8 @@ Result<Traffic> describeMoves(const MovePartitions& move, const Placement& place
         if (now.leader < 0)
             return fail(ErrorCode::Refused, plan.title,
                         Text::tr("%1 has no leader to copy from; start one of its brokers first").arg(name));
-        if (std::ranges::all_of(replicas, [&now](int id) { return now.replicas.contains(id) && !now.inSync.contains(id); }))
+        if (std::ranges::all_of(replicas,
+                                [&now](int id) { return now.replicas.contains(id) && !now.inSync.contains(id); }))
             plan.warnings.append(
                 Text::tr("%1 keeps no replica that is in sync, so its move waits until one catches up.").arg(name));
         qint64 bytes = 0;

@@ -49,8 +49,8 @@ public:
             const QString value = textOf(header.value, problems);
             headerTexts.append(name + u'=' + value);
             headerCharacters += headerTexts.last().size();
-            headerJson.append(QJsonObject{{u"key"_s, name},
-                                          {u"value"_s, header.value.data() == nullptr ? QJsonValue() : value}});
+            headerJson.append(
+                QJsonObject{{u"key"_s, name}, {u"value"_s, header.value.data() == nullptr ? QJsonValue() : value}});
         }
         const PlainCell key = cellOf({record.key, true, headers}, *m_decoders.key, problems);
         const PlainCell value = cellOf({record.value, false, headers, record.key}, *m_decoders.value, problems);
@@ -180,8 +180,8 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     if (!sink.firstProblem().isEmpty())
         gaps.append(sink.firstProblem());
     if (decoders.unread->count() > 0)
-        gaps.append(SampleText::tr("%n message(s) could not be decoded", nullptr,
-                                   static_cast<int>(decoders.unread->count())));
+        gaps.append(
+            SampleText::tr("%n message(s) could not be decoded", nullptr, static_cast<int>(decoders.unread->count())));
 
     operations::Section section{u"messages"_s, SampleText::tr("Messages"),
                                 PlainTable{{{u"partition"_s, SampleText::tr("Partition"), true},
@@ -196,7 +196,8 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     if (!gaps.isEmpty())
         section.certainty = Certainty::atLeast(gaps.join(u", and "));
     const auto progress = search.progress();
-    operations::Answer answer{{section}, {SampleText::tr("Messages searched: %1.").arg(format::count(progress.scanned))}};
+    operations::Answer answer{{section},
+                              {SampleText::tr("Messages searched: %1.").arg(format::count(progress.scanned))}};
     if (const QString skipped = toText(search.aside(), progress.matched); !skipped.isEmpty())
         answer.notes.append(skipped);
     return answer;
@@ -225,7 +226,8 @@ void declareSearchMessages(operations::Registry& registry) {
                         .type = Type::Integer,
                         .help = SampleText::tr("Read only this partition."),
                         .repeated = true},
-                       {u"tail"_s, Type::Integer, SampleText::tr("Read only the last so many offsets of each partition.")},
+                       {u"tail"_s, Type::Integer,
+                        SampleText::tr("Read only the last so many offsets of each partition.")},
                        {u"committed"_s, Type::Flag, SampleText::tr("Leave out aborted and open transactions.")},
                        {.name = u"limit"_s,
                         .type = Type::Integer,

@@ -58,8 +58,8 @@ struct Group {
     /// Covers `lag` and the verdict. It is "at least" when a partition has no readable end, or when the group may read
     /// topics that this login cannot see.
     Certainty lagCertainty = {};
-    bool pending = false;  ///< The first answers, which may change the lag or make it more certain, are on their way.
-    bool isReplay = false; ///< It only holds the position of one of Samsa's replays.
+    bool pending = false;    ///< The first answers, which may change the lag or make it more certain, are on their way.
+    bool isReplay = false;   ///< It only holds the position of one of Samsa's replays.
     bool hasProtocol = true; ///< False if clients only store offsets in it, without joining.
     bool operator==(const Group&) const = default;
 

@@ -132,9 +132,9 @@ Result<TransactionsSeen> TransactionInspector::at(const QString& topic, QList<In
                 partition.fetchOffset = ranges[it.value()].from;
                 partition.partitionMaxBytes = kPartitionBytesMax;
             }
-            const auto answer = m_private->wait<protocol::FetchResponse>(layout.brokers.at(leader), request,
-                                                                 QStringLiteral("transactions of %1").arg(topic),
-                                                                 timeout, {.first = kFetchFirst, .last = kFetchLast});
+            const auto answer = m_private->wait<protocol::FetchResponse>(
+                layout.brokers.at(leader), request, QStringLiteral("transactions of %1").arg(topic), timeout,
+                {.first = kFetchFirst, .last = kFetchLast});
             if (!answer || answer->errorCode != 0) {
                 failed = answer ? kafkaError(topic, answer->errorCode) : answer.error();
                 for (const auto index : asked)

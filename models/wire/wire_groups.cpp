@@ -137,7 +137,8 @@ private:
 
     /// `take` hears the response, `otherwise` an error; both with this object alive.
     template <class Response, class Request, class ResponseHandler, class Otherwise>
-    void ask(Request request, const QString& what, Versions allowed, const ResponseHandler& take, const Otherwise& otherwise) {
+    void ask(Request request, const QString& what, Versions allowed, const ResponseHandler& take,
+             const Otherwise& otherwise) {
         const auto runtime = m_runtime.lock();
         if (!runtime) {
             m_error = Error{ErrorCode::Cancelled, what, QStringLiteral("cancelled"), 0};

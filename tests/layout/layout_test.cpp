@@ -183,7 +183,8 @@ private slots:
         QTest::addColumn<QStringList>("allowed");
         QTest::newRow("Qt in the broker") << u"^\\s*#\\s*include\\s+<Q[A-Za-z]+"_qs << QStringList{u"models"_qs, u"ui"_qs, u"app"_qs};
         QTest::newRow("librdkafka") << u"<librdkafka/"_qs
-                                    << QStringList{u"models/client"_qs, u"app/common"_s, u"app/demo"_qs, u"app/registry"_qs};
+                                    << QStringList{u"models/client"_qs, u"app/common"_s, u"app/demo"_qs,
+                                                   u"app/registry"_qs};
         QTest::newRow("SQLite") << u"<sqlite3\\.h>"_qs << QStringList{u"models/store"_qs};
         QTest::newRow("libprotobuf") << u"<google/protobuf/"_qs << QStringList{u"models/serdes"_qs};
         QTest::newRow("QtKeychain") << u"<qt6keychain/"_qs << QStringList{u"models/secrets"_qs};
@@ -191,7 +192,8 @@ private slots:
         QTest::newRow("approved plans are made by changes alone") << u"ApprovedPlan\\s*(\\w+\\s*)?[({]\\s*[A-Za-z]"_qs << QStringList{u"models/changes"_qs, u"models/client"_qs};
         QTest::newRow("one HTTP client") << u"<curl/"_s << QStringList{u"models/http"_s};
         QTest::newRow("one way to run background work")
-            << uR"(\)\.detach\(|globalInstance\(\)->start|QtConcurrent::run)"_s << QStringList{u"models/base"_s, u"embedded-broker"_s};
+            << uR"(\)\.detach\(|globalInstance\(\)->start|QtConcurrent::run)"_s
+            << QStringList{u"models/base"_s, u"embedded-broker"_s};
         QTest::newRow("one place checks the lock")
             << uR"(\block(On|ById)\()"_s << QStringList{u"models/connections"_s, u"models/workbench"_s};
         QTest::newRow("style sheets") << u"setStyleSheet\\s*\\("_qs << QStringList{};

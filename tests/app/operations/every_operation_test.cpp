@@ -85,7 +85,8 @@ Result<operations::Arguments> argumentsOfWords(const Operation& operation, const
 } // namespace
 
 #define VERIFY_RESULT(result) QVERIFY2(result, (result) ? "" : qPrintable((result).error().toString()))
-#define VERIFY_EXIT(outcome, expected) QVERIFY2((outcome).code == (expected), ((outcome).out + (outcome).err).constData())
+#define VERIFY_EXIT(outcome, expected)                                                                                 \
+    QVERIFY2((outcome).code == (expected), ((outcome).out + (outcome).err).constData())
 
 class EveryOperationTest : public QObject {
     Q_OBJECT
@@ -129,11 +130,12 @@ class EveryOperationTest : public QObject {
         m_home = std::make_unique<tests::ClusterHome>();
         qputenv("SAMSA_BROKER", SAMSA_BROKER_PATH);
         QVERIFY(QDir::setCurrent(m_home->path()));
-        const auto started = tests::samsa(
-            u"cluster up dev --secure --registry --log-dirs 2 --json --port %1 --set auto.leader.rebalance.enable=false "
-            "--set offsets.topic.num.partitions=1 --set transaction.state.log.num.partitions=1"_s
-                .arg(tests::ClusterHome::freePorts())
-                .split(u' '));
+        const auto started =
+            tests::samsa(u"cluster up dev --secure --registry --log-dirs 2 --json --port %1 --set "
+                         u"auto.leader.rebalance.enable=false "
+                         "--set offsets.topic.num.partitions=1 --set transaction.state.log.num.partitions=1"_s
+                             .arg(tests::ClusterHome::freePorts())
+                             .split(u' '));
         VERIFY_EXIT(started, 0);
         m_servers = started.json().value(u"bootstrapServers").toString();
         write(u"first.avsc"_s, R"({"type":"record","name":"Order","fields":[]})");
@@ -204,14 +206,17 @@ class EveryOperationTest : public QObject {
         const auto cluster = bench.open({operation.needs.cluster() ? u"dev"_s : QString()}).value();
         const auto planOf = [&cluster](const Operation& chosen, const QStringList& words) -> Result<operations::Plan> {
             auto context = cluster->context();
-            return TRY(cluster->pipeline()).plan(TRY(chosen.change(TRY(argumentsOfWords(chosen, words, true)), context)));
+            return TRY(cluster->pipeline())
+                .plan(TRY(chosen.change(TRY(argumentsOfWords(chosen, words, true)), context)));
         };
         const auto plan = planOf(operation, operation.examples.first());
         VERIFY_RESULT(plan);
         QCOMPARE(missingParts(*plan), QStringList());
         if (plan->undo)
             QCOMPARE(missingParts(plan->undo, allOperations()), QStringList());
-        const auto isSecret = [](const auto& each) { return each.type == operations::Parameter::Type::Secret && each.required; };
+        const auto isSecret = [](const auto& each) {
+            return each.type == operations::Parameter::Type::Secret && each.required;
+        };
         if (std::ranges::any_of(operation.parameters, isSecret)) { // Neither JSON nor a command may hold the secret.
             QVERIFY(!QJsonDocument(plan->change->toJson()).toJson().contains("horse"));
             QVERIFY(!QJsonDocument(toJson(*plan)).toJson().contains("horse"));
@@ -232,8 +237,10 @@ class EveryOperationTest : public QObject {
             lines += again->lines;
         }
         for (const auto& line : plan->lines)
-            QVERIFY2(std::ranges::any_of(lines, [&line](const auto& each) { return each.what == line.what && each.after == line.after; }),
-                     qPrintable(u"%1 lacks %2: %3"_s.arg(plan->samsaCommand, line.what, line.after)));
+            QVERIFY2(
+                std::ranges::any_of(
+                    lines, [&line](const auto& each) { return each.what == line.what && each.after == line.after; }),
+                qPrintable(u"%1 lacks %2: %3"_s.arg(plan->samsaCommand, line.what, line.after)));
     }
 
 private slots:
@@ -254,7 +261,8 @@ private slots:
     void everyDeclarationIsComplete() {
         QVERIFY(allOperations().operations().size() > 50);
         for (const auto& operation : allOperations().operations()) {
-            QVERIFY2(missingParts(operation).isEmpty(), qPrintable(operation.id + u": "_s + missingParts(operation).join(u", ")));
+            QVERIFY2(missingParts(operation).isEmpty(),
+                     qPrintable(operation.id + u": "_s + missingParts(operation).join(u", ")));
             QCOMPARE(allOperations().find(operation.id), &operation);
             for (const auto& example : operation.examples) {
                 const auto arguments = argumentsOfWords(operation, example, false);
@@ -340,7 +348,9 @@ private slots:
             must(u"partition moves --wait"_s);
         // The undo has restored the state, so the change can be planned again.
         // A registry gives a restored schema a new version number.
-        const auto again = run((id == u"schema delete" ? words.first(3) + QStringList{u"3"_s} : words) + QStringList{u"--plan"_s}, onCluster);
+        const auto again =
+            run((id == u"schema delete" ? words.first(3) + QStringList{u"3"_s} : words) + QStringList{u"--plan"_s},
+                onCluster);
         VERIFY_EXIT(again, 0);
         if (onCluster)
             must(u"connection remove prod --confirm prod"_s);

@@ -16,7 +16,8 @@ class McpTest : public QObject {
     /// The lines have backticks in place of double quotes.
     static QList<QJsonObject> responsesTo(QByteArray lines, const QStringList& options = {}) {
         const tests::ClusterHome home;
-        const auto outcome = tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), QStringList{u"mcp"_s} + options, lines.replace('`', '"'));
+        const auto outcome =
+            tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), QStringList{u"mcp"_s} + options, lines.replace('`', '"'));
         QList<QJsonObject> responses;
         for (const auto& line : outcome.out.split('\n'))
             if (outcome.code == 0 && !line.isEmpty())
@@ -62,8 +63,9 @@ private slots:
         QTcpServer silent;
         QVERIFY(silent.listen(QHostAddress::LocalHost));
         const QByteArray cancel = "{`jsonrpc`:`2.0`,`method`:`notifications/cancelled`,`params`:{`requestId`:7}}";
-        const auto responses = responsesTo(request("tools/call", "{`name`:`list_topics`}") + cancel + '\n' + request("ping"),
-                                           {u"-b"_s, u"127.0.0.1:%1"_s.arg(silent.serverPort())});
+        const auto responses =
+            responsesTo(request("tools/call", "{`name`:`list_topics`}") + cancel + '\n' + request("ping"),
+                        {u"-b"_s, u"127.0.0.1:%1"_s.arg(silent.serverPort())});
         QCOMPARE(responses.size(), 1);
         QCOMPARE(responses[0][u"result"], QJsonValue(QJsonObject()));
     }
