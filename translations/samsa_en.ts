@@ -24,14 +24,46 @@
                 <numerusform>Not checked for %n principals: too many names match.</numerusform>
             </translation>
         </message>
-    </context>
-    <context>
-        <name>AccessSentences</name>
         <message numerus="yes">
-            <source> Deny takes precedence over %n ACL(s) that would allow it.</source>
+            <source>%n principal(s)</source>
             <translation>
-                <numerusform> Deny takes precedence over %n ACL that would allow it.</numerusform>
-                <numerusform> Deny takes precedence over %n ACLs that would allow it.</numerusform>
+                <numerusform>%n principal</numerusform>
+                <numerusform>%n principals</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n resource(s)</source>
+            <translation>
+                <numerusform>%n resource</numerusform>
+                <numerusform>%n resources</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n ACL(s) added</source>
+            <translation>
+                <numerusform>%n ACL added</numerusform>
+                <numerusform>%n ACLs added</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n ACL(s) deleted</source>
+            <translation>
+                <numerusform>%n ACL deleted</numerusform>
+                <numerusform>%n ACLs deleted</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n ACL(s) not deleted</source>
+            <translation>
+                <numerusform>%n ACL not deleted</numerusform>
+                <numerusform>%n ACLs not deleted</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Delete %n user(s)</source>
+            <translation>
+                <numerusform>Delete %n user</numerusform>
+                <numerusform>Delete %n users</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -39,6 +71,13 @@
             <translation>
                 <numerusform>%1 and %n more</numerusform>
                 <numerusform>%1 and %n more</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source> Deny takes precedence over %n ACL(s) that would allow it.</source>
+            <translation>
+                <numerusform> Deny takes precedence over %n ACL that would allow it.</numerusform>
+                <numerusform> Deny takes precedence over %n ACLs that would allow it.</numerusform>
             </translation>
         </message>
     </context>
@@ -97,27 +136,6 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n group(s) read it: %1</source>
-            <translation>
-                <numerusform>%n group read it: %1</numerusform>
-                <numerusform>%n groups read it: %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>it has %n member(s): stop them first</source>
-            <translation>
-                <numerusform>it has %n member: stop them first</numerusform>
-                <numerusform>it has %n members: stop them first</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 has %n partition(s)</source>
-            <translation>
-                <numerusform>%1 has %n partition</numerusform>
-                <numerusform>%1 has %n partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source> and %n more</source>
             <translation>
                 <numerusform> and %n more</numerusform>
@@ -125,150 +143,31 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>it has %n member(s) (%1): stop all consumers before resetting offsets</source>
+            <source>%n more</source>
             <translation>
-                <numerusform>it has %n member (%1): stop all consumers before resetting offsets</numerusform>
-                <numerusform>it has %n members (%1): stop all consumers before resetting offsets</numerusform>
+                <numerusform>%n more</numerusform>
+                <numerusform>%n more</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>Commits an offset for %n partition(s) that had none.</source>
+            <source>Apply %n change(s)</source>
             <translation>
-                <numerusform>Commits an offset for %n partition that had none.</numerusform>
-                <numerusform>Commits an offset for %n partitions that had none.</numerusform>
+                <numerusform>Apply %n change</numerusform>
+                <numerusform>Apply %n changes</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
+            <source>Applied %n change(s) to %1</source>
             <translation>
-                <numerusform>%n partition will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform>
-                <numerusform>%n partitions will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform>
+                <numerusform>Applied %n change to %1</numerusform>
+                <numerusform>Applied %n changes to %1</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>No change for %n partition(s).</source>
+            <source>this login cannot see %Ln topic(s)</source>
             <translation>
-                <numerusform>No change for %n partition.</numerusform>
-                <numerusform>No change for %n partitions.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n partition(s) as planned</source>
-            <translation>
-                <numerusform>%n partition as planned</numerusform>
-                <numerusform>%n partitions as planned</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n principal(s)</source>
-            <translation>
-                <numerusform>%n principal</numerusform>
-                <numerusform>%n principals</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n resource(s)</source>
-            <translation>
-                <numerusform>%n resource</numerusform>
-                <numerusform>%n resources</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Delete %n topic(s)</source>
-            <translation>
-                <numerusform>Delete %n topic</numerusform>
-                <numerusform>Delete %n topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Delete %n group(s)</source>
-            <translation>
-                <numerusform>Delete %n group</numerusform>
-                <numerusform>Delete %n groups</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n change(s)</source>
-            <translation>
-                <numerusform>%n change</numerusform>
-                <numerusform>%n changes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 and %n more</source>
-            <translation>
-                <numerusform>%1 and %n more</numerusform>
-                <numerusform>%1 and %n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n ACL(s) added</source>
-            <translation>
-                <numerusform>%n ACL added</numerusform>
-                <numerusform>%n ACLs added</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n ACL(s) deleted</source>
-            <translation>
-                <numerusform>%n ACL deleted</numerusform>
-                <numerusform>%n ACLs deleted</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n ACL(s) not deleted</source>
-            <translation>
-                <numerusform>%n ACL not deleted</numerusform>
-                <numerusform>%n ACLs not deleted</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Purge %n topic(s)</source>
-            <translation>
-                <numerusform>Purge %n topic</numerusform>
-                <numerusform>Purge %n topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Change %n quota(s)</source>
-            <translation>
-                <numerusform>Change %n quota</numerusform>
-                <numerusform>Change %n quotas</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Change settings of %n topic(s)</source>
-            <translation>
-                <numerusform>Change settings of %n topic</numerusform>
-                <numerusform>Change settings of %n topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n new leader(s)</source>
-            <translation>
-                <numerusform>%n new leader</numerusform>
-                <numerusform>%n new leaders</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>the group has %n member(s)</source>
-            <translation>
-                <numerusform>the group has %n member</numerusform>
-                <numerusform>the group has %n members</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n topic(s)</source>
-            <translation>
-                <numerusform>%n topic</numerusform>
-                <numerusform>%n topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln replica(s)</source>
-            <translation>
-                <numerusform>%Ln replica</numerusform>
-                <numerusform>%Ln replicas</numerusform>
+                <numerusform>this login cannot see %Ln topic</numerusform>
+                <numerusform>this login cannot see %Ln topics</numerusform>
             </translation>
         </message>
     </context>
@@ -487,6 +386,76 @@
                 <numerusform>; %n more partitions affected</numerusform>
             </translation>
         </message>
+        <message numerus="yes">
+            <source>it has %n member(s): stop them first</source>
+            <translation>
+                <numerusform>it has %n member: stop them first</numerusform>
+                <numerusform>it has %n members: stop them first</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Delete %n group(s)</source>
+            <translation>
+                <numerusform>Delete %n group</numerusform>
+                <numerusform>Delete %n groups</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>The lag of %n more group(s) is not exact.</source>
+            <translation>
+                <numerusform>The lag of %n more group is not exact.</numerusform>
+                <numerusform>The lag of %n more groups is not exact.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>the group has %n member(s)</source>
+            <translation>
+                <numerusform>the group has %n member</numerusform>
+                <numerusform>the group has %n members</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source> and %n more</source>
+            <translation>
+                <numerusform> and %n more</numerusform>
+                <numerusform> and %n more</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>it has %n member(s) (%1): stop all consumers before resetting offsets</source>
+            <translation>
+                <numerusform>it has %n member (%1): stop all consumers before resetting offsets</numerusform>
+                <numerusform>it has %n members (%1): stop all consumers before resetting offsets</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Commits an offset for %n partition(s) that had none.</source>
+            <translation>
+                <numerusform>Commits an offset for %n partition that had none.</numerusform>
+                <numerusform>Commits an offset for %n partitions that had none.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
+            <translation>
+                <numerusform>%n partition will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform>
+                <numerusform>%n partitions will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>No change for %n partition(s).</source>
+            <translation>
+                <numerusform>No change for %n partition.</numerusform>
+                <numerusform>No change for %n partitions.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n partition(s) as planned</source>
+            <translation>
+                <numerusform>%n partition as planned</numerusform>
+                <numerusform>%n partitions as planned</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>JsonNode</name>
@@ -495,6 +464,89 @@
             <translation>
                 <numerusform>object, %n field</numerusform>
                 <numerusform>object, %n fields</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>LocalCluster</name>
+        <message numerus="yes">
+            <source>%n setting(s)</source>
+            <translation>
+                <numerusform>%n setting</numerusform>
+                <numerusform>%n settings</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
+            <translation>
+                <numerusform>%n topic will be permanently deleted (messages: up to %1).</numerusform>
+                <numerusform>%n topics will be permanently deleted (messages: up to %1).</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>Maintenance</name>
+        <message numerus="yes">
+            <source>Change %n quota(s)</source>
+            <translation>
+                <numerusform>Change %n quota</numerusform>
+                <numerusform>Change %n quotas</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Cancelled %Ln move(s)</source>
+            <translation>
+                <numerusform>Cancelled %Ln move</numerusform>
+                <numerusform>Cancelled %Ln moves</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
+            <translation>
+                <numerusform>the log directories hold %Ln replica of topics that this login cannot see</numerusform>
+                <numerusform>the log directories hold %Ln replicas of topics that this login cannot see</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>broker %1 holds %Ln replica(s) of topics that this login cannot see</source>
+            <translation>
+                <numerusform>broker %1 holds %Ln replica of topics that this login cannot see</numerusform>
+                <numerusform>broker %1 holds %Ln replicas of topics that this login cannot see</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n new leader(s)</source>
+            <translation>
+                <numerusform>%n new leader</numerusform>
+                <numerusform>%n new leaders</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Started %Ln move(s)</source>
+            <translation>
+                <numerusform>Started %Ln move</numerusform>
+                <numerusform>Started %Ln moves</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n topic(s)</source>
+            <translation>
+                <numerusform>%n topic</numerusform>
+                <numerusform>%n topics</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln replica(s)</source>
+            <translation>
+                <numerusform>%Ln replica</numerusform>
+                <numerusform>%Ln replicas</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln move(s) not started</source>
+            <translation>
+                <numerusform>%Ln move not started</numerusform>
+                <numerusform>%Ln moves not started</numerusform>
             </translation>
         </message>
     </context>
@@ -620,6 +672,16 @@
         </message>
     </context>
     <context>
+        <name>SearchMessages</name>
+        <message numerus="yes">
+            <source>%n message(s) could not be decoded</source>
+            <translation>
+                <numerusform>%n message could not be decoded</numerusform>
+                <numerusform>%n messages could not be decoded</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>SidebarHealth</name>
         <message numerus="yes">
             <source>%n broker(s) down</source>
@@ -668,22 +730,36 @@
         </message>
     </context>
     <context>
+        <name>Topics</name>
+        <message numerus="yes">
+            <source>Change settings of %n topic(s)</source>
+            <translation>
+                <numerusform>Change settings of %n topic</numerusform>
+                <numerusform>Change settings of %n topics</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Purge %n topic(s)</source>
+            <translation>
+                <numerusform>Purge %n topic</numerusform>
+                <numerusform>Purge %n topics</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Delete %n topic(s)</source>
+            <translation>
+                <numerusform>Delete %n topic</numerusform>
+                <numerusform>Delete %n topics</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>ValueWriter</name>
         <message numerus="yes">
             <source>%n byte(s) as base64</source>
             <translation>
                 <numerusform>%n byte as base64</numerusform>
                 <numerusform>%n bytes as base64</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>app::desktop::ClusterDesk</name>
-        <message numerus="yes">
-            <source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
-            <translation>
-                <numerusform>%n topic will be permanently deleted (messages: up to %1).</numerusform>
-                <numerusform>%n topics will be permanently deleted (messages: up to %1).</numerusform>
             </translation>
         </message>
     </context>
@@ -1315,13 +1391,6 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>%1 message(s) without a key. A compacted topic rejects such messages, and the cleaner removes existing ones.</source>
-            <translation>
-                <numerusform>%1 message without a key. A compacted topic rejects such messages, and the cleaner removes existing ones.</numerusform>
-                <numerusform>%1 messages without a key. A compacted topic rejects such messages, and the cleaner removes existing ones.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>%n unapplied change(s)</source>
             <translation>
                 <numerusform>%n unapplied change</numerusform>
@@ -1432,6 +1501,13 @@
             <translation>
                 <numerusform>and %n more</numerusform>
                 <numerusform>and %n more</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>(%n more)</source>
+            <translation>
+                <numerusform>(%n more)</numerusform>
+                <numerusform>(%n more)</numerusform>
             </translation>
         </message>
     </context>
