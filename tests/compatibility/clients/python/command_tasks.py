@@ -474,8 +474,8 @@ def a_restricted_login(c):
     until(lambda: c.ask("broker", "disks", via=alice))
     before = c.replicas()
     broker = next(each for each in before["orders", 0] if each in before["big", 0])
-    refused = c.ask("broker", "drain", broker, "--yes", via=alice, code=3)
-    assert re.search("see|hidden", refused["error"]["message"]), refused
+    refused = c.ask("broker", "drain", broker, "--yes", via=alice, code=1)
+    assert not refused["applied"] and "cannot see" in refused["error"]["message"], refused
     c.agrees("reassign-partitions @ --list", "No partition reassignments")
     same(c.replicas(), before)
 
