@@ -1,4 +1,4 @@
-// `topic list`. Unless sizes are wanted, it needs only the metadata.
+// `topic list`. It reads offsets only if sizes are wanted.
 
 #include "models/changes/cluster_reads.h"
 #include "models/topics/text.h"
@@ -23,7 +23,17 @@ QRegularExpression namePattern(const QString& pattern) {
     return QRegularExpression(expression);
 }
 
-PlainRow topicRow(const client::TopicState& topic) {
+/// The brokers that the metadata lists but that do not answer. Without a quorum, Kafka keeps listing dead brokers.
+QList<int> listedButSilent(wire::AdminClient& admin, const client::ClusterMetadata& metadata) {
+    QList<int> silent;
+    const auto answers = admin.maintenance().features(metadata.brokers);
+    for (const auto& [id, answer] : answers.asKeyValueRange())
+        if (!answer && answer.error().code != ErrorCode::Unsupported)
+            silent.append(id);
+    return silent;
+}
+
+PlainRow topicRow(const client::TopicState& topic, const QList<int>& silent) {
     if (topic.partitions.isEmpty()) {
         const auto unknown = operations::nullCell();
         return {topic.name, {{topic.name}, unknown, unknown, unknown, unknown, operations::flagCell(topic.internal)}};
@@ -31,16 +41,18 @@ PlainRow topicRow(const client::TopicState& topic) {
     qsizetype replicas = std::numeric_limits<qsizetype>::max();
     qint64 offline = 0;
     qint64 underReplicated = 0;
+    bool confirmed = true;
     for (const auto& partition : topic.partitions) {
         replicas = std::min(replicas, partition.replicas.size()); // A moving partition has extra replicas.
-        offline += partition.leader < 0 ? 1 : 0;
+        offline += partition.leader < 0 || silent.contains(partition.leader) ? 1 : 0;
+        confirmed = confirmed && std::ranges::none_of(partition.inSync, [&](int id) { return silent.contains(id); });
         underReplicated += partition.inSync.size() < partition.replicas.size() ? 1 : 0;
     }
     return {topic.name,
             {{topic.name},
              countCell(topic.partitions.size()),
              countCell(replicas),
-             countCell(underReplicated),
+             confirmed ? countCell(underReplicated) : operations::nullCell(),
              countCell(offline),
              operations::flagCell(topic.internal)}};
 }
@@ -88,18 +100,23 @@ Result<operations::Answer> listTopics(const operations::Arguments& arguments, op
     section.emptyText = arguments.has(u"pattern"_s)   ? Text::tr("No topic matches.")
                         : section.certainty.isExact() ? Text::tr("There are no topics.")
                                                       : Text::tr("This login sees no topics.");
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    const auto silent = listedButSilent(*admin, metadata);
     TopicList topics;
     QStringList notes;
+    for (const int id : silent)
+        notes.append(Text::tr("Broker %1 does not answer. The partitions that it leads count as offline, and it is "
+                              "unknown whether its replicas are in sync.")
+                         .arg(id));
     for (const auto& topic : metadata.topics) {
         if ((topic.internal && !withInternal) || !pattern.match(topic.name).hasMatch())
             continue;
         topics.append(&topic);
-        section.table.rows.append(topicRow(topic));
+        section.table.rows.append(topicRow(topic, silent));
         if (topic.error && topic.partitions.isEmpty())
             notes.append(Text::tr("%1 could not be read: %2").arg(topic.name, topic.error->why));
     }
     if (arguments.flag(u"sizes"_s)) {
-        auto* admin = TRY(context.backend<wire::AdminClient>());
         addSizeColumns(context, *admin, topics, section.table);
         notes.append(
             Text::tr("Sizes count one replica. Messages are counted from offsets, which include transaction markers."));

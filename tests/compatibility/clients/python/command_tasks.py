@@ -480,6 +480,21 @@ def a_restricted_login(c):
     same(c.replicas(), before)
 
 
+@task
+def a_lost_quorum(c):
+    """This is not one of the 24 either. The last broker keeps saying that the two dead ones are in sync."""
+    big = c.partitions()["big", 0]
+    try:
+        for broker in big.replicas:
+            c.run("cluster", "kill", NAME, broker)
+        answer = until(lambda: c.ask("topic", "list"))
+        topic = row(answer["topics"], name="big")
+        assert topic["offline"] == 1 and topic["underReplicated"] != 0, answer
+        same(c.ask("broker", "health", code=3)["cluster"]["brokersDown"]["value"], 2)
+    finally:
+        c.run("cluster", "up", NAME)
+
+
 def perform(cluster, name):
     """Prints the task's line, and returns whether it failed."""
     cluster.tools_used.clear()
