@@ -474,10 +474,25 @@ def a_restricted_login(c):
     until(lambda: c.ask("broker", "disks", via=alice))
     before = c.replicas()
     broker = next(each for each in before["orders", 0] if each in before["big", 0])
-    refused = c.ask("broker", "drain", broker, "--yes", via=alice, code=3)
-    assert re.search("see|hidden", refused["error"]["message"]), refused
+    refused = c.ask("broker", "drain", broker, "--yes", via=alice, code=1)
+    assert not refused["applied"] and "cannot see" in refused["error"]["message"], refused
     c.agrees("reassign-partitions @ --list", "No partition reassignments")
     same(c.replicas(), before)
+
+
+@task
+def a_lost_quorum(c):
+    """This is not one of the 24 either. The last broker keeps saying that the two dead ones are in sync."""
+    big = c.partitions()["big", 0]
+    try:
+        for broker in big.replicas:
+            c.run("cluster", "kill", NAME, broker)
+        answer = until(lambda: c.ask("topic", "list"))
+        topic = row(answer["topics"], name="big")
+        assert topic["offline"] == 1 and topic["underReplicated"] != 0, answer
+        same(c.ask("broker", "health", code=3)["cluster"]["brokersDown"]["value"], 2)
+    finally:
+        c.run("cluster", "up", NAME)
 
 
 def perform(cluster, name):
