@@ -181,36 +181,6 @@ QMap<client::TopicPartition, client::PartitionState> partitionStates(const clien
     return all;
 }
 
-qint64 Extent::messages() const {
-    qint64 total = 0;
-    for (const auto& [first, next] : offsets)
-        total += next - first;
-    return total;
-}
-
-Result<Extent> extentOf(Context& context, const client::TopicState& topic) {
-    auto* admin = TRY(context.backend<wire::AdminClient>());
-    QList<client::OffsetQuery> earliest;
-    QList<client::OffsetQuery> latest;
-    for (const auto& partition : topic.partitions) {
-        earliest.append({{topic.name, partition.partition}, client::OffsetAt::Earliest});
-        latest.append({{topic.name, partition.partition}, client::OffsetAt::Latest});
-    }
-    Extent extent;
-    for (const bool isEnd : {false, true}) {
-        const auto answers = TRY(admin->offsets(isEnd ? latest : earliest));
-        for (const auto& answer : answers) {
-            if (answer.error) // A partition that does not answer must not count as empty.
-                return std::unexpected(*answer.error);
-            auto& [first, next] = extent.offsets[answer.partition.partition];
-            if (!isEnd)
-                first = std::max<qint64>(0, answer.offset);
-            next = std::max(first, answer.offset);
-        }
-    }
-    return extent;
-}
-
 operations::Assumption assumeSameTopic(const client::TopicState& topic) {
     // Some clusters and logins report no IDs. Such a plan has nothing to compare, and states nothing.
     if (topic.topicId.isEmpty())
@@ -228,7 +198,7 @@ operations::Assumption assumeMessageCount(const QString& topic, qint64 messages)
     // A topic that is being written to must leave the user time to read the plan.
     const qint64 limit = messages + std::max<qint64>(100, messages / 4);
     return {key, QString::number(messages),
-            Text::tr("%1 contains at most %2 messages.").arg(topic, format::count(limit)),
+            Text::tr("%1 does not grow beyond %2 messages meanwhile.").arg(topic, format::count(limit)),
             Text::tr("%1 has grown from %2 to more than %3 messages")
                 .arg(topic, format::count(messages), format::count(limit)),
             limit};

@@ -24,13 +24,6 @@ Certainty groupVisibility(operations::Context& context);
 const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const QString& name);
 QMap<client::TopicPartition, client::PartitionState> partitionStates(const client::ClusterMetadata& metadata);
 
-/// The first and the next offset of each partition of a topic.
-struct Extent {
-    QMap<int, std::pair<qint64, qint64>> offsets;
-    [[nodiscard]] qint64 messages() const;
-};
-Result<Extent> extentOf(operations::Context& context, const client::TopicState& topic);
-
 /// The plan relies on this very topic, and not on another one that is created under its name later.
 operations::Assumption assumeSameTopic(const client::TopicState& topic);
 /// The plan relies on a number of messages: an empty topic must stay empty, and another one may grow a little.

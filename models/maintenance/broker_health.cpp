@@ -72,13 +72,18 @@ operations::Section brokerHealthSection(const session::BrokersSnapshot& brokers,
                       {u"outOfSync"_s, Text::tr("Out of sync"), true},
                       {u"reason"_s, Text::tr("Why")}}};
     for (const auto& broker : brokers.brokers)
-        table.rows.append({QString::number(broker.id),
-                           {idCell(broker.id),
-                            broker.host.isEmpty() ? operations::nullCell()
-                                                  : PlainCell{broker.host + u':' + QString::number(broker.port)},
-                            brokerHealthCell(broker.state), countCell(broker.leaders), countCell(broker.replicas),
-                            problemCell(session::problemCount(broker.notInSync, inSync), CellState::Warning),
-                            broker.stateReason.isEmpty() ? operations::nullCell() : PlainCell{broker.stateReason}}});
+        table.rows.append(
+            {QString::number(broker.id),
+             {idCell(broker.id),
+              broker.host.isEmpty() ? operations::nullCell()
+                                    : PlainCell{broker.host + u':' + QString::number(broker.port)},
+              brokerHealthCell(broker.state), countCell(broker.leaders), countCell(broker.replicas),
+              problemCell(session::problemCount(broker.notInSync,
+                                                broker.state == session::BrokerState::Up
+                                                    ? inSync
+                                                    : Certainty::unknown(Text::tr("the broker does not answer"))),
+                          CellState::Warning),
+              broker.stateReason.isEmpty() ? operations::nullCell() : PlainCell{broker.stateReason}}});
     return {u"brokers"_s, Text::tr("Brokers"), table, down.isExact() ? Certainty() : Certainty::atLeast(down.reason)};
 }
 

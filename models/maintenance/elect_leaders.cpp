@@ -85,6 +85,10 @@ Result<Plan> ElectLeaders::plan(Context& context) const {
         plan.lines.append({name, state.leader < 0 ? Text::tr("no leader") : Text::tr("broker %1").arg(state.leader),
                            Text::tr("broker %1").arg(elected)});
     }
+    if (list.isEmpty()) // Brokers without a quorum serve old metadata, and then this request fails.
+        if (const auto moves = TRY(maintenanceOf(context))->moves(); !moves && isSilence(moves.error()))
+            return fail(moves.error().code, plan.title,
+                        Text::tr("the controller does not answer, so it is unknown which brokers lead"));
     if (list.isEmpty())
         return fail(ErrorCode::Invalid, plan.title,
                     unclean ? Text::tr("no offline partition has a replica on a broker that is up")

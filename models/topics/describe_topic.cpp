@@ -2,6 +2,7 @@
 
 #include "models/changes/cluster_reads.h"
 #include "models/topics/setting_arguments.h"
+#include "models/topics/silent_brokers.h"
 #include "models/topics/text.h"
 #include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
@@ -30,7 +31,7 @@ operations::Section summarySection(const client::TopicState& topic, const TopicC
 }
 
 operations::Section partitionsSection(const client::TopicState& topic, const TopicContents& contents,
-                                      const QString& policy) {
+                                      const QString& policy, const QList<int>& silent) {
     PlainTable table{{{u"partition"_s, Text::tr("Partition"), true},
                       {u"leader"_s, Text::tr("Leader"), true},
                       {u"replicas"_s, Text::tr("Replicas")},
@@ -42,10 +43,12 @@ operations::Section partitionsSection(const client::TopicState& topic, const Top
     for (const auto& state : topic.partitions) {
         const auto held = contents.partitions.value(state.partition);
         const Figure messages{held.messages(), held.error ? Certainty::unknown(held.error->why) : Certainty()};
+        const bool confirmed = std::ranges::none_of(state.inSync, [&silent](int id) { return silent.contains(id); });
         table.rows.append({QString::number(state.partition),
                            {idCell(state.partition),
                             state.leader < 0 ? PlainCell{Text::tr("none"), -1, CellState::Error} : idCell(state.leader),
-                            operations::listCell(state.replicas), operations::listCell(state.inSync),
+                            operations::listCell(state.replicas),
+                            confirmed ? operations::listCell(state.inSync) : operations::nullCell(),
                             countCell(held.first), countCell(held.end),
                             operations::figureCell(allowingForCompaction(messages, policy)), bytesCell(held.bytes)}});
     }
@@ -83,8 +86,14 @@ Result<operations::Answer> describeTopic(const operations::Arguments& arguments,
         settings.emptyText = Text::tr("The settings could not be read.");
     }
     const QString policy = entries ? topicSetting(context, name, u"cleanup.policy"_s).value_or(QString()) : QString();
-    operations::Answer answer{{summarySection(topic, contents, policy), partitionsSection(topic, contents, policy),
-                               settings, readersSection(context, name)}};
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    const auto silent = listedButSilent(*admin, TRY(changes::metadataOf(context)));
+    operations::Answer answer{{summarySection(topic, contents, policy),
+                               partitionsSection(topic, contents, policy, silent), settings,
+                               readersSection(context, name)}};
+    for (const int id : silent)
+        answer.notes.append(
+            Text::tr("Broker %1 does not answer, so it is unknown whether it leads or is in sync.").arg(id));
     if (const QString why = contents.whyUncounted(); !why.isEmpty())
         answer.notes.append(Text::tr("Some offsets are unknown because %1.").arg(why));
     return answer;

@@ -1,6 +1,7 @@
 // `topic list`. It reads offsets only if sizes are wanted.
 
 #include "models/changes/cluster_reads.h"
+#include "models/topics/silent_brokers.h"
 #include "models/topics/text.h"
 #include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
@@ -21,16 +22,6 @@ QRegularExpression namePattern(const QString& pattern) {
         expression =
             QRegularExpression::anchoredPattern(expression.replace(u"\\*"_s, u".*"_s).replace(u"\\?"_s, u"."_s));
     return QRegularExpression(expression);
-}
-
-/// The brokers that the metadata lists but that do not answer. Without a quorum, Kafka keeps listing dead brokers.
-QList<int> listedButSilent(wire::AdminClient& admin, const client::ClusterMetadata& metadata) {
-    QList<int> silent;
-    const auto answers = admin.maintenance().features(metadata.brokers);
-    for (const auto& [id, answer] : answers.asKeyValueRange())
-        if (!answer && answer.error().code != ErrorCode::Unsupported)
-            silent.append(id);
-    return silent;
 }
 
 PlainRow topicRow(const client::TopicState& topic, const QList<int>& silent) {
