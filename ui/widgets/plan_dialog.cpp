@@ -7,6 +7,7 @@
 
 #include <QGridLayout>
 #include <QLineEdit>
+#include <QScrollArea>
 #include <QVBoxLayout>
 #include <algorithm>
 
@@ -57,6 +58,11 @@ QString assumptionsText(const QStringList& assumptions) {
     return PlanDialog::tr("Checked again before applying: %1").arg(shown.join(u' '));
 }
 
+void scrollPlanTo(const PlanDialog* dialog, QWidget* widget) {
+    if (auto* area = dialog->findChild<QScrollArea*>())
+        area->ensureWidgetVisible(widget);
+}
+
 } // namespace
 
 PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
@@ -92,12 +98,6 @@ PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
         addText(plan.undo, theme::Ink::Secondary);
     if (!plan.assumptions.isEmpty())
         addText(assumptionsText(plan.assumptions), theme::Ink::Secondary, theme::Face::Small);
-    addCommand(tr("With the samsa command"), plan.samsaCommand);
-    if (plan.command != plan.samsaCommand)
-        addCommand(plan.samsaCommand.isEmpty()        ? tr("Command-line equivalent")
-                   : plan.command.startsWith(u"curl") ? tr("With curl")
-                                                      : tr("With Kafka's tools"),
-                   plan.command);
     if (!m_type.isEmpty()) {
         const QString prompt = tr("Type \u201c%1\u201d to confirm.").arg(m_type);
         addText(prompt, theme::Ink::Primary);
@@ -105,10 +105,18 @@ PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
         m_name->setAccessibleName(prompt);
         setMono(m_name);
         connect(m_name, &QLineEdit::textChanged, this, [this] { m_do->setEnabled(canApply()); });
+        connect(m_name, &QLineEdit::textEdited, this, [this] { scrollPlanTo(this, m_name); });
         body()->addWidget(m_name);
     }
     m_problem = addText({}, theme::Ink::Bad);
     m_problem->hide();
+    // The commands of a batch are long, and would push the name field out of sight.
+    addCommand(tr("With the samsa command"), plan.samsaCommand);
+    if (plan.command != plan.samsaCommand)
+        addCommand(plan.samsaCommand.isEmpty()        ? tr("Command-line equivalent")
+                   : plan.command.startsWith(u"curl") ? tr("With curl")
+                                                      : tr("With Kafka's tools"),
+                   plan.command);
     if (linesLast)
         body()->addLayout(planGrid(plan, this));
     body()->addStretch(1);

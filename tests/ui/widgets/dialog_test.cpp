@@ -41,6 +41,20 @@ private slots:
         QCOMPARE(approved.size(), 1);
     }
 
+    void longCommandsLeaveTheNameFieldInSight() {
+        QWidget window;
+        window.resize(900, 500);
+        window.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        PlanText plan;
+        plan.title = plan.doText = QStringLiteral("Delete 40 topics");
+        plan.typeToConfirm = QStringLiteral("dev");
+        plan.samsaCommand = QStringLiteral("samsa topic delete orders -c dev\n").repeated(40);
+        auto* dialog = new PlanDialog(plan, &window);
+        dialog->open();
+        QTRY_VERIFY(!dialog->findChild<QLineEdit*>()->visibleRegion().isEmpty());
+    }
+
     void aCommandBreaksBetweenItsOptions() {
         const QString command = QStringLiteral("kafka-configs.sh --bootstrap-server 127.0.0.1:19091,127.0.0.1:19092,127.0.0.1:19093 --alter --entity-type topics --entity-name customers "
                                                "--add-config min.cleanable.dirty.ratio=0.3,min.compaction.lag.ms=600000");
