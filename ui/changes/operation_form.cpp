@@ -89,7 +89,7 @@ private:
         auto* help = new widgets::PlainLabel(parameter.help, cell, theme::Face::Small, theme::Ink::Secondary);
         help->setWordWrap(true);
         column->addWidget(help);
-        addField(fieldLabel(parameter), cell);
+        addField(parameter.type == Parameter::Type::Flag ? QString() : fieldLabel(parameter), cell);
         m_fields.append(field);
     }
 
@@ -97,7 +97,7 @@ private:
         const bool isFile = parameter.type == Parameter::Type::File;
         const QStringList given = isFile ? QStringList() : m_initial.texts(parameter.name);
         if (parameter.type == Parameter::Type::Flag) {
-            auto* box = new QCheckBox(parent);
+            auto* box = new QCheckBox(fieldLabel(parameter), parent);
             box->setChecked(m_initial.flag(parameter.name));
             return {parameter, box,
                     [box] { return box->isChecked() ? QStringList{QStringLiteral("true")} : QStringList(); }};
