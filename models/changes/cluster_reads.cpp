@@ -17,13 +17,6 @@ using operations::Context;
 
 constexpr qsizetype kReadersMax = 20;
 
-int replicationOf(const client::TopicState& topic) {
-    qsizetype replicas = 0;
-    for (const auto& partition : topic.partitions)
-        replicas = std::max(replicas, partition.replicas.size());
-    return static_cast<int>(replicas);
-}
-
 /// Asks for the offsets of topics that are not listed. Kafka denies that for those that the login may not describe.
 Result<QSet<QString>> deniedTopics(wire::AdminClient& admin, const QStringList& names) {
     QList<client::OffsetQuery> queries;
@@ -205,8 +198,13 @@ operations::Assumption assumeMessageCount(const QString& topic, qint64 messages)
 }
 
 QString sized(const client::TopicState& topic) {
+    QList<int> counts;
+    for (const auto& partition : topic.partitions)
+        counts.append(static_cast<int>(partition.replicas.size()));
+    const auto [fewest, most] = std::ranges::minmax(counts.isEmpty() ? QList{0} : counts);
     return Text::tr("%1, %2").arg(partitionCount(topic.partitions.size()),
-                                  Text::tr("%n replica(s)", nullptr, replicationOf(topic)));
+                                  fewest == most ? Text::tr("%n replica(s)", nullptr, most)
+                                                 : Text::tr("%1 to %2 replicas").arg(fewest).arg(most));
 }
 
 QString partitionCount(qsizetype count) {

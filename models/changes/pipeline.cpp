@@ -151,7 +151,9 @@ Result<Plan> Pipeline::planUndo(const audit::AuditEntry& entry) const {
     if (change->type().needs.cluster())
         TRY(checkCluster(entry, m_setup.cluster.key));
     Plan undo = TRY(plan(change));
-    undo.title = Text::tr("Undo \u201c%1\u201d: %2").arg(m_setup.registry->titleOfKind(entry.kind), undo.title);
+    const QString undone = m_setup.registry->titleOfKind(entry.kind);
+    undo.title = undo.title.startsWith(undone) ? Text::tr("Undo: %1").arg(undo.title)
+                                               : Text::tr("Undo \u201c%1\u201d: %2").arg(undone, undo.title);
     if (const QString difference = changedSince(entry.leftBehind, undo); !difference.isEmpty())
         return fail(ErrorCode::ChangedMeanwhile, undo.title, difference);
     undo.undoes = entry.id;

@@ -92,8 +92,8 @@ GroupHealth groupHealth(const Group& group) {
     if (!group.lagCertainty.isUpperBound() || group.judgement.uncommitted)
         return GroupHealth::Unknown;
     switch (group.pace) {
-    case GroupPace::CatchingUp:
-        return GroupHealth::Recovering;
+    case GroupPace::CatchingUp: // Without members, the lag may have fallen only because somebody reset the offsets.
+        return group.state == u"Empty" ? GroupHealth::Unknown : GroupHealth::Recovering;
     case GroupPace::Steady:
         return group.lag >= kLagWorthAWord ? GroupHealth::Lagging : GroupHealth::Fine;
     case GroupPace::UpToDate:

@@ -27,6 +27,7 @@ void describeDeletedMessages(const QString& topic, const TopicContents& contents
                       Text::tr("the messages in %1 can be counted now").arg(topic)};
     } else if (messages.value > 0) {
         plan.losses.append(deletionSentence(messages.value));
+        plan.consequences.append(Text::tr("Messages that arrive before you confirm are deleted, too."));
     } else {
         plan.consequences.append(Text::tr("It contains no messages."));
     }

@@ -198,7 +198,7 @@ void ChartRow::refresh(qint64 nowMs) {
     const bool stale = topics && topics->health.kind == models::Certainty::Kind::Stale;
     if (stale)
         m_flow->setEmptyText(tr("Traffic is unknown while there is no connection."));
-    else if (topics && topics->leaderSilent > 0)
+    else if (topics && topics->leaderSilent + topics->offline > 0)
         m_flow->setEmptyText(tr("Traffic is unknown while partition leaders do not answer."));
     else if (empty && m_session->hasLimitedAccess())
         m_flow->setEmptyText(tr("No topics are visible to this login."));

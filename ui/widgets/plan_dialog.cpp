@@ -32,7 +32,8 @@ QGridLayout* planGrid(const PlanText& plan, QWidget* parent) {
     if (!isNew)
         add(PlanDialog::tr("Now"), 0, 1, theme::Face::SmallMedium, theme::Ink::Tertiary);
     add(isNew ? PlanDialog::tr("New") : PlanDialog::tr("After"), 0, 2, theme::Face::SmallMedium, theme::Ink::Tertiary);
-    const auto newInk = plan.destructive || !plan.losses.isEmpty() ? theme::Ink::Primary : theme::Ink::Good;
+    const bool harmless = !plan.destructive && plan.losses.isEmpty() && plan.warnings.isEmpty();
+    const auto newInk = harmless ? theme::Ink::Good : theme::Ink::Primary;
     int row = 1;
     for (const auto& line : plan.lines.mid(0, kLinesMax)) {
         add(line.what, row, 0, theme::Face::Mono, theme::Ink::Primary);
