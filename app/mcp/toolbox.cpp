@@ -221,7 +221,7 @@ Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bo
                     names.isEmpty() ? u"there is no saved connection and no local cluster"_s
                                     : u"name one of these: %1"_s.arg(names.join(u", ")));
     }
-    const auto cluster = TRY(m_workbench.open(call.address));
+    auto cluster = TRY(m_workbench.open(call.address));
     call.secrets = cluster->info().config.secrets.values();
     call.warnings = cluster->warnings();
     if (call.cancellation != nullptr)

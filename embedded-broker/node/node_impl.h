@@ -31,7 +31,7 @@ class Node::Impl {
 public:
     Impl(BrokerConfig config, NodeSeams seams)
         : m_config(std::move(config))
-        , m_seams(seams)
+        , m_seams(std::move(seams))
         , m_table(handlers::allHandlers(m_config.isBroker))
         , m_topicConfigs(m_config.nodeId, m_config.givenValues()) {}
 

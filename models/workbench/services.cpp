@@ -121,7 +121,7 @@ changes::ChangeService* Services::changes(const QString& key) {
 changes::ChangeService* Services::profileChanges() {
     if (m_profileChanges != nullptr)
         return m_profileChanges;
-    const auto backends = std::make_shared<operations::Backends>();
+    auto backends = std::make_shared<operations::Backends>();
     provideProfile(*backends, m_profile);
     const changes::Target target{.info = [] { return operations::ClusterInfo(); },
                                  .locked = [] { return std::optional<Error>(); },

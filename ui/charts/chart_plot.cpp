@@ -27,7 +27,8 @@ public:
         double step = scale.step;
         while (step < scale.top && std::round(scale.top / step) + 1 > labelsMax())
             step *= 2;
-        for (double value = 0; value <= scale.top * 1.001 && ticks.size() < 20; value += step) {
+        for (int i = 0; i * step <= scale.top * 1.001 && ticks.size() < 20; ++i) {
+            const double value = i * step;
             ticks.append(value);
             if (labels)
                 labels->append(axisLabel(value, scale, unit, locale));

@@ -46,7 +46,7 @@ QString FieldTools::shown(const QByteArray& bytes) {
         return QString::number(*number);
     const auto text = QByteArrayView(bytes).trimmed(); // of many megabytes perhaps: not copied
     const auto lines = std::count(text.begin(), text.end(), '\n') + 1;
-    const QString whole = serdes::preview(bytes, serdes::Format::Automatic, kShownMax);
+    QString whole = serdes::preview(bytes, serdes::Format::Automatic, kShownMax);
     if (lines == 1 || serdes::detect(bytes.left(4096)) == serdes::Format::Hex)
         return whole;
     return serdes::preview(text.first(text.indexOf('\n')).toByteArray(), serdes::Format::Automatic, kShownMax) +

@@ -39,7 +39,7 @@ class WindowChanges : public QObject {
 public:
     WindowChanges(LocalClusterService& service, const ClusterHome& home)
         : audit(models::store::Database::open(home.path() + u"/samsa.db"_s).value()) {
-        const auto backends = std::make_shared<models::operations::Backends>();
+        auto backends = std::make_shared<models::operations::Backends>();
         backends->provide<LocalControl>([control = controlThrough(&service)] { return control; });
         m_changes.emplace(
             models::changes::Target{
