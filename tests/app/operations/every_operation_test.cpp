@@ -299,7 +299,9 @@ private slots:
         if (QTest::currentTestFailed())
             return;
 
-        const QStringList words = id.split(u' ') + operation.examples.first();
+        // At the rate of its example, the throttled move would end before the undo.
+        const QStringList words =
+            id.split(u' ') + (id == u"partition throttle" ? QStringList{u"2kB/s"_s} : operation.examples.first());
         QStringList consent{u"--yes"_s};
         if (onCluster) {
             must(u"connection add prod --production --servers "_s + m_servers);
