@@ -206,7 +206,8 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         EXPECT(u"the form is open, and nobody reads any more"_s, sight.over() == u"Reset offsets"_s && sight.find(u"button"_s, u"^Show the plan$"_s)[u"enabled"_s].toBool(true), 60'000);
         m_desktop->key(u"Return"_s);
         approve(u"Reset offsets of billing"_s);
-        EXPECT(u"the group begins anew"_s, sight.says(u"^Reset offsets of billing"_s) && lag(sight) != before, 30'000);
+        EXPECT(u"the group begins anew"_s, sight.says(u"^Reset the offsets of billing"_s) && lag(sight) != before,
+               30'000);
         m_desktop->key(u"ctrl+z"_s);
         approve(u"Reset offsets of billing"_s);
         EXPECT(u"it is where it was"_s, lag(sight) == before, 30'000);
