@@ -35,7 +35,7 @@ using models::session::ClusterSession;
 namespace format = models::format;
 
 namespace {
-constexpr int kRowsAtLeast = 2 * theme::kFieldHeight - 8, kStateAtLeast = 204;
+constexpr int kRowsAtLeast = 2 * theme::kFieldHeight - 8, kStateAtLeast = 170;
 constexpr int kRoomForLines = 640;
 
 constexpr qint64 kAutoMeasureBytesMax = 256LL << 20; ///< larger topics are read only when somebody wants it
