@@ -57,8 +57,7 @@ function(samsa_test NAME)
     target_precompile_headers(${NAME} REUSE_FROM test_pch)
   endif()
   add_test(NAME ${NAME} COMMAND ${NAME} ${ARG_ARGS})
-  set_tests_properties(${NAME} PROPERTIES LABELS "${ARG_LABEL}"
-    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;QTEST_FUNCTION_TIMEOUT=900000") # ctest has the time limits
+  set_tests_properties(${NAME} PROPERTIES LABELS "${ARG_LABEL}" ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")
   if(ARG_TIMEOUT)
     set_tests_properties(${NAME} PROPERTIES TIMEOUT ${ARG_TIMEOUT})
   endif()
