@@ -9,6 +9,7 @@
 #include <QMetaType>
 #include <QString>
 #include <QStringList>
+#include <memory>
 #include <optional>
 
 namespace models::client {
@@ -174,6 +175,12 @@ struct Header {
 enum class TimestampType { None, CreateTime, LogAppendTime };
 
 /// One message as it was stored. The bytes are implicitly shared.
+/// What masking did to a message (models/masking).
+struct MaskNote {
+    QStringList fields = {}; ///< The paths of the rules that applied, such as "value.items[*].note".
+    QString withheld = {};   ///< Why it could not be masked. Its key, value and headers are then left out.
+};
+
 struct Record {
     int partition = 0;
     qint64 offset = 0;
@@ -183,7 +190,8 @@ struct Record {
     std::optional<QByteArray> value; ///< none = null: a tombstone in a compacted topic
     QList<Header> headers;
     int leaderEpoch = -1;
-    qint64 producerId = kUnknown; ///< of an idempotent or transactional producer
+    qint64 producerId = kUnknown;              ///< of an idempotent or transactional producer
+    std::shared_ptr<const MaskNote> mask = {}; ///< Null if the message is as it is stored.
 
     [[nodiscard]] qint64 sizeBytes() const {
         qint64 total = (key ? key->size() : 0) + (value ? value->size() : 0);

@@ -131,6 +131,27 @@ const QList<Migration>& migrations() {
             -- Until this time, the move that the throttle belongs to may not have started yet.
             ALTER TABLE throttle ADD COLUMN held_until_ms INTEGER NOT NULL DEFAULT 0;
         )sql"},
+        {11, R"sql(
+            CREATE TABLE mask_rule (
+                cluster_key TEXT NOT NULL, topic TEXT NOT NULL, field TEXT NOT NULL, method TEXT NOT NULL,
+                PRIMARY KEY (cluster_key, topic, field)
+            ) STRICT;
+            -- The secret of a cluster's pseudonyms, in hexadecimal.
+            CREATE TABLE mask_key (cluster_key TEXT PRIMARY KEY, secret TEXT NOT NULL) STRICT;
+            -- `kind` is "compose" or "copy", and `form` is that page's JSON.
+            CREATE TABLE template (
+                id INTEGER PRIMARY KEY, cluster_key TEXT NOT NULL, kind TEXT NOT NULL, name TEXT NOT NULL,
+                topic TEXT NOT NULL, form TEXT NOT NULL, updated_ms INTEGER NOT NULL, UNIQUE (cluster_key, kind, name)
+            ) STRICT;
+            CREATE TABLE send_history (
+                id INTEGER PRIMARY KEY, cluster_key TEXT NOT NULL, name TEXT NOT NULL, topic TEXT NOT NULL,
+                form TEXT NOT NULL, at_ms INTEGER NOT NULL, wanted INTEGER NOT NULL, sent INTEGER NOT NULL,
+                problem TEXT NOT NULL
+            ) STRICT;
+            CREATE INDEX send_history_by_cluster ON send_history(cluster_key, id);
+            -- JSON with what a resumed copy needs: its condition, masking rules, schema handling and partitioner.
+            ALTER TABLE replay ADD COLUMN options TEXT NOT NULL DEFAULT '';
+        )sql"},
     };
     return all;
 }

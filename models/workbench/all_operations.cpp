@@ -13,6 +13,12 @@ void registerOperations(operations::Registry& registry);
 namespace models::replay {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::compose {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::masking {
+void registerOperations(operations::Registry& registry);
+}
 namespace models::search {
 void registerOperations(operations::Registry& registry);
 }
@@ -45,6 +51,8 @@ const operations::Registry& allOperations() {
         operations::Registry made;
         topics::registerOperations(made);
         replay::registerOperations(made);
+        compose::registerOperations(made);
+        masking::registerOperations(made);
         search::registerOperations(made);
         compaction::registerOperations(made);
         groups::registerOperations(made);

@@ -10,6 +10,7 @@
 #include "models/groups/alert_service.h"
 #include "models/localcluster/demo_load.h"
 #include "models/localcluster/local_cluster_service.h"
+#include "models/masking/cluster_masks.h"
 #include "models/messages/comparison.h"
 #include "models/metrics/history.h"
 #include "models/replay/selection.h"
@@ -39,6 +40,7 @@ public:
     /// The one way to change that cluster.
     models::changes::ChangeService* changes(const QString& key);
     models::groups::AlertService* alerts(const QString& key);
+    models::masking::ClusterMasks* masks(const QString& key);
     /// Where the cluster's alerts are posted.
     models::alerts::SavedWebhook* webhook(const QString& key);
 

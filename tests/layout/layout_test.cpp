@@ -67,7 +67,8 @@ int brokerStep(const QString& name) {
 const QMap<QString, QString> kFolderOrder{
     {u"models"_s, u"base < network < http < tokens < client < operations < store < metrics < wire < session < serdes < "
                   "audit < changes < registry < secrets < alerts < localcluster < topics < compaction < maintenance < "
-                  "access < groups < connections < messages < search < deadletters < replay < workbench"_s},
+                  "access < groups < connections < masking < messages < search < deadletters < replay < compose < "
+                  "workbench"_s},
     {u"app"_s, u"common < cli < demo|registry|search|replay|watch|mcp|install < commands < desktop"_s}};
 
 /// For two folders under the same top-level folder. Files directly in app/ are programs, and may include all of it.
@@ -125,7 +126,8 @@ QString refusal(const QString& from, const QString& to) {
         if (toTop == u"embedded-broker" || toTop == u"app")
             return u"ui/ sees neither the broker nor app/"_qs;
         if (toTop == u"ui") {
-            static const QStringList shared{u"ui/theme"_qs, u"ui/widgets"_qs, u"ui/charts"_qs, u"ui/shell"_qs, u"ui/changes"_qs};
+            static const QStringList shared{u"ui/theme"_qs,   u"ui/widgets"_qs, u"ui/charts"_qs, u"ui/shell"_qs,
+                                            u"ui/changes"_qs, u"ui/query"_s,    u"ui/masking"_s};
             return shared.contains(to) ? QString() : u"features do not include sibling features"_qs;
         }
         return {};

@@ -47,17 +47,38 @@ struct Notice {
     QString cluster = {};    ///< key: the notice goes when a page of another one is shown; empty = it stays
 };
 
-/// What a page may ask of the window. Lives as long as the window.
+struct TaskProgress {
+    double share = -1; ///< From 0 to 1, or -1 if it is unknown.
+    QString text = {}; ///< "2,800 of 10,000"
+    bool finished = false;
+    Notice outcome = {}; ///< The window posts it once when the task has finished, unless its text is empty.
+};
+
+/// Long work that the status bar shows. It outlives its tab, so its functions must not refer to a page.
+struct RunningTask {
+    QString cluster;
+    QString title;                          ///< "Replaying to shop.orders"
+    std::function<TaskProgress()> progress; ///< It is called on the interface thread a few times a second.
+    std::function<void()> stop = {};
+};
+
+/// What a page may ask of its tab and of the window. It outlives the tab's pages.
 class PageContext {
 public:
     virtual ~PageContext() = default;
     virtual void go(const Location& place) = 0;
+    virtual void goInNewTab(const Location& place) = 0;
     virtual ActionRegistry& actions() = 0;
     virtual void notify(const Notice& notice) = 0;
     virtual void copy(const QString& text, const QString& what) = 0; ///< to the clipboard, and says so: "Copied the address"
     /// View state kept per cluster and page, saved 500 ms after the last change. Keys are the page's own.
     virtual QVariant state(const Location& place, const QString& key) const = 0;
     virtual void setState(const Location& place, const QString& key, const QVariant& value) = 0;
+    /// State that only this tab has, such as a draft or columns. It returns after a restart and ends with the tab.
+    /// Values must survive JSON, and a null one removes the key. Keys begin with the page's kind.
+    virtual QVariant tabState(const QString& key) const = 0;
+    virtual void setTabState(const QString& key, const QVariant& value) = 0;
+    virtual void addTask(RunningTask task) = 0;
     /// 4 Hz while the window is visible: charts of one page move together. Null in tests that need none.
     virtual QObject* tickSource() = 0;
     /// Calls `f` at 4 Hz while `receiver` lives and is visible.
@@ -82,6 +103,11 @@ public:
     [[nodiscard]] virtual Pill banner() const { return {}; }
     /// Where the keyboard goes when the page is shown; null = its first widget.
     [[nodiscard]] virtual QWidget* firstFocus() { return nullptr; }
+    /// The text on the tab. If it is empty, the tab shows the header's title.
+    [[nodiscard]] virtual QString tabTitle() const { return {}; }
+    /// A word such as "draft" or "searching" while leaving would lose work. The tab shows it, and other places then
+    /// open in a new tab. Emit headerChanged() when it changes.
+    [[nodiscard]] virtual QString workInProgress() const { return {}; }
 
 signals:
     void headerChanged();   ///< header(), status() or banner() say something else

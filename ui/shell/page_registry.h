@@ -12,9 +12,19 @@ struct PageCommand {
     bool needsSelection = false;
 };
 
+enum class Section { Top, Data, Pipelines, Cluster, Lab };
+
+/// Pages of one family are sub-tabs under one title, in the order of `position`. They share the Location's name.
+struct SubTab {
+    QString family = {}; ///< "topic", "send", "groups", "brokers", "access" or "activity"
+    QString title = {};
+    int position = 0;
+    std::function<QString(const QString& cluster, const QString& name)> count = {};
+};
+
 struct PageSpec {
-    /// `cluster` is the key of a Location. It returns null if there is no such cluster. The window makes one page for
-    /// each kind and cluster when that is first shown, and keeps it.
+    /// `cluster` is the key of a Location. It returns null if there is no such cluster. Each tab makes one page of
+    /// a kind when that is first shown, and keeps it.
     using Factory = std::function<Page*(PageContext& context, const QString& cluster, QWidget* parent)>;
 
     QString kind;
@@ -24,6 +34,15 @@ struct PageSpec {
     bool requiresName = false; ///< The page has no list, so it always shows one named thing.
     std::function<QString(const QString& cluster)> count = {}; ///< What the sidebar shows after the title.
     QList<PageCommand> commands = {};
+    Section section = Section::Top;
+    QString icon = {}; ///< A name in resources/icons, for the sidebar and the tab.
+    SubTab subTab = {};
+    /// Whether the sidebar lists the page for this cluster. The palette offers it in any case.
+    std::function<bool(const QString& cluster)> isListed = {};
+    /// Returns where a place of this kind is shown. It keeps released links working when their content has moved.
+    std::function<Location(const Location& place)> redirect = {};
+    /// False for a page that works while its cluster is stopped or unreachable, and says so itself.
+    bool needsConnection = true;
 };
 
 inline const QString kAboutTopic = QStringLiteral("topic");

@@ -1,0 +1,54 @@
+#pragma once
+// The rules that say which fields of a cluster's messages are masked, and how. Values; any thread.
+
+#include "models/base/error.h"
+
+#include <QJsonArray>
+#include <QList>
+
+namespace models::store {
+class Database;
+}
+
+namespace models::masking {
+
+enum class Method {
+    Remove,    ///< The field is left out, or is null or empty where the schema requires it.
+    Hide,      ///< The field gets a constant of its type.
+    LastFour,  ///< All but the last four characters are replaced.
+    Pseudonym, ///< Equal values get the same substitute, which is valid for the field.
+};
+/// "remove", "hide", "last4" or "pseudonym", as in commands and in storage.
+QString toId(Method method);
+/// The translated name, such as "Keep last 4".
+QString toTitle(Method method);
+
+struct Rule {
+    QString topic; ///< A name, in which * matches any text.
+    QString field; ///< A path as in conditions: value.customer.email, value.items[*].note, key, headers.trace-id.
+    Method method = Method::Pseudonym;
+    bool operator==(const Rule&) const = default;
+};
+/// Reads "value.email" or "value.iban=last4".
+Result<Rule> parseRule(const QString& topic, const QString& text);
+/// The text that parseRule reads.
+QString toText(const Rule& rule);
+QJsonArray toJson(const QList<Rule>& rules);
+Result<QList<Rule>> rulesFromJson(const QJsonArray& json);
+
+struct Masks {
+    QList<Rule> rules = {};
+    QByteArray key = {};  ///< The secret of the pseudonyms. It is never shown, logged or exported.
+    QString problem = {}; ///< Why the rules are unknown. While it is set, every message is withheld.
+    /// If several rules name one field, the last one counts.
+    [[nodiscard]] QList<Rule> rulesFor(const QString& topic) const;
+    /// Whether the topic's messages must go through a Masker.
+    [[nodiscard]] bool appliesTo(const QString& topic) const;
+    bool operator==(const Masks&) const = default;
+};
+
+/// Reads a cluster's rules, with its key, which is created by the first call. It blocks. Operations use
+/// `context.backend<Masks>()` instead, which also covers saved connections that lead to the same cluster.
+Masks loadMasks(store::Database& database, const QString& clusterKey);
+
+} // namespace models::masking
