@@ -90,7 +90,8 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
 
     const QString unlock = parsed.builtIn.text(u"unlock"_s);
     if (parsed.builtIn.flag(u"plan"_s)) {
-        if (const auto& locked = pipeline.setup().locked; locked && unlock.isEmpty())
+        if (const auto& locked = pipeline.setup().locked;
+            locked && unlock.isEmpty() && !plan.change->type().needs.onlySavedSettings())
             common::printToStderr(locked->why);
         return json ? printOutput(jsonText(document)) : kOk;
     }

@@ -15,7 +15,8 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
                               const Parsed& parsed) {
     const Arguments arguments = TRY(check(operation, TRY(withInputs(syntax, parsed))));
     models::workbench::Workbench workbench(common::commandLineOptions());
-    const auto address = parsed.address();
+    auto address = parsed.address();
+    address.onlyIdentity = !operation.needs.cluster() || operation.needs.onlySavedSettings();
     const auto cluster = TRY(common::openCluster(workbench, address, !operation.needs.cluster()));
     if (operation.change) {
         const auto pipeline = TRY(cluster->pipeline());
@@ -24,7 +25,7 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         return confirmAndApply(*cluster, pipeline, TRY(pipeline.plan(change)), parsed);
     }
     // The profile knows a cluster by its saved connection, which only lock() finds for an address.
-    if (!operation.needs.cluster() && address.name.isEmpty() && !address.isEmpty())
+    if (address.onlyIdentity && address.name.isEmpty() && !address.isEmpty())
         (void)cluster->lock();
     auto context = cluster->context();
     const auto answer = TRY(operation.query(arguments, context));

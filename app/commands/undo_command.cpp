@@ -27,7 +27,8 @@ models::Result<ClusterAddress> clusterOfEntry(models::workbench::Workbench& work
     // A key is "local:NAME", a connection's ID, or the brokers of a cluster that has no name.
     const QString& key = entry.clusterKey;
     const bool isName = key.startsWith(u"local:") || key != entry.clusterName;
-    return isName ? ClusterAddress{.name = key} : ClusterAddress{.servers = key};
+    return isName ? ClusterAddress{.name = key, .onlyIdentity = undo->type().needs.onlySavedSettings()}
+                  : ClusterAddress{.servers = key};
 }
 
 models::Result<int> undoEntry(const Parsed& parsed) {

@@ -4,7 +4,7 @@ namespace app::common {
 
 models::Result<void> refuseIfLocked(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
                                     const models::operations::Plan& plan, const QString& unlock) {
-    if (!pipeline.setup().locked)
+    if (!pipeline.setup().locked || plan.change->type().needs.onlySavedSettings())
         return {};
     if (const auto lock = cluster.lock(); lock && *lock && (*lock)->connection == unlock)
         return {};

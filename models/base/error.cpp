@@ -22,6 +22,8 @@ QString toString(ErrorCode code) {
     case ErrorCode::Storage: return QStringLiteral("Storage");
     case ErrorCode::Corrupt: return QStringLiteral("Corrupt");
     case ErrorCode::Internal: return QStringLiteral("Internal");
+    case ErrorCode::NothingToDo:
+        return QStringLiteral("NothingToDo");
     }
     return QStringLiteral("Internal");
 }

@@ -11,24 +11,25 @@
 namespace models {
 
 enum class ErrorCode {
-    Unreachable,     ///< no broker answered: refused, unknown host, black hole
-    TimedOut,        ///< somebody is there, the answer did not come in time
+    Unreachable, ///< no broker answered: refused, unknown host, black hole
+    TimedOut,    ///< somebody is there, the answer did not come in time
     AuthenticationFailed,
-    NotAuthorized,   ///< logged in, but an ACL forbids it
-    TlsFailed,       ///< certificate, host name, protocol
+    NotAuthorized, ///< logged in, but an ACL forbids it
+    TlsFailed,     ///< certificate, host name, protocol
     NotFound,
     AlreadyExists,
-    Invalid,         ///< a name, a number or a setting that cannot be
-    Refused,         ///< the cluster's policy or state does not allow it
-    ReadOnly,        ///< the connection is read-only: refused here, nothing was sent
-    ChangedMeanwhile,///< what the plan expected no longer stands
-    Unsupported,     ///< the service does not have this request or feature
+    Invalid,          ///< a name, a number or a setting that cannot be
+    Refused,          ///< the cluster's policy or state does not allow it
+    ReadOnly,         ///< the connection is read-only: refused here, nothing was sent
+    ChangedMeanwhile, ///< what the plan expected no longer stands
+    Unsupported,      ///< the service does not have this request or feature
     Cancelled,
     Busy,
-    Locked,          ///< what is needed is in a vault or keychain that has to be unlocked first
-    Storage,         ///< our own database or files
-    Corrupt,         ///< bytes that are not what their format says
+    Locked,  ///< what is needed is in a vault or keychain that has to be unlocked first
+    Storage, ///< our own database or files
+    Corrupt, ///< bytes that are not what their format says
     Internal,
+    NothingToDo, ///< The cluster is already as the change would leave it.
 };
 
 /// What failed and why. Plain value, any thread.

@@ -137,6 +137,7 @@ ChangeType Batch::combinedType() const {
         all.needs.kafka |= one.needs.kafka;
         all.needs.registry |= one.needs.registry;
         all.needs.localCluster |= one.needs.localCluster;
+        all.needs.savedSettings |= one.needs.savedSettings;
         all.exclusive |= one.exclusive;
     }
     return all;

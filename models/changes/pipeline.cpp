@@ -166,7 +166,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
         return fail(ErrorCode::Invalid, plan.title, Text::tr("there is nothing to change"));
     if (m_setup.audit != nullptr) // What `samsa cluster` did earlier must come first in the log.
         (void)takeCommandNotes(*m_setup.audit);
-    if (m_setup.locked)
+    if (m_setup.locked && !plan.change->type().needs.onlySavedSettings())
         return refuse(m_setup, plan, *m_setup.locked);
     if (m_setup.audit == nullptr)
         return fail(ErrorCode::Storage, plan.title, Text::tr("there is no audit log to write to"));

@@ -61,6 +61,10 @@ Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
 
 Result<ResolvedCluster> resolveLocal(const QString& name, const ClusterAddress& address) {
     const auto cluster = TRY(localcluster::findCluster(name));
+    if (!cluster.up && address.onlyIdentity)
+        return ResolvedCluster{
+            .info = {.key = localKey(name), .name = name, .local = true, .commandOptions = {u"-c"_s, address.name}},
+            .localClusterId = cluster.clusterId};
     if (!cluster.up)
         return fail(ErrorCode::Unreachable, name,
                     Text::tr("this local cluster is stopped; start it with samsa cluster up %1").arg(name));
@@ -86,7 +90,7 @@ Result<ResolvedCluster> resolveConnection(const SavedConnections& saved, const C
         return fail(ErrorCode::Invalid, u"-F"_s,
                     Text::tr("a saved connection has its own settings; use either -c or -F"));
     const auto fetch = [&] { return user.secretClient()->fetch(profile.place, profile.id); };
-    auto config = TRY(connections::resolveConfig(profile, fetch));
+    auto config = address.onlyIdentity ? profile.config : TRY(connections::resolveConfig(profile, fetch));
     applyProperties(config, address);
     if (config.servers() != profile.config.servers() ||
         config.properties.value(client::kRouteSetting) != profile.config.properties.value(client::kRouteSetting))

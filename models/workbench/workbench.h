@@ -15,6 +15,7 @@ struct ClusterAddress {
     QString settingsFile = {}; ///< -F. With the name of a local cluster, it replaces that cluster's login.
     QString registryUrl = {};  ///< --registry; it replaces the one in the settings.
     QList<std::pair<QString, QString>> properties = {}; ///< Client settings that replace all others.
+    bool onlyIdentity = false; ///< Nothing connects, so a local cluster may be stopped and no secret is fetched.
     [[nodiscard]] bool isEmpty() const { return name.isEmpty() && servers.isEmpty() && settingsFile.isEmpty(); }
 };
 

@@ -41,8 +41,9 @@ widgets::PlanDialog* openPlan(const models::operations::Plan& plan, models::chan
         };
     auto* dialog = new widgets::PlanDialog(text, near);
 
-    const auto followLock = [dialog, service = QPointer(service)] {
-        const bool locked = service && service->locked();
+    const bool obeysLock = !plan.change || !plan.change->type().needs.onlySavedSettings();
+    const auto followLock = [dialog, service = QPointer(service), obeysLock] {
+        const bool locked = obeysLock && service && service->locked();
         dialog->setLocked(locked ? widgets::PlanDialog::tr("This is a preview: %1 is read-only until you unlock it.")
                                        .arg(service->clusterName())
                                  : QString());

@@ -136,6 +136,9 @@ ErrorText errorText(const models::Error& error) {
         text.title = QCoreApplication::translate("ErrorText", "Corrupt data");
         text.nextStep = QCoreApplication::translate("ErrorText", "Check the raw bytes.");
         break;
+    case ErrorCode::NothingToDo:
+        text.title = QCoreApplication::translate("ErrorText", "Nothing to change");
+        break;
     case ErrorCode::Internal:
         text.title = QCoreApplication::translate("ErrorText", "Internal error");
         text.nextStep =

@@ -313,7 +313,7 @@ private slots:
         const auto unconfirmed = run(words + consent.sliced(1), onCluster);
         VERIFY_EXIT(unconfirmed, 3);
         QCOMPARE(newestEntry(), before);
-        if (onCluster) {
+        if (onCluster && !operation.needs.onlySavedSettings()) {
             const auto locked = run(words + consent.first(1));
             VERIFY_EXIT(locked, 3);
             QCOMPARE(locked.json().value(u"error")[u"code"].toString(), u"ReadOnly"_s);
