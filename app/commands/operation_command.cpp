@@ -7,9 +7,19 @@
 #include "app/commands/table_text.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
+#include "app/common/text.h"
+#include "models/serdes/decode.h"
 
 namespace app::commands {
 namespace {
+
+/// A script that asks for what is already the case has succeeded.
+int printNothingToDo(const models::Error& reason, bool json) {
+    QJsonObject document = unappliedJson();
+    document.insert(QStringLiteral("nothingToDo"), reason.why);
+    return printOutput(json ? jsonText(document)
+                            : models::serdes::safeText(Text::tr("Nothing to change: %1.").arg(reason.why)) + u'\n');
+}
 
 models::Result<int> runParsed(const models::operations::Operation& operation, const Syntax& syntax,
                               const Parsed& parsed) {
@@ -22,7 +32,10 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         const auto pipeline = TRY(cluster->pipeline());
         auto context = cluster->context();
         const auto change = TRY(operation.change(arguments, context));
-        return confirmAndApply(*cluster, pipeline, TRY(pipeline.plan(change)), parsed);
+        const auto plan = pipeline.plan(change);
+        if (!plan && plan.error().code == models::ErrorCode::NothingToDo)
+            return printNothingToDo(plan.error(), parsed.json());
+        return confirmAndApply(*cluster, pipeline, TRY(plan), parsed);
     }
     // The profile knows a cluster by its saved connection, which only lock() finds for an address.
     if (address.onlyIdentity && address.name.isEmpty() && !address.isEmpty())

@@ -62,7 +62,7 @@ QString listText(const models::PlainTable& table) {
 QString certaintyText(const Section& section) {
     const auto& certainty = section.certainty;
     if (certainty.kind == models::Certainty::Kind::AtLeast && !certainty.reason.isEmpty())
-        return Text::tr("This may be incomplete because %1.").arg(certainty.reason);
+        return Text::tr("This may be incomplete: %1.").arg(certainty.reason);
     return explanation(certainty);
 }
 

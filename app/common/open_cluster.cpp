@@ -52,6 +52,7 @@ int exitCodeOf(const models::Error& error) {
     case models::ErrorCode::Refused:
     case models::ErrorCode::ReadOnly:
     case models::ErrorCode::ChangedMeanwhile:
+    case models::ErrorCode::NothingToDo:
         return kRefused;
     default:
         return kFailure;

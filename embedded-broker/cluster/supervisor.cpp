@@ -180,6 +180,7 @@ void Supervisor::checkDeadlines() {
             continue;
         log::warning("supervisor", "node {} did not {} in time; killing it", one->plan.id,
                      one->state == NodeState::Stopping ? "stop" : "start");
+        one->overdue = true;
         ::kill(-one->pid, SIGKILL);
     }
 }

@@ -35,6 +35,7 @@ private:
         bool startAgain = false; ///< a restart: start when dead
         WallMs sinceMs = 0;
         std::string lastExit;
+        bool overdue = false; ///< The supervisor has killed it for missing its deadline.
         std::string lastNotice;
         std::string lastTail;    ///< of the log, at an unexpected death
         std::int64_t logFrom = 0; ///< size of the log when this start began

@@ -255,6 +255,9 @@ void Supervisor::died(Node& one, int status) {
     one.deadline = {};
     one.served = false;
     one.lastExit = describeExit(status);
+    if (std::exchange(one.overdue, false))
+        one.lastExit =
+            fmt::format("did not {} in time and was killed", one.state == NodeState::Stopping ? "stop" : "start");
 
     if (one.formatting && one.state == NodeState::Starting && WIFEXITED(status) && WEXITSTATUS(status) == 0) {
         one.formatting = false;

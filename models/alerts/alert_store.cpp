@@ -4,9 +4,6 @@
 
 namespace models::alerts {
 
-using namespace Qt::StringLiterals;
-using secrets::SecretStorage;
-
 namespace {
 
 /// Unlike QFuture::then, never calls `take` before it returns.
@@ -18,60 +15,6 @@ void whenStored(QObject* context, const QFuture<T>& future, Take take) {
         take(watcher->result());
     });
     watcher->setFuture(future);
-}
-
-Result<StoredAlerts> readAlerts(store::Connection& connection, const QString& key) {
-    StoredAlerts stored;
-    const auto rules = TRY(connection.query("SELECT kind, group_id, unit, threshold, for_ms, firing_since_ms, "
-                                            "silenced_until_ms, notified, pattern FROM alert_rule WHERE cluster_key=? "
-                                            "ORDER BY kind, pattern, group_id",
-                                            {key}));
-    for (const auto& row : rules) {
-        const auto kind = kindNamed(row[0].toString());
-        if (!kind)
-            continue;
-        const auto measure = row[2].toString() == u"seconds" ? Rule::Measure::Seconds : Rule::Measure::Messages;
-        Alert alert({row[1].toString(), measure, row[3].toLongLong(), row[4].toLongLong(), *kind, row[8].toString()});
-        if (row[5].isValid())
-            alert.resumeFiring(row[5].toLongLong());
-        const WatchedRule watched{alert, row[6].toLongLong(), static_cast<Status>(row[7].toInt())};
-        const auto& rule = alert.rule();
-        if (rule.pattern.isEmpty() || rule.isPattern()) {
-            stored.rules.append(watched);
-        } else if (!stored.rules.isEmpty()) { // a pattern comes right before its groups
-            auto& parent = stored.rules.last();
-            if (parent.alert.rule().kind == rule.kind && parent.alert.rule().pattern == rule.pattern)
-                parent.matches.insert(rule.group, watched);
-        }
-    }
-    for (auto& watched : stored.rules) // the pattern may have been edited after its groups were saved
-        watched.setRule(Rule(watched.alert.rule()));
-    const auto events =
-        TRY(connection.query("SELECT id, time_ms, kind, group_id, status, detail, delivery, error, pattern "
-                             "FROM alert_event WHERE cluster_key=? ORDER BY position DESC",
-                             {key}));
-    for (const auto& row : events)
-        if (const auto kind = kindNamed(row[2].toString()))
-            stored.events.append({row[0].toString(),
-                                  row[1].toLongLong(),
-                                  {},
-                                  {.group = row[3].toString(), .kind = *kind, .pattern = row[8].toString()},
-                                  static_cast<Status>(row[4].toInt()),
-                                  std::nullopt,
-                                  row[5].toString(),
-                                  static_cast<Delivery>(row[6].toInt()),
-                                  row[7].toString()});
-    const auto webhooks =
-        TRY(connection.query("SELECT format, storage, heartbeat_ms FROM alert_webhook WHERE cluster_key=?", {key}));
-    for (const auto& row : webhooks) {
-        const QString storage = row[1].toString();
-        stored.webhook = {static_cast<PayloadFormat>(row[0].toInt()),
-                          storage == u"keychain" ? SecretStorage::Keychain
-                          : storage == u"vault"  ? SecretStorage::Vault
-                                                 : SecretStorage::Session,
-                          row[2].toLongLong()};
-    }
-    return stored;
 }
 
 } // namespace
@@ -93,14 +36,35 @@ void AlertStore::load() {
     });
 }
 
-void AlertStore::execute(const char* sql, QList<QVariant> values) {
+void AlertStore::reload() {
     if (!m_database)
         return;
-    values.prepend(m_clusterKey);
-    const auto write = [sql, values](store::Connection& connection) { return connection.execute(sql, values); };
-    whenStored(this, m_database->run<void>(write), [this](const Result<void>& done) {
+    const auto read = [key = m_clusterKey](store::Connection& connection) { return readAlerts(connection, key); };
+    whenStored(this, m_database->run<StoredAlerts>(read),
+               [this, writes = m_writes](const Result<StoredAlerts>& stored) {
+                   if (!stored)
+                       emit failed(stored.error());
+                   else if (writes != m_writes) // What was read lacks the newest write.
+                       reload();
+                   else
+                       emit reloaded(*stored);
+               });
+}
+
+void AlertStore::write(const Write& work) {
+    if (!m_database)
+        return;
+    ++m_writes;
+    const auto run = [work, key = m_clusterKey](store::Connection& connection) { return work(connection, key); };
+    whenStored(this, m_database->run<void>(run), [this](const Result<void>& done) {
         if (!done)
             emit failed(done.error());
+    });
+}
+
+void AlertStore::execute(const char* sql, const QList<QVariant>& values) {
+    write([sql, values](store::Connection& connection, const QString& key) {
+        return connection.execute(sql, QList<QVariant>{key} + values);
     });
 }
 
@@ -110,16 +74,12 @@ void AlertStore::saveRule(const WatchedRule& watched) {
         removeRule(rule);
         return;
     }
-    execute("INSERT OR REPLACE INTO alert_rule(cluster_key, kind, group_id, unit, threshold, for_ms, firing_since_ms, "
-            "silenced_until_ms, notified, pattern) VALUES(?,?,?,?,?,?,?,?,?,?)",
-            {nameOf(rule.kind), rule.group, unitOf(rule), rule.threshold, rule.forMs,
-             watched.alert.isFiring() ? QVariant(watched.alert.sinceMs()) : QVariant(), watched.silencedUntilMs,
-             static_cast<int>(watched.notified), rule.pattern});
+    const WatchedRule row{watched.alert, watched.silencedUntilMs, watched.notified};
+    write([row](store::Connection& connection, const QString& key) { return writeRule(connection, key, row); });
 }
 
 void AlertStore::removeRule(const Rule& rule) {
-    execute("DELETE FROM alert_rule WHERE cluster_key=? AND kind=? AND pattern=? AND (? OR group_id=?)",
-            {nameOf(rule.kind), rule.pattern, rule.isPattern() ? 1 : 0, rule.group});
+    write([rule](store::Connection& connection, const QString& key) { return deleteRule(connection, key, rule); });
 }
 
 void AlertStore::addEvent(const Event& event) {
@@ -142,15 +102,7 @@ void AlertStore::clearEvents() {
 }
 
 void AlertStore::saveWebhook(const std::optional<WebhookEntry>& entry) {
-    if (!entry) {
-        execute("DELETE FROM alert_webhook WHERE cluster_key=?");
-        return;
-    }
-    const QString storage = entry->storage == SecretStorage::Keychain ? u"keychain"_s
-                            : entry->storage == SecretStorage::Vault  ? u"vault"_s
-                                                                      : u"session"_s;
-    execute("INSERT OR REPLACE INTO alert_webhook(cluster_key, format, storage, heartbeat_ms) VALUES(?,?,?,?)",
-            {static_cast<int>(entry->format), storage, entry->heartbeatMs});
+    write([entry](store::Connection& connection, const QString& key) { return writeWebhook(connection, key, entry); });
 }
 
 } // namespace models::alerts

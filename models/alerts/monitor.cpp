@@ -34,6 +34,7 @@ Monitor::Monitor(session::ClusterSession* session, std::shared_ptr<store::Databa
     connect(&m_sender, &WebhookSender::attempted, &m_history, &History::setDelivery);
     connect(&m_store, &AlertStore::failed, this, &Monitor::failed);
     connect(&m_store, &AlertStore::loaded, this, &Monitor::restore);
+    connect(&m_store, &AlertStore::reloaded, this, &Monitor::followStore);
     m_store.load();
 }
 
@@ -44,6 +45,26 @@ void Monitor::restore(const StoredAlerts& stored) {
     if (stored.webhook && !m_sender.webhook()) // events wait until its URL has been fetched
         m_sender.setWebhook(Webhook{stored.webhook->format, {}});
     m_loaded = true;
+    evaluate();
+    emit changed();
+}
+
+void Monitor::followStore(const StoredAlerts& stored) {
+    QMap<QString, WatchedRule> rules;
+    bool differs = stored.rules.size() != m_rules.size();
+    for (const auto& saved : stored.rules) {
+        const auto& rule = saved.alert.rule();
+        differs = differs || !m_rules.contains(rule.id());
+        auto& watched = *rules.insert(rule.id(), m_rules.value(rule.id(), saved));
+        const qint64 silencedUntilMs = saved.silencedUntilMs > m_nowMs() ? saved.silencedUntilMs : 0;
+        differs = differs || watched.alert.rule() != rule || watched.silencedUntilMs != silencedUntilMs;
+        if (watched.alert.rule() != rule)
+            watched.setRule(rule);
+        watched.silencedUntilMs = silencedUntilMs;
+    }
+    if (!differs)
+        return;
+    m_rules = rules;
     evaluate();
     emit changed();
 }

@@ -48,6 +48,7 @@ signals:
 
 private:
     void restore(const StoredAlerts& stored);
+    void followStore(const StoredAlerts& stored);
     /// Takes the rule's new reading into account. Returns what there is to report.
     std::optional<Status> advance(WatchedRule& watched, qint64 nowMs) const;
     Event record(WatchedRule& watched, Status status, qint64 nowMs);

@@ -12,13 +12,26 @@ SavedWebhook::SavedWebhook(Monitor& monitor, SecretService& secrets)
     : QObject(&monitor)
     , m_monitor(monitor)
     , m_secrets(secrets)
-    , m_owner(u"webhook:"_s + monitor.clusterSession().key()) {
+    , m_owner(webhookOwner(monitor.clusterSession().key())) {
     connect(&monitor.alertStore(), &AlertStore::loaded, this, [this](const StoredAlerts& stored) {
         if (m_entry || !stored.webhook)
             return;
         m_entry = stored.webhook;
         m_needsUrl = true;
         fetchUrl();
+    });
+    connect(&monitor.alertStore(), &AlertStore::reloaded, this, [this](const StoredAlerts& stored) {
+        if (m_entry == stored.webhook)
+            return;
+        m_entry = stored.webhook;
+        m_needsUrl = m_entry.has_value();
+        // Events wait for the new URL, so that none goes to the old one.
+        m_monitor.webhookSender().setWebhook(m_entry ? std::optional(Webhook{m_entry->format, {}}) : std::nullopt);
+        setProblem({});
+        m_secrets.rereadVault(this, [this] {
+            if (m_needsUrl)
+                fetchUrl();
+        });
     });
     connect(&secrets, &SecretService::vaultChanged, this, [this] {
         if (m_needsUrl && m_entry->storage == SecretStorage::Vault && m_secrets.vault() != secrets::VaultState::Busy)
@@ -60,21 +73,19 @@ void SavedWebhook::fetchUrl() {
 }
 
 void SavedWebhook::save(const Webhook& webhook, SecretStorage storage, const SecretService::Deliver& done) {
-    SecretService::Named secrets{{u"url"_s, webhook.url}};
-    if (!webhook.headers.isEmpty())
-        secrets.insert(u"headers"_s, webhook.headers.join(u'\n'));
-    m_secrets.keep(storage, m_owner, secrets, this, [this, webhook, storage, done](const Result<void>& kept) {
-        if (kept) {
-            if (m_entry && m_entry->storage != storage)
-                m_secrets.forget(m_entry->storage, m_owner);
-            m_entry = {webhook.format, storage, webhook.heartbeatMs};
-            m_needsUrl = false;
-            m_monitor.alertStore().saveWebhook(m_entry);
-            m_monitor.webhookSender().setWebhook(webhook);
-            setProblem({});
-        }
-        done(kept);
-    });
+    m_secrets.keep(
+        storage, m_owner, secretsOf(webhook), this, [this, webhook, storage, done](const Result<void>& kept) {
+            if (kept) {
+                if (m_entry && m_entry->storage != storage)
+                    m_secrets.forget(m_entry->storage, m_owner);
+                m_entry = {webhook.format, storage, webhook.heartbeatMs, QDateTime::currentMSecsSinceEpoch()};
+                m_needsUrl = false;
+                m_monitor.alertStore().saveWebhook(m_entry);
+                m_monitor.webhookSender().setWebhook(webhook);
+                setProblem({});
+            }
+            done(kept);
+        });
 }
 
 void SavedWebhook::remove() {

@@ -31,6 +31,13 @@ QString transportErrorText(ErrorCode code) {
 
 } // namespace
 
+QMap<QString, QString> secretsOf(const Webhook& webhook) {
+    QMap<QString, QString> secrets{{u"url"_s, webhook.url}};
+    if (!webhook.headers.isEmpty())
+        secrets.insert(u"headers"_s, webhook.headers.join(u'\n'));
+    return secrets;
+}
+
 Result<void> checkWebhookUrl(const QString& url) {
     if (http::isSafeUrl(url))
         return {};

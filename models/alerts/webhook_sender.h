@@ -19,6 +19,8 @@ struct Webhook {
     bool operator==(const Webhook&) const = default;
 };
 
+/// What the keychain or the vault keeps of it.
+QMap<QString, QString> secretsOf(const Webhook& webhook);
 /// Accepts https, and http to this computer.
 Result<void> checkWebhookUrl(const QString& url);
 /// Reads one "Name: value" per line and skips empty lines. An error gives the line's number, never its text.

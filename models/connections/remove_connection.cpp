@@ -1,5 +1,6 @@
 #include "models/connections/remove_connection.h"
 
+#include "models/alerts/alert_rows.h"
 #include "models/connections/add_connection.h"
 #include "models/connections/connection_operations.h"
 #include "models/connections/connection_settings.h"
@@ -17,6 +18,19 @@ namespace {
 
 bool hasSavedSecrets(const ConnectionProfile& profile) {
     return !profile.secretNames.isEmpty() && profile.place != SecretStorage::Session;
+}
+
+Result<void> forgetAlerts(const operations::Context& context, const QString& id) {
+    const auto takeAll = [id](store::Connection& connection) -> Result<alerts::StoredAlerts> {
+        auto stored = TRY(alerts::readAlerts(connection, id));
+        TRY(alerts::deleteAlerts(connection, id));
+        return stored;
+    };
+    auto* database = TRY(context.backend<store::Database>());
+    const auto webhook = TRY(database->run<alerts::StoredAlerts>(takeAll).result()).webhook;
+    if (!webhook || webhook->storage == SecretStorage::Session)
+        return {};
+    return TRY(context.backend<secrets::SecretClient>())->forget(webhook->storage, alerts::webhookOwner(id));
 }
 
 Result<operations::Change> connectionToRemove(const operations::Arguments& arguments,
@@ -64,8 +78,9 @@ Result<operations::Plan> RemoveConnection::plan(operations::Context& context) co
     plan.doneText = Text::tr("Removed the connection %1").arg(profile.name);
     plan.target = plan.subject = profile.name;
     plan.lines = planLinesOf(profile, true);
-    plan.consequences = {Text::tr("The cluster itself is not changed."),
-                         Text::tr("An open window also forgets the connection's alert rules and chart history.")};
+    plan.consequences = {
+        Text::tr("The cluster itself is not changed."),
+        Text::tr("Its alert rules and its webhook are deleted. An open window also forgets its chart history.")};
     if (hasSavedSecrets(profile))
         plan.losses.append(Text::tr("Its passwords and keys %1 are deleted.").arg(placeText(profile.place)));
     if (profile.opensReadOnly())
@@ -99,12 +114,15 @@ Result<QString> RemoveConnection::apply(const client::ApprovedPlan&, operations:
     auto* database = TRY(context.backend<store::Database>());
     auto* secrets = hasSavedSecrets(profile) ? TRY(context.backend<secrets::SecretClient>()) : nullptr;
     TRY(deleteProfile(*database, id).result());
-    if (secrets == nullptr)
-        return QString();
-    const auto forgotten = secrets->forget(profile.place, id);
-    return forgotten
-               ? QString()
-               : Text::tr("its secrets are still %1, because %2").arg(placeText(profile.place), forgotten.error().why);
+    QStringList left;
+    if (const auto forgotten = forgetAlerts(context, id); !forgotten)
+        left.append(
+            Text::tr("its alerts or their webhook could not be deleted, because %1").arg(forgotten.error().why));
+    if (secrets != nullptr)
+        if (const auto forgotten = secrets->forget(profile.place, id); !forgotten)
+            left.append(
+                Text::tr("its secrets are still %1, because %2").arg(placeText(profile.place), forgotten.error().why));
+    return left.join(u"; "_s);
 }
 
 Result<operations::Verified> RemoveConnection::verify(const operations::Plan&, operations::Context& context) const {

@@ -78,7 +78,7 @@ Plan abortPlan(const QString& target, const QString& key) {
     plan.target = target;
     plan.action = Text::tr("Abort transaction");
     plan.losses.append(
-        Text::tr("Consumers with read_committed skip its messages for good, and can read what follows them."));
+        Text::tr("Consumers with read_committed never get its messages, and can read what follows them."));
     plan.safety = Safety::Destructive;
     plan.undoText = Text::tr("Cannot be undone.");
     plan.expectation = fingerprint({u"abort"_s, key});

@@ -192,7 +192,7 @@ Result<Plan> AlterQuota::plan(Context& context) const {
         (after ? sets : removes) = true;
     }
     if (plan.lines.isEmpty())
-        return fail(ErrorCode::Invalid, plan.title, Text::tr("it already has these limits"));
+        return fail(ErrorCode::NothingToDo, plan.title, Text::tr("it already has these limits"));
     if (sets)
         plan.consequences.append(
             Text::tr("Each broker applies the limits separately, and slows down clients that exceed them."));

@@ -167,7 +167,7 @@ Result<Plan> BalancePartitions::plan(Context& context) const {
         decided.move.targets = balancer.run();
         if (decided.move.targets.isEmpty())
             return fail(
-                ErrorCode::Invalid, title,
+                balancer.isBalanced() ? ErrorCode::NothingToDo : ErrorCode::Refused, title,
                 balancer.isBalanced()
                     ? Text::tr("the brokers hold %1, which is already within %2 % of the mean")
                           .arg(before)

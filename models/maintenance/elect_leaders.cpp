@@ -90,7 +90,7 @@ Result<Plan> ElectLeaders::plan(Context& context) const {
             return fail(moves.error().code, plan.title,
                         Text::tr("the controller does not answer, so it is unknown which brokers lead"));
     if (list.isEmpty())
-        return fail(ErrorCode::Invalid, plan.title,
+        return fail(unclean ? ErrorCode::Invalid : ErrorCode::NothingToDo, plan.title,
                     unclean ? Text::tr("no offline partition has a replica on a broker that is up")
                             : Text::tr("every preferred replica that is in sync is already the leader"));
     plan.target = changes::partitionCount(list.size());

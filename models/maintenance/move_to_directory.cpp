@@ -141,7 +141,7 @@ Result<Plan> MoveToDirectory::plan(Context& context) const {
                                 {u"log_dirs"_s, paths}});
     }
     if (list.isEmpty())
-        return fail(ErrorCode::Invalid, plan.title, Text::tr("the replicas are already there"));
+        return fail(ErrorCode::NothingToDo, plan.title, Text::tr("the replicas are already there"));
     for (const auto& [path, bytes] : std::as_const(incoming).asKeyValueRange()) {
         const auto directory = TRY(onlineDirectory(directories, broker, path));
         plan.consequences.append(Text::tr("Copies %1 to %2.").arg(format::bytes(bytes), path));

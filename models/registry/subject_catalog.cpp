@@ -125,7 +125,7 @@ void SubjectCatalog::refresh(bool quietly) {
                 each = before;
                 each.deleted = deleted;
                 if (m_fetchIndividually)
-                    each.type.clear(); // asked for anew when it is in sight
+                    each.type.clear(); // It is requested again when it becomes visible.
             }
         m_list = std::move(fresh);
         m_places.clear();

@@ -142,6 +142,23 @@ void SecretService::forget(SecretStorage place, const QString& owner) {
 
 /// One owner's secrets in the file as it is now, not as it was when it was opened: another window may have written
 /// since.
+void SecretService::rereadVault(QObject* context, const std::function<void()>& done) {
+    if (m_state != VaultState::Open) {
+        done();
+        return;
+    }
+    work<Secrets>(
+        [path = m_path, key = *m_key]() -> Result<Secrets> { return openVaultByKey(TRY(readVaultFile(path)), key); },
+        [this, receiver = QPointer<QObject>(context), done](const Result<Secrets>& read) {
+            if (read && m_state == VaultState::Open && m_writes == 0)
+                m_secrets = *read;
+            else if (!read && read.error().code == ErrorCode::AuthenticationFailed)
+                lockVault(); // Its password was changed elsewhere.
+            if (receiver)
+                done();
+        });
+}
+
 void SecretService::writeVault(const QString& owner, const Named& named, QObject* context, Deliver deliver) {
     ++m_writes;
     work<Secrets>(

@@ -151,6 +151,7 @@ const QList<Migration>& migrations() {
             CREATE INDEX send_history_by_cluster ON send_history(cluster_key, id);
             -- JSON with what a resumed copy needs: its condition, masking rules, schema handling and partitioner.
             ALTER TABLE replay ADD COLUMN options TEXT NOT NULL DEFAULT '';
+            ALTER TABLE alert_webhook ADD COLUMN saved_ms INTEGER NOT NULL DEFAULT 0;
         )sql"},
     };
     return all;

@@ -37,6 +37,9 @@ void registerOperations(operations::Registry& registry);
 namespace models::maintenance {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::alerts {
+void registerOperations(operations::Registry& registry);
+}
 namespace models::connections {
 void registerOperations(operations::Registry& registry);
 }
@@ -59,6 +62,7 @@ const operations::Registry& allOperations() {
         access::registerOperations(made);
         registry::registerOperations(made);
         maintenance::registerOperations(made);
+        alerts::registerOperations(made);
         connections::registerOperations(made);
         localcluster::registerOperations(made);
         audit::registerOperations(made);

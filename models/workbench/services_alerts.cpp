@@ -46,10 +46,14 @@ void Services::startAlerts(session::ClusterSession* session) {
                    : QString());
     });
     // A cluster with rules is watched from the start, even if none of its pages is opened.
-    connect(&monitor->alertStore(), &alerts::AlertStore::loaded, this, [this, key](const alerts::StoredAlerts& stored) {
-        if (!stored.rules.isEmpty())
+    const auto watch = [this, key, hadRules = std::make_shared<bool>()](const alerts::StoredAlerts& stored) {
+        if (!std::exchange(*hadRules, !stored.rules.isEmpty()) && *hadRules)
             connectTo(key);
-    });
+    };
+    connect(&monitor->alertStore(), &alerts::AlertStore::loaded, this, watch);
+    connect(&monitor->alertStore(), &alerts::AlertStore::reloaded, this, watch);
+    if (audit) // Every command that changes alerts writes an audit entry.
+        connect(audit.get(), &audit::AuditLog::changed, &monitor->alertStore(), &alerts::AlertStore::reload);
 }
 
 } // namespace models::workbench

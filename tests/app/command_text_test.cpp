@@ -40,7 +40,7 @@ private slots:
         QCOMPARE(app::commands::answerText({{section}}), u"There are no groups.\n"_s);
         section.certainty = models::Certainty::atLeast(u"broker 2 does not answer"_s);
         QCOMPARE(app::commands::answerText({{section}}),
-                 u"Nothing was seen.\nThis may be incomplete because broker 2 does not answer.\n"_s);
+                 u"Nothing was seen.\nThis may be incomplete: broker 2 does not answer.\n"_s);
     }
 
     void aBrokerCannotControlTheTerminal() {

@@ -142,6 +142,8 @@ class EveryOperationTest : public QObject {
         write(u"schema.avsc"_s, R"({"type":"record","name":"Order","fields":[{"name":"n","type":"int","default":0}]})");
         write(u"moves.json"_s, R"({"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3]}]})");
         write(u"password.txt"_s, "correct horse battery\n");
+        write(u"webhook.url"_s, "https://hooks.example.org/horse\n");
+        qputenv("SAMSA_VAULT_PASSWORD_FILE", m_home->path().toUtf8() + "/password.txt");
         for (const auto& topic : {u"orders"_s, u"payments"_s}) {
             must(u"topic create %1 --partitions 3 --replicas 2"_s.arg(topic));
             // This is refused if the partitions happen to be there already.
@@ -154,7 +156,8 @@ class EveryOperationTest : public QObject {
         for (const auto& line :
              {u"group reset billing --topic orders --to-latest"_s, u"quota set producer_byte_rate=1MB/s --user alice"_s,
               u"acl add alice --topic orders --operation Read"_s, u"schema add orders-value first.avsc"_s,
-              u"schema add orders-value schema.avsc"_s, u"connection add staging --servers "_s + m_servers})
+              u"schema add orders-value schema.avsc"_s, u"alert set disk"_s,
+              u"connection add staging --servers "_s + m_servers})
             must(line);
     }
 
@@ -175,6 +178,8 @@ class EveryOperationTest : public QObject {
         } else if (id == u"broker unregister") {
             tests::samsa(u"cluster kill dev 3"_s.split(u' '));
             must(u"broker unregister 3 --plan"_s);
+        } else if (id == u"webhook remove") {
+            must(u"webhook set --url-file webhook.url"_s);
         } else if (id == u"schema restore") {
             must(u"schema add refunds-value first.avsc"_s);
             must(u"schema delete refunds-value"_s);

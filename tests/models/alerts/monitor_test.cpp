@@ -1,11 +1,14 @@
 // A cluster's rules over time: durations, silences, gaps and restarts.
 #include "models/alerts/saved_webhook.h"
+#include "models/secrets/secret_client.h"
 #include "models/session/cluster_view.h"
+#include "tests/support/operation_rig.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/webhook_server.h"
 
 #include <QDir>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -14,6 +17,10 @@ using namespace models::alerts;
 using namespace Qt::StringLiterals;
 using session::SessionFiller;
 using session::SessionState;
+
+namespace models::alerts {
+void registerOperations(operations::Registry& registry);
+}
 
 class MonitorTest : public QObject {
     Q_OBJECT
@@ -204,6 +211,45 @@ private slots:
         QVERIFY(m_monitor->history().events().isEmpty());
         restart();
         QCOMPARE(m_webhook->entry()->heartbeatMs, 60'000);
+    }
+
+    void anOpenWindowFollowsTheCommands() {
+        tests::OperationRig rig;
+        rig.locked = true;
+        rig.provide(m_database);
+        alerts::registerOperations(rig.registry);
+        const auto follow = [this] {
+            QSignalSpy reloaded(&m_monitor->alertStore(), &AlertStore::reloaded);
+            m_monitor->alertStore().reload();
+            return reloaded.wait(kWaitMs);
+        };
+        show({1});
+        QVERIFY(rig.run("alert set", {{"alert", "brokers-down"}, {"for", "5s"}}) && follow());
+        QCOMPARE(after(5), u"firing");
+        QVERIFY(follow()); // The monitor's own write has been made by then.
+        QCOMPARE(rig.plan("alert set", {{"alert", "brokers-down"}}).error().code, ErrorCode::NothingToDo);
+        QCOMPARE(rig.plan("alert set", {{"alert", "lag"}}).error().what, u"--group");
+
+        QVERIFY(rig.run("alert silence", {{"until", "2099-01-01T08:00"}}) && follow());
+        QCOMPARE(m_monitor->count(Status::Firing), 1);
+        show({1, 2, 3});
+        QCOMPARE(after(5), u"(resolved)");
+        QVERIFY(rig.run("alert remove", {{"alert", "brokers-down"}}) && follow());
+        QVERIFY(m_monitor->rules().isEmpty());
+        QVERIFY(rig.undo() && follow());
+        QCOMPARE(m_monitor->rules().value(u"brokers-down"_s).alert.rule().forMs, 5000);
+
+        bool isOpen = false;
+        m_secrets->createVault(u"password"_s, this, [&isOpen](const Result<void>& made) { isOpen = made.has_value(); });
+        QTRY_VERIFY_WITH_TIMEOUT(isOpen, kWaitMs);
+        rig.provide(std::make_shared<secrets::SecretClient>(nullptr, m_secrets->vaultPath(),
+                                                            [] { return Result<QByteArray>("password"); }));
+        for (const auto& url : {u"http://localhost:1/first"_s, u"http://localhost:1/second"_s}) {
+            QVERIFY(rig.run("webhook set", {{"url", url}}) && follow());
+            QTRY_COMPARE_WITH_TIMEOUT(m_monitor->webhookSender().webhook()->url, url, kWaitMs);
+        }
+        QVERIFY(rig.run("webhook remove", {}) && follow());
+        QVERIFY(!m_monitor->webhookSender().webhook());
     }
 
     void theUrlIsOnlyInTheVaultAndEventsWaitForIt() {

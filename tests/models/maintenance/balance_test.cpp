@@ -90,7 +90,8 @@ private slots:
                          qPrintable(u"seed %1: %2, mean %3"_s.arg(seed).arg(bytes).arg(mean)));
             for (auto& each : m_rig.state.metadata.topics[0].partitions)
                 each.inSync = each.replicas = targets.value({u"t"_s, each.partition}, each.replicas);
-            QVERIFY(balance().error().why.contains(u"already within"));
+            QVERIFY(balance().error().why.contains(u"already within") &&
+                    balance().error().code == ErrorCode::NothingToDo);
         }
     }
     void whatIsMovingOrOutOfSyncStays() {

@@ -1,0 +1,30 @@
+#pragma once
+// What the `alert` and `webhook` commands share. They change samsa.db, which an open window follows.
+
+#include "models/alerts/alert_rows.h"
+#include "models/operations/operation.h"
+
+namespace models::alerts {
+
+inline constexpr operations::Needs kAlertNeeds{.savedSettings = true};
+
+using AlertWrite = std::function<Result<void>(store::Connection&, const QString& key)>;
+
+/// Invalid for a cluster that is neither saved nor local, because no window would ever check its rules.
+Result<StoredAlerts> storedAlerts(const operations::Context& context);
+/// Runs `write` in one transaction.
+Result<void> writeAlerts(const operations::Context& context, const AlertWrite& write);
+/// Returns null if there is no rule with the same ID.
+const WatchedRule* findRule(const StoredAlerts& stored, const Rule& rule);
+
+/// The positional parameter "alert", and --group.
+QList<operations::Parameter> ruleParameters(bool required);
+/// The default rule of the kind and group that the arguments name.
+Result<Rule> namedRule(const operations::Arguments& arguments);
+/// The words that name the rule in a command.
+QStringList ruleWords(const Rule& rule);
+
+QJsonObject ruleToJson(const Rule& rule);
+Result<Rule> ruleFromJson(const QJsonObject& json);
+
+} // namespace models::alerts
