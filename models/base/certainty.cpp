@@ -1,6 +1,7 @@
 #include "models/base/certainty.h"
 
 #include "models/base/format.h"
+#include "models/base/time_zone.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -13,10 +14,9 @@ struct CertaintyText {
 };
 
 QString lastAnswerTime(const Certainty& certainty) {
-    const QDateTime time = QDateTime::fromMSecsSinceEpoch(certainty.sinceMs);
-    return time.date() == QDate::currentDate()
-               ? format::clock(certainty.sinceMs, false)
-               : format::clockOrDay(certainty.sinceMs, QDateTime::currentMSecsSinceEpoch());
+    const QDateTime time = zone::at(certainty.sinceMs);
+    return time.date() == zone::today() ? format::clock(certainty.sinceMs, false)
+                                        : format::clockOrDay(certainty.sinceMs, QDateTime::currentMSecsSinceEpoch());
 }
 
 QString certaintyName(Certainty::Kind kind) {

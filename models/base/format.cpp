@@ -1,5 +1,7 @@
 #include "models/base/format.h"
 
+#include "models/base/time_zone.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QElapsedTimer>
@@ -18,9 +20,9 @@ QString unknown() { return QStringLiteral("\u2013"); }
 
 constexpr qint64 kMinuteMs = 60'000, kHourMs = 60 * kMinuteMs, kDayMs = 24 * kHourMs;
 
-/// A moment as local time, in ms since 1970 there. Each question to the C library looks at the zone's file; so it is
-/// asked once for a quarter of an hour (offsets change at no other times), and again after a while, for the user may
-/// travel.
+/// A moment in the preferred zone, in ms since 1970 there. Each question to the C library looks at the zone's file; so
+/// it is asked once for a quarter of an hour (offsets change at no other times), and again after a while, for the user
+/// may travel.
 qint64 localMs(qint64 wallMs) {
     constexpr qint64 kQuarterMs = 15 * kMinuteMs, kFreshMs = 10'000;
     struct Known {
@@ -29,14 +31,16 @@ qint64 localMs(qint64 wallMs) {
     };
     thread_local std::array<Known, 64> known;
     thread_local QElapsedTimer age;
-    if (!age.isValid() || age.hasExpired(kFreshMs)) {
+    thread_local int generation = 0;
+    if (!age.isValid() || age.hasExpired(kFreshMs) || generation != zone::generation()) {
+        generation = zone::generation();
         known.fill({});
         age.start();
     }
     const qint64 quarter = wallMs / kQuarterMs;
     Known& here = known[static_cast<std::size_t>(quarter) % known.size()];
     if (here.quarter != quarter)
-        here = {quarter, QDateTime::fromMSecsSinceEpoch(wallMs).offsetFromUtc() * 1000LL};
+        here = {quarter, zone::at(wallMs).offsetFromUtc() * 1000LL};
     return wallMs + here.offsetMs;
 }
 
@@ -131,6 +135,35 @@ QString age(qint64 ms, const QLocale& locale) {
     return days == 1 ? Text::tr("1 day ago") : Text::tr("%1 days ago").arg(locale.toString(days));
 }
 
+QString day(QDate date, bool withYear, const QLocale& locale) {
+    const auto with = [&](QStringView yearBefore, QStringView rest, QStringView yearAfter) {
+        return locale.toString(date, withYear ? yearBefore.toString() + rest.toString() + yearAfter.toString()
+                                              : rest.toString());
+    };
+    switch (locale.language()) {
+    case QLocale::C:
+    case QLocale::English:
+        return with({}, u"d MMM", u" yyyy");
+    case QLocale::Chinese:
+    case QLocale::Cantonese:
+    case QLocale::Japanese:
+        return with(u"yyyy年", u"M月d日", {});
+    case QLocale::Korean:
+        return with(u"yyyy년 ", u"M월 d일", {});
+    default:
+        break;
+    }
+    const QString pattern = locale.dateFormat(QLocale::LongFormat).remove(QStringLiteral("dddd"));
+    const bool dot = pattern.contains(u"d.");
+    if (pattern.indexOf(u'M') < pattern.indexOf(u'd'))
+        return with(u"yyyy ", dot ? u"MMM d." : u"MMM d", {});
+    return with({}, dot ? u"d. MMM" : u"d MMM", u" yyyy");
+}
+
+QString dayAndClock(qint64 wallMs, bool withSeconds, const QLocale& locale) {
+    return day(zone::at(wallMs).date(), false, locale) + u' ' + clock(wallMs, false).left(withSeconds ? 8 : 5);
+}
+
 QString clock(qint64 wallMs, bool withMilliseconds) {
     if (isUsual(wallMs)) {
         const qint64 ms = localMs(wallMs) % kDayMs;
@@ -146,19 +179,18 @@ QString clock(qint64 wallMs, bool withMilliseconds) {
         text[11] = static_cast<char>('0' + ms % 10);
         return QString::fromLatin1(text, withMilliseconds ? 12 : 8);
     }
-    return QDateTime::fromMSecsSinceEpoch(wallMs).toString(withMilliseconds ? QStringLiteral("HH:mm:ss.zzz") : QStringLiteral("HH:mm:ss"));
+    return zone::at(wallMs).toString(withMilliseconds ? QStringLiteral("HH:mm:ss.zzz") : QStringLiteral("HH:mm:ss"));
 }
 
 QString clockOrDay(qint64 wallMs, qint64 nowMs, const QLocale& locale) {
-    const auto moment = QDateTime::fromMSecsSinceEpoch(wallMs);
-    return moment.date() == QDateTime::fromMSecsSinceEpoch(nowMs).date() ? clock(wallMs) : locale.toString(moment, QStringLiteral("d MMM HH:mm:ss"));
+    return zone::at(wallMs).date() == zone::at(nowMs).date() ? clock(wallMs) : dayAndClock(wallMs, true, locale);
 }
 
 QString dateTime(qint64 wallMs) {
     if (isUsual(wallMs))
         return QDate(1970, 1, 1).addDays(localMs(wallMs) / kDayMs).toString(QStringLiteral("yyyy-MM-dd ")) +
                clock(wallMs);
-    return QDateTime::fromMSecsSinceEpoch(wallMs).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
+    return zone::at(wallMs).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
 }
 
 static bool turns(QChar c) { return (c >= QChar(0x202A) && c <= QChar(0x202E)) || (c >= QChar(0x2066) && c <= QChar(0x2069)); }

@@ -2,6 +2,7 @@
 // Numbers, sizes and times as people read them. Pure functions of their arguments and a QLocale (the user's by default).
 // Units are decimal (1 kB = 1,000 bytes). Negative counts and NaN mean "not known" and give an en dash.
 
+#include <QDate>
 #include <QLocale>
 #include <QString>
 
@@ -21,11 +22,15 @@ QString byteRate(double perSecond, const QLocale& locale = QLocale());
 QString duration(qint64 ms, const QLocale& locale = QLocale());
 /// The age of something: "now" below one second, then "14 s ago", "3 min ago", "2 h ago", "5 days ago"
 QString age(qint64 ms, const QLocale& locale = QLocale());
+/// "21 Nov" or "21 Nov 2026", in the order of the locale's language: "21. Nov.", "11月21日". Its width varies.
+QString day(QDate date, bool withYear = false, const QLocale& locale = QLocale());
+/// "21 Nov 14:03" or "21 Nov 14:03:41". This and the following functions use the zone of time_zone.h.
+QString dayAndClock(qint64 wallMs, bool withSeconds = true, const QLocale& locale = QLocale());
 /// Wall clock: "14:03:41.208"
 QString clock(qint64 wallMs, bool withMilliseconds = true);
 /// "14:03:41.208"; of another day than that of `nowMs` "21 Nov 14:03:41"
 QString clockOrDay(qint64 wallMs, qint64 nowMs, const QLocale& locale = QLocale());
-/// "2026-11-21 14:03:41.208", local time
+/// "2026-11-21 14:03:41.208"
 QString dateTime(qint64 wallMs);
 /// Characters that turn the order of what comes after them are shown by their number: "a\u{202E}b". A name cannot look like another one then.
 QString inOrder(const QString& text);

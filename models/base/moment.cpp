@@ -1,5 +1,7 @@
 #include "models/base/moment.h"
 
+#include "models/base/time_zone.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QRegularExpression>
@@ -71,7 +73,7 @@ std::optional<qint64> lengthOf(const QString& text) {
 struct Clock {
     QTime time{0, 0};
     bool given = false;
-    std::optional<int> offsetSeconds; ///< none: local time
+    std::optional<int> offsetSeconds; ///< none: the preferred zone
 };
 
 /// Takes the clock and its zone from the end of `text`. False: there is one, and it cannot be.
@@ -164,9 +166,9 @@ std::optional<qint64> ofDigits(const QString& text) {
     if (!match.hasMatch() || digits.size() == 8 || (digits.size() < 9 && digits != u"0"))
         return std::nullopt;
     if (digits.size() == 12 || digits.size() == 14)
-        if (const auto time = QDateTime::fromString(digits.leftJustified(14, u'0'), u"yyyyMMddHHmmss"_qs);
+        if (const auto time = QDateTime::fromString(digits.leftJustified(14, u'0') + u'Z', u"yyyyMMddHHmmsst"_qs);
             time.isValid() && time.date().year() >= 1990 && time.date().year() < 2100)
-            return time.toMSecsSinceEpoch();
+            return zone::at(time.date(), time.time()).toMSecsSinceEpoch();
     bool good = false;
     const qint64 number = digits.toLongLong(&good);
     if (!good)
@@ -208,7 +210,7 @@ Result<qint64> parseMoment(const QString& text, qint64 nowMs) {
         return none(text, Text::tr("That is not a valid time of day."));
     const QDateTime now = clock.offsetSeconds
                               ? QDateTime::fromMSecsSinceEpoch(nowMs, Qt::OffsetFromUTC, *clock.offsetSeconds)
-                              : QDateTime::fromMSecsSinceEpoch(nowMs);
+                              : zone::at(nowMs);
     QDate day = now.date();
     clean = clean.trimmed();
     if (clean.isEmpty() && !clock.given)
@@ -223,7 +225,7 @@ Result<qint64> parseMoment(const QString& text, qint64 nowMs) {
             return none(text, why);
     }
     const QDateTime when = clock.offsetSeconds ? QDateTime(day, clock.time, Qt::OffsetFromUTC, *clock.offsetSeconds)
-                                               : QDateTime(day, clock.time);
+                                               : zone::at(day, clock.time);
     if (!when.isValid())
         return none(text);
     if (when.toMSecsSinceEpoch() < 0)
@@ -245,7 +247,7 @@ Result<qint64> parseDuration(const QString& text) {
 }
 
 QString momentText(qint64 ms) {
-    const auto local = QDateTime::fromMSecsSinceEpoch(ms);
+    const auto local = zone::at(ms);
     return local.toOffsetFromUtc(local.offsetFromUtc()).toString(Qt::ISODateWithMs);
 }
 

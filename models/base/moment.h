@@ -12,7 +12,7 @@ namespace models {
 ///   - "14:00", "14:00:05", "2 pm": its last time before `nowMs`; "yesterday 14:00", "today", "monday 9:00": the last
 ///   Monday
 ///   - "2026-11-26 14:00[:05[.123]]", "2026-11-26", "26.11.2026 14:00", "11/26/2026 2:00 pm", "26 Nov 2026 14:00", with
-///   Z, UTC or +01:00 after the clock; else local time
+///   Z, UTC or +01:00 after the clock; else in the zone of time_zone.h
 ///   - seconds, milliseconds, micro- and nanoseconds since 1970, told apart by their size
 /// Invalid, with what is wrong and an example, for anything else. "04/05/2026" is Invalid, too: it is two days.
 Result<qint64> parseMoment(const QString& text, qint64 nowMs);

@@ -55,7 +55,46 @@ private:
     Ink m_ink;
 };
 
+class ClusterIconEngine : public QIconEngine {
+public:
+    explicit ClusterIconEngine(QString key)
+        : m_key(std::move(key)) {}
+    void paint(QPainter* painter, const QRect& rect, QIcon::Mode, QIcon::State) override {
+        drawClusterMark(painter, rect, m_key, of(nullptr));
+    }
+    QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State state) override {
+        return scaledPixmap(size, mode, state, 1);
+    }
+    QPixmap scaledPixmap(const QSize& size, QIcon::Mode mode, QIcon::State state, qreal scale) override {
+        QPixmap pixmap(size);
+        pixmap.setDevicePixelRatio(scale);
+        pixmap.fill(Qt::transparent);
+        QPainter painter(&pixmap);
+        paint(&painter, QRect(QPoint(), size / scale), mode, state);
+        return pixmap;
+    }
+    QIconEngine* clone() const override { return new ClusterIconEngine(m_key); }
+
+private:
+    QString m_key;
+};
+
 } // namespace
+
+void drawClusterMark(QPainter* painter, const QRect& rect, const QString& clusterKey, const Theme& theme) {
+    constexpr int side = 9;
+    painter->save();
+    painter->setRenderHint(QPainter::Antialiasing);
+    painter->setPen(Qt::NoPen);
+    painter->setBrush(theme.clusterColor(clusterKey));
+    painter->drawRoundedRect(
+        QRect(rect.x() + (rect.width() - side) / 2, rect.y() + (rect.height() - side + 1) / 2, side, side), 2.5, 2.5);
+    painter->restore();
+}
+
+QIcon clusterIcon(const QString& clusterKey) {
+    return QIcon(new ClusterIconEngine(clusterKey));
+}
 
 QIcon icon(const QString& name, Ink ink) { return name.isEmpty() ? QIcon() : QIcon(new ThemedIconEngine(name, ink)); }
 

@@ -14,5 +14,9 @@ QPixmap iconPixmap(const QString& name, int size, const QColor& colour, double d
 /// For menus and actions: follows the theme of the application's style each time it is painted.
 QIcon icon(const QString& name, Ink ink = Ink::Secondary);
 void drawIcon(QPainter* painter, const QRect& rect, const QString& name, const QColor& colour, const QColor& second = {});
+/// The small square in a cluster's color, in the middle of `rect`.
+void drawClusterMark(QPainter* painter, const QRect& rect, const QString& clusterKey, const Theme& theme);
+/// The same square for menus and combo boxes.
+QIcon clusterIcon(const QString& clusterKey);
 
 } // namespace ui::theme

@@ -5,6 +5,7 @@
 #include <QAbstractButton>
 #include <QApplication>
 #include <QFontMetricsF>
+#include <QHash>
 #include <QVariant>
 #include <cmath>
 
@@ -49,10 +50,19 @@ Theme darkTheme() {
     return t;
 }
 
+QHash<QString, int>& clusterColorIndexes() {
+    static QHash<QString, int> indexes;
+    return indexes;
+}
+
 } // namespace
 
 Theme make(Scheme scheme, bool highContrast) {
     Theme t = scheme == Scheme::Dark ? darkTheme() : lightTheme();
+    t.band = t.dark() ? mix(t.line2, t.panel, 0.55) : t.ink2;
+    t.onBand = t.dark() ? t.ink : t.panel;
+    t.chipBg = t.accentBg;
+    t.placeholderBg = t.infoBg;
     if (highContrast) {
         // Secondary texts and borders take the weight of the primary ones; hairlines become borders.
         t.highContrast = true;
@@ -75,6 +85,8 @@ QColor Theme::colour(Ink which) const {
     case Ink::Info: return info;
     case Ink::OnAccent: return onAccent;
     case Ink::OnProduction: return onProd;
+    case Ink::OnBand:
+        return onBand;
     }
     return ink;
 }
@@ -103,6 +115,21 @@ QColor Theme::toneBg(Tone tone) const {
     return sunken;
 }
 
+void setClusterColor(const QString& key, int index) {
+    clusterColorIndexes().insert(key, index);
+}
+
+QColor Theme::clusterColor(const QString& key) const {
+    if (key.isEmpty())
+        return line2;
+    const int known = clusterColorIndexes().value(key, -1);
+    const int index = (known >= 0 ? known : qChecksum(key.toUtf8())) % kClusterColors;
+    // Blue, magenta, olive, violet, steel blue and grey.
+    constexpr std::array<QRgb, kClusterColors> onLight{0x3f6fd1, 0xa8438f, 0x8a7a12, 0x7551c9, 0x1f7fa3, 0x5b5f66};
+    constexpr std::array<QRgb, kClusterColors> onDark{0x7fa8ff, 0xe07cc6, 0xd3c04a, 0xb29bf5, 0x62c3e8, 0xa9adb5};
+    return {(dark() ? onDark : onLight)[static_cast<std::size_t>(index)]};
+}
+
 static QFont makeFont(Face face, double textScale) {
     const auto sans = [textScale](double px, QFont::Weight weight) {
         QFont f(QStringLiteral("Samsa Sans"));
@@ -122,6 +149,8 @@ static QFont makeFont(Face face, double textScale) {
     case Face::Medium: return sans(13, QFont::Medium);
     case Face::Small: return sans(11.5, QFont::Normal);
     case Face::SmallMedium: return sans(11.5, QFont::Medium);
+    case Face::SmallStrong:
+        return sans(11.5, QFont::DemiBold);
     case Face::Title: return sans(17, QFont::DemiBold);
     case Face::Figure: return sans(20, QFont::DemiBold);
     case Face::Mono: return mono(12);
@@ -183,7 +212,7 @@ const Theme& of(const QWidget* widget) {
             return ours->theme();
         style = proxy->baseStyle();
     }
-    static const Theme fallback = lightTheme();
+    static const Theme fallback = make(Scheme::Light);
     return fallback;
 }
 

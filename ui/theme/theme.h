@@ -22,19 +22,20 @@ namespace ui::theme {
 enum class Tone { Neutral, Accent, Good, Warn, Bad, Info };
 
 /// Text on the page, by importance.
-enum class Ink { Primary, Secondary, Tertiary, Accent, Good, Warn, Bad, Info, OnAccent, OnProduction };
+enum class Ink { Primary, Secondary, Tertiary, Accent, Good, Warn, Bad, Info, OnAccent, OnProduction, OnBand };
 
 /// What a text is, not how big it is.
 enum class Face {
-    Text,     ///< 13 px
-    Strong,   ///< 13 px, semi-bold: card titles, names of clusters
-    Medium,   ///< 13 px, medium: buttons, first column
-    Small,    ///< 11.5 px: notes, table headers
+    Text,   ///< 13 px
+    Strong, ///< 13 px, semi-bold: card titles, names of clusters
+    Medium, ///< 13 px, medium: buttons, first column
+    Small,  ///< 11.5 px: notes, table headers
     SmallMedium,
-    Title,    ///< 17 px: the page
-    Figure,   ///< 20 px: big numbers
-    Mono,     ///< 12 px: identifiers, keys, bytes, commands
-    MonoSmall,///< 11 px: key caps
+    SmallStrong, ///< 11.5 px, semi-bold: section titles and cluster labels
+    Title,       ///< 17 px: the page
+    Figure,      ///< 20 px: big numbers
+    Mono,        ///< 12 px: identifiers, keys, bytes, commands
+    MonoSmall,   ///< 11 px: key caps
 };
 
 enum class Scheme { Light, Dark };
@@ -51,6 +52,8 @@ struct Theme {
     QColor accent, accentBg, onAccent;
     QColor good, goodBg, warn, warnBg, bad, badBg, info, infoBg;
     QColor select, prod, onProd;
+    QColor band, onBand;                ///< The band over a locked cluster's pages, and its text.
+    QColor chipBg, placeholderBg;       ///< Behind a query's chips, and behind {{placeholders}} in an editor.
     QColor shade;                       ///< over the window, behind a dialog
     std::array<QColor, 6> series;       ///< told apart by colour-blind eyes too; in this order
 
@@ -58,6 +61,8 @@ struct Theme {
     [[nodiscard]] QColor colour(Ink ink) const;
     [[nodiscard]] QColor toneInk(Tone tone) const; ///< text of a pill, a dot, a mark
     [[nodiscard]] QColor toneBg(Tone tone) const;  ///< its background
+    /// The color that marks a cluster, by its key. It is never red or green, because those colors report health.
+    [[nodiscard]] QColor clusterColor(const QString& key) const;
     [[nodiscard]] QFont font(Face face) const;
     [[nodiscard]] QPalette palette() const;
     /// Height of a table row with this theme's text: max(26, line + 8) px.
@@ -71,12 +76,19 @@ struct Theme {
 /// Lengths in px at 100 %.
 inline constexpr int kGap = 8;
 inline constexpr int kPad = 16;
-inline constexpr int kCardGap = 14;
+inline constexpr int kPageGap = 8; ///< Around a page's cards.
+inline constexpr int kCardGap = 8;
+inline constexpr int kChipHeight = 22;
+inline constexpr int kChipRadius = 5;
 inline constexpr int kRadius = 8;
 inline constexpr int kControlRadius = 6;
 inline constexpr int kControlHeight = 28;
 inline constexpr int kFieldHeight = 30;
 inline constexpr int kFocusRing = 2;
+
+inline constexpr int kClusterColors = 6;
+/// Gives a cluster one of the kClusterColors colors. Until then its key decides.
+void setClusterColor(const QString& key, int index);
 
 Theme make(Scheme scheme, bool highContrast = false);
 

@@ -124,7 +124,7 @@ void Card::paintEvent(QPaintEvent*) {
 
 QVBoxLayout* pageLayout(QWidget* page) {
     auto* layout = new QVBoxLayout(page);
-    layout->setContentsMargins(theme::kPad, theme::kPad, theme::kPad, theme::kPad);
+    layout->setContentsMargins(theme::kPageGap, theme::kPageGap, theme::kPageGap, theme::kPageGap);
     layout->setSpacing(theme::kCardGap);
     return layout;
 }

@@ -49,7 +49,7 @@ private:
     theme::Tone m_tone = theme::Tone::Neutral;
 };
 
-/// A vertical layout with the page's margins (16) and gap (14).
+/// A vertical layout with the page's margins and gaps.
 QVBoxLayout* pageLayout(QWidget* page);
 /// For a page that is higher than a small window: it scrolls, up and down only, and what it shows goes into its widget().
 QScrollArea* pageScroll(QWidget* page);
