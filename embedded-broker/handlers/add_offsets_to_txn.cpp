@@ -16,6 +16,7 @@ namespace {
 using protocol::KafkaError;
 
 constexpr std::int16_t kOffsetsKnowFencedFrom = 2;
+constexpr Duration kOffsetsTopicWait = seconds(5);
 
 void answer(const Request<protocol::AddOffsetsToTxnRequest>& request, KafkaError error) {
     protocol::AddOffsetsToTxnResponse response;
@@ -23,23 +24,30 @@ void answer(const Request<protocol::AddOffsetsToTxnRequest>& request, KafkaError
     request.reply(response);
 }
 
-void handle(BrokerContext& broker, Request<protocol::AddOffsetsToTxnRequest> request) {
-    const Access access(broker, request.origin());
-    if (!access.may(Operation::Write, security::ResourceType::TransactionalId, request->transactionalId))
-        return answer(request, KafkaError::TransactionalIdAuthorizationFailed);
-    if (!access.group(Operation::Read, request->groupId))
-        return answer(request, KafkaError::GroupAuthorizationFailed);
+void addGroupPartition(BrokerContext& broker, const Request<protocol::AddOffsetsToTxnRequest>& request) {
     const auto* topic = broker.image->topic(kOffsetsTopic);
-    if (topic == nullptr) {
-        broker.controllerGate->createTopics({std::string(kOffsetsTopic)});
+    if (topic == nullptr)
         return answer(request, KafkaError::CoordinatorNotAvailable);
-    }
     const TopicPartition tp{std::string(kOffsetsTopic), partitionOfId(request->groupId, static_cast<std::int32_t>(topic->partitions.size()))};
     broker.transactions->addPartitions(request->transactionalId, {request->producerId, request->producerEpoch}, {tp}, 0,
                                        [request](transactions::TransactionError error) {
                                            answer(request,
                                                   kafkaError(error, request.version() >= kOffsetsKnowFencedFrom));
                                        });
+}
+
+void handle(BrokerContext& broker, const Request<protocol::AddOffsetsToTxnRequest>& request) {
+    const Access access(broker, request.origin());
+    if (!access.may(Operation::Write, security::ResourceType::TransactionalId, request->transactionalId))
+        return answer(request, KafkaError::TransactionalIdAuthorizationFailed);
+    if (!access.group(Operation::Read, request->groupId))
+        return answer(request, KafkaError::GroupAuthorizationFailed);
+    const auto hasTopic = [&broker] { return broker.image->topic(kOffsetsTopic) != nullptr; };
+    if (hasTopic())
+        return addGroupPartition(broker, request);
+    // Kafka accepts this request before the first group has created the topic, and KafkaJS does not retry a refusal.
+    broker.controllerGate->createTopics({std::string(kOffsetsTopic)});
+    broker.waiters.until(hasTopic, kOffsetsTopicWait, [&broker, request](bool) { addGroupPartition(broker, request); });
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "models/alerts/group_reading.h"
 #include "models/alerts/text.h"
 #include "models/base/format.h"
+#include "models/base/time_zone.h"
 #include "models/session/cluster_health.h"
 #include "models/session/cluster_session.h"
 
@@ -130,7 +131,7 @@ Reading healthReading(const Rule& rule, const session::ClusterSession& session) 
 }
 
 QString expiryText(const QString& broker, const wire::CertificateExpiry& certificate, qint64 nowMs) {
-    const QString day = QDateTime::fromMSecsSinceEpoch(certificate.untilMs).date().toString(Qt::ISODate);
+    const QString day = zone::at(certificate.untilMs).date().toString(Qt::ISODate);
     const bool expired = certificate.untilMs < nowMs;
     if (certificate.ofClient)
         return (expired ? Text::tr("The client certificate expired on %1")

@@ -1,5 +1,6 @@
 #include "models/connections/step_description.h"
 
+#include "models/base/time_zone.h"
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -14,7 +15,7 @@ struct Words {
 };
 
 QString day(const QDateTime& when) {
-    return QLocale().toString(when.toLocalTime(), QLocale::ShortFormat);
+    return QLocale().toString(zone::at(when.toMSecsSinceEpoch()), QLocale::ShortFormat);
 }
 
 QString millis(qint64 micros) {
@@ -35,7 +36,7 @@ const TestEndpoint* firstFault(const StepReport& report) {
 }
 
 QString date(const QDateTime& when) {
-    return QLocale().toString(when.toLocalTime().date(), QLocale::ShortFormat);
+    return QLocale().toString(zone::at(when.toMSecsSinceEpoch()).date(), QLocale::ShortFormat);
 }
 
 /// What was seen at a place where this step went well, without its name.

@@ -1,6 +1,7 @@
 #include "models/groups/verdict_text.h"
 
 #include "models/base/format.h"
+#include "models/base/time_zone.h"
 #include "models/groups/text.h"
 
 #include <QDateTime>
@@ -26,9 +27,9 @@ QString span(qint64 ms) { return format::duration(std::max<qint64>(0, ms - ms % 
 QString timed(const QString& text, qint64 sinceMs, qint64 nowMs) {
     if (sinceMs <= 0)
         return text;
-    const auto then = QDateTime::fromMSecsSinceEpoch(sinceMs);
     const bool longAgo = nowMs - sinceMs > 20 * 3'600'000LL;
-    return Text::tr("%1, since %2").arg(text, longAgo ? QLocale().toString(then, QStringLiteral("d MMM HH:mm")) : then.toString(QStringLiteral("HH:mm")));
+    return Text::tr("%1, since %2")
+        .arg(text, longAgo ? format::dayAndClock(sinceMs, false) : zone::at(sinceMs).toString(QStringLiteral("HH:mm")));
 }
 
 bool hasNoOffsets(const Group& group) {
