@@ -44,4 +44,20 @@ QString nameOf(Partitioner partitioner) {
     return {};
 }
 
+QString toId(Partitioner partitioner) {
+    return nameOf(partitioner).toLower().remove(u'-');
+}
+
+std::optional<Partitioner> partitionerFromId(const QString& id) {
+    for (const auto partitioner : kPartitioners)
+        if (toId(partitioner) == id.trimmed().toLower().remove(u'-'))
+            return partitioner;
+    return std::nullopt;
+}
+
+ClientConfig withPartitioner(ClientConfig config, Partitioner partitioner) {
+    config.properties.insert(QStringLiteral("partitioner"), settingOf(partitioner));
+    return config;
+}
+
 } // namespace models::client

@@ -28,4 +28,11 @@ QString settingOf(Partitioner partitioner);
 /// The name of its hash function, such as "CRC32".
 QString nameOf(Partitioner partitioner);
 
+/// "murmur2", "crc32" or "fnv1a", as in commands and in storage.
+QString toId(Partitioner partitioner);
+std::optional<Partitioner> partitionerFromId(const QString& id);
+
+/// The same settings, with which a Producer or a BulkProducer places keys by `partitioner`.
+ClientConfig withPartitioner(ClientConfig config, Partitioner partitioner);
+
 } // namespace models::client
