@@ -2,6 +2,7 @@
 // The messages of a file, whatever wrote it (import_format.h). It is looked through once before anything is sent: all
 // of it must be messages. Memory is a message, whatever the file holds. Workers only.
 
+#include "models/client/client_config.h"
 #include "models/replay/import_format.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/source.h"
@@ -13,6 +14,14 @@
 #include <utility>
 
 namespace models::replay {
+
+class ImportEncoder;
+
+/// The topic whose schemas encode the messages. It is needed only if ImportOptions::encodes().
+struct ImportTarget {
+    client::ClientConfig config = {};
+    QString topic = {};
+};
 
 /// What was seen of a file. A message's offset is the number of its line, from 1 on; where a message goes over several
 /// lines, its own number.
@@ -36,17 +45,22 @@ struct FileFacts {
     QList<std::pair<qint64, QString>> problems; ///< line, sentence; at most kProblemsMax
     qint64 problemCount = 0;
     QStringList caveats; ///< what the file leaves open, and how it is read; each becomes a warning of the plan
+    /// Null unless messages are encoded. Sizes are then those of the encoded messages, but `first` stays readable.
+    std::shared_ptr<const ImportEncoder> encoder;
+    QString valueEncoding, keyEncoding; ///< LoadedSchema::description(); empty for a part that is sent as it is
+    qint64 alreadyEncoded = 0;          ///< messages that name a schema already, and so pass unchanged
     static constexpr int kProblemsMax = 10;
     static constexpr int kFirstMax = 5;
 };
 
 /// Storage: it cannot be read. Unsupported: it holds something else. Cancelled: `control` was stopped. A line that is
-/// no message is a problem among the facts.
-Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const ImportOptions& options = {});
+/// no message, or that does not fit the schema, is a problem among the facts.
+Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const ImportOptions& options = {},
+                              const ImportTarget& target = {});
 
 /// The same on another thread, for the window.
 QFuture<Result<FileFacts>> inspectFileAsync(const QString& path, const ImportOptions& options,
-                                            std::shared_ptr<ReplayControl> control);
+                                            std::shared_ptr<ReplayControl> control, const ImportTarget& target = {});
 
 /// "kcat -J, 1,200 messages", translated.
 QString describe(const FileFacts& facts);

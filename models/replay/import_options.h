@@ -1,7 +1,7 @@
 #pragma once
-// How the messages of a file are to be read. Value.
+// How the messages of a file are to be read and encoded. Value.
 
-#include <QString>
+#include "models/replay/schema_choice.h"
 
 namespace models::replay {
 
@@ -9,7 +9,20 @@ struct ImportOptions {
     QString keyField;        ///< "customer.id": a message without a key takes it from this field of its value
     bool valuesOnly = false; ///< each JSON value, row or line is a value by itself, whatever it looks like
     bool lines = false;      ///< each line is a value, and no format is detected
+    /// Encode values and keys with the topic's subjects, where it has them and no choice below says otherwise.
+    bool encode = false;
+    std::optional<SchemaChoice> valueSchema = {}; ///< If set, values are encoded, even without `encode`.
+    std::optional<SchemaChoice> keySchema = {};
+
+    [[nodiscard]] bool encodes() const { return encode || valueSchema || keySchema; }
     bool operator==(const ImportOptions&) const = default;
 };
+
+/// The options about encoding as one word without spaces, for storage. It is empty if nothing is encoded.
+QString encodingWord(const ImportOptions& options);
+/// Sets those options from such a word.
+void readEncodingWord(const QString& word, ImportOptions& options);
+/// The same as options of `samsa import`, such as {"--encode", "--version", "3"}.
+QStringList encodingOptions(const ImportOptions& options);
 
 } // namespace models::replay

@@ -1,0 +1,53 @@
+#pragma once
+// A cluster's saved templates and its history of sent drafts, in samsa.db. The functions block, so only workers call
+// them.
+
+#include "models/compose/draft.h"
+
+namespace models::store {
+class Database;
+}
+
+namespace models::compose {
+
+enum class TemplateKind { Compose, Copy };
+
+struct SavedTemplate {
+    qint64 id = 0;
+    QString name = {};
+    QString topic = {};
+    QJsonObject form = {}; ///< Draft::toJson(), or the Copy page's form.
+    qint64 updatedMs = 0;
+    bool operator==(const SavedTemplate&) const = default;
+};
+
+/// Sorted by name.
+Result<QList<SavedTemplate>> listTemplates(store::Database& database, const QString& clusterKey, TemplateKind kind);
+/// Replaces the template that has the same name, and returns the ID. It ignores `id` and `updatedMs`.
+Result<qint64> saveTemplate(store::Database& database, const QString& clusterKey, TemplateKind kind,
+                            const SavedTemplate& saved);
+/// AlreadyExists if another template has that name.
+Result<void> renameTemplate(store::Database& database, qint64 id, const QString& name);
+Result<void> removeTemplate(store::Database& database, qint64 id);
+
+struct HistoryEntry {
+    qint64 id = 0;
+    QString name = {}; ///< The template's name; it may be empty.
+    QString topic = {};
+    std::optional<Draft> draft = {}; ///< Empty if it was too large to keep.
+    qint64 atMs = 0;
+    qint64 wanted = 0;
+    qint64 sent = 0;      ///< It is less than `wanted` if sending was stopped or failed.
+    QString problem = {}; ///< Why it failed; empty if it finished or was stopped.
+    bool operator==(const HistoryEntry&) const = default;
+};
+
+inline constexpr int kHistoryMax = 200; ///< For each cluster. Older entries are dropped.
+
+/// Newest first.
+Result<QList<HistoryEntry>> listHistory(store::Database& database, const QString& clusterKey);
+/// SendMessages calls it.
+Result<void> addToHistory(store::Database& database, const QString& clusterKey, const HistoryEntry& entry);
+Result<void> clearHistory(store::Database& database, const QString& clusterKey);
+
+} // namespace models::compose

@@ -1,0 +1,25 @@
+#pragma once
+// The schema with which keys or values are to be written. Value.
+
+#include "models/serdes/id_placement.h"
+
+#include <QStringList>
+
+class QJsonObject;
+
+namespace models::replay {
+
+struct SchemaChoice {
+    QString subject = {}; ///< Empty for the topic's own subject.
+    int version = -1;     ///< -1 for the latest.
+    QString message = {}; ///< The Protobuf message type. If empty, it is the one that the topic uses, or the first.
+    std::optional<serdes::IdPlacement> placement = {}; ///< If empty, it is the one that the topic uses.
+    bool operator==(const SchemaChoice&) const = default;
+};
+
+QJsonObject toJson(const SchemaChoice& choice);
+SchemaChoice schemaChoiceFromJson(const QJsonObject& json);
+/// The options of `samsa send` and `samsa import` that say the same, such as {"--key-subject", "orders-key"}.
+QStringList toOptions(const SchemaChoice& choice, bool ofKey);
+
+} // namespace models::replay

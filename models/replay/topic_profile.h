@@ -1,0 +1,65 @@
+#pragma once
+// What a topic's producers use, so that new messages can be written like theirs. The functions ask the brokers and the
+// schema registry, so only workers call them.
+
+#include "models/client/client_config.h"
+#include "models/replay/partitioner_detection.h"
+#include "models/replay/schema_choice.h"
+
+#include <memory>
+
+namespace models::serdes {
+class Encoder;
+}
+
+namespace models::replay {
+
+/// What the keys, or the values, of a topic use.
+struct PartProfile {
+    /// TOPIC-value or TOPIC-key, or else the subject of the newest messages' schema. Empty if there is none.
+    QString subject = {};
+    QString message = {}; ///< The Protobuf message type of the newest messages.
+    serdes::IdPlacement placement = serdes::IdPlacement::Prefix;
+    bool isPlacementSeen = false; ///< Whether the newest messages show `placement`, or it is only the default.
+};
+
+struct TopicProfile {
+    QString topic = {};
+    int partitionCount = 0;
+    bool isCompacted = false;
+    bool hasRegistry = false; ///< Whether the connection names a schema registry.
+    PartProfile key = {}, value = {};
+    PartitionerDetection partitioner = {};
+    std::optional<Error> registryError = {}; ///< If set, an empty subject means "unknown".
+    std::optional<Error> readError = {};     ///< If set, the placements and the partitioner are only defaults.
+
+    [[nodiscard]] const PartProfile& part(bool ofKey) const { return ofKey ? key : value; }
+};
+
+/// Fails only if the brokers do not answer or have no such topic.
+Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QString& topic);
+
+/// The names of all subjects, sorted. The list is empty if the connection has no registry.
+Result<QStringList> listSubjects(const client::ClientConfig& config);
+
+/// A schema that is ready to write with. Immutable; any thread.
+struct LoadedSchema {
+    SchemaChoice choice = {}; ///< With everything decided: subject, version number, message type and placement.
+    int id = 0;
+    QList<int> versions = {};  ///< All versions of the subject, oldest first.
+    QStringList messages = {}; ///< Protobuf: the message types to choose from.
+    QString language = {};     ///< "Avro", "Protobuf" or "JSON Schema"
+    QStringList warnings = {}; ///< Sentences for the plan.
+    std::shared_ptr<const serdes::Encoder> encoder = {};
+
+    /// "Avro, schema ID 14"
+    [[nodiscard]] QString title() const;
+    /// "Avro, orders-value version 7, schema ID 14, ID before the data"
+    [[nodiscard]] QString description() const;
+};
+
+/// Fetches the schema with its references. The profile supplies what `choice` leaves open.
+Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicProfile& profile,
+                                const SchemaChoice& choice, bool ofKey);
+
+} // namespace models::replay
