@@ -5,6 +5,7 @@
 
 #include <QJsonArray>
 #include <QList>
+#include <QStringList>
 
 namespace models::store {
 class Database;
@@ -35,6 +36,12 @@ Result<Rule> parseRule(const QString& topic, const QString& text);
 QString toText(const Rule& rule);
 QJsonArray toJson(const QList<Rule>& rules);
 Result<QList<Rule>> rulesFromJson(const QJsonArray& json);
+
+/// The field of a rule for a place in a message. `path` is "key", "value" or "headers", and then the names that the
+/// tree of fields shows. A name that is a number is taken for any element: value.items[*].note.
+QString fieldOf(const QStringList& path);
+/// Whether `field`, of a rule or of a MaskNote, masks the place at `path` or a group that contains it.
+bool covers(const QString& field, const QStringList& path);
 
 struct Masks {
     QList<Rule> rules = {};
