@@ -9,6 +9,7 @@
 #include "models/base/error.h"
 #include "models/client/client_config.h"
 #include "models/client/kafka_types.h"
+#include "models/masking/masks.h"
 
 #include <QMap>
 #include <QObject>
@@ -17,6 +18,9 @@
 #include <functional>
 #include <memory>
 
+namespace models::serdes {
+class Decoder;
+}
 namespace models::session {
 class ClusterSession;
 }
@@ -91,6 +95,12 @@ public:
     /// Reads anew at the present position.
     void setCommitted(bool committed);
     [[nodiscard]] bool committed() const;
+    /// Masks messages on the reader's thread, so that no row holds an original. The decoders are the topic's and may be
+    /// null. If this changes how the open topic is masked, its rows go at once and are read again at the same position.
+    void setMasks(const masking::Masks& masks, const std::shared_ptr<const serdes::Decoder>& key,
+                  const std::shared_ptr<const serdes::Decoder>& value);
+    /// While it is paused, it does not ask the cluster for new messages. Pages pause it while they are hidden.
+    void setPaused(bool paused);
 
     // ---- rows -----------------------------------------------------------------------------------------------------------------
     [[nodiscard]] virtual int rowCount() const;

@@ -34,6 +34,9 @@ public:
     explicit Search(QObject* parent = nullptr);
     ~Search() override;
 
+    /// From the next start() on, matches are masked on the search's threads with the decoders of their topic. The
+    /// pattern is still matched against the originals.
+    void setMasks(const masking::Masks& masks) { m_masks = masks; }
     /// Another search: what was found before is gone.
     void start(const client::ClientConfig& config, const QString& topic, const Pattern& pattern, const SearchOptions& options);
     /// Several topics into one list. They are read one after another, so limits and memory are those of one search. A
@@ -81,6 +84,7 @@ private:
     void setState(State state);
 
     client::ClientConfig m_config;
+    masking::Masks m_masks;
     QList<Topic> m_topics;
     int m_at = 0;
     qint64 m_bytesAtStart = 0; ///< the read limit counts from the last start() or goOn()

@@ -1,4 +1,4 @@
-#include "ui/messages/topic_picker.h"
+#include "ui/query/topic_picker.h"
 
 #include "ui/widgets/button.h"
 #include "ui/widgets/dialog.h"
@@ -8,7 +8,7 @@
 #include <QCoreApplication>
 #include <QListWidget>
 
-namespace ui::messages {
+namespace ui::query {
 namespace {
 
 struct TopicPicker {
@@ -94,4 +94,4 @@ void pickTopics(const QString& own, const QStringList& all, const QStringList& c
     filter->setFocus();
 }
 
-} // namespace ui::messages
+} // namespace ui::query

@@ -1,4 +1,4 @@
-#include "ui/messages/search_field.h"
+#include "ui/query/search_field.h"
 
 #include "ui/theme/theme.h"
 #include "ui/widgets/fields.h"
@@ -12,7 +12,7 @@
 #include <QStringListModel>
 #include <QTextCharFormat>
 
-namespace ui::messages {
+namespace ui::query {
 
 using models::search::Expression;
 using models::search::Pattern;
@@ -182,4 +182,4 @@ void SearchField::changeEvent(QEvent* event) {
         colour();
 }
 
-} // namespace ui::messages
+} // namespace ui::query

@@ -1,6 +1,6 @@
 #pragma once
-// The line where one writes what to find. Coloured while it is typed, its frame green or red, the wrong part underlined; names are completed, an empty line
-// offers what was looked for before (Down).
+// The text of a query. A condition is colored and completed while it is typed, and a mistake is underlined. Down in
+// an empty field offers recent searches.
 
 #include "models/search/pattern.h"
 
@@ -10,7 +10,7 @@
 class QCompleter;
 class QStringListModel;
 
-namespace ui::messages {
+namespace ui::query {
 
 class SearchField : public QLineEdit {
     Q_OBJECT
@@ -25,10 +25,9 @@ public:
     void setRecent(const QStringList& recent); ///< newest first
 
 signals:
-    void judged(); ///< pattern() was made anew
+    void judged(); ///< pattern() has changed.
 
 protected:
-    void paintEvent(QPaintEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void changeEvent(QEvent* event) override;
 
@@ -50,4 +49,4 @@ private:
     QString m_offeredFor; ///< what stood here when the offers were made: later they are of no use
 };
 
-} // namespace ui::messages
+} // namespace ui::query

@@ -6,7 +6,7 @@
 
 class QWidget;
 
-namespace ui::messages {
+namespace ui::query {
 
 inline constexpr int kSearchedTopicsMax = 200;
 
@@ -14,4 +14,4 @@ inline constexpr int kSearchedTopicsMax = 200;
 void pickTopics(const QString& own, const QStringList& all, const QStringList& chosen, QWidget* near,
                 const std::function<void(const QStringList&)>& picked);
 
-} // namespace ui::messages
+} // namespace ui::query
