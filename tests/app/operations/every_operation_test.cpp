@@ -178,6 +178,8 @@ class EveryOperationTest : public QObject {
         } else if (id == u"broker unregister") {
             tests::samsa(u"cluster kill dev 3"_s.split(u' '));
             must(u"broker unregister 3 --plan"_s);
+        } else if (id == u"mask remove") {
+            must(u"mask add orders value.email"_s);
         } else if (id == u"webhook remove") {
             must(u"webhook set --url-file webhook.url"_s);
         } else if (id == u"schema restore") {

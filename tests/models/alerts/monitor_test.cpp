@@ -227,7 +227,7 @@ private slots:
         QVERIFY(rig.run("alert set", {{"alert", "brokers-down"}, {"for", "5s"}}) && follow());
         QCOMPARE(after(5), u"firing");
         QVERIFY(follow()); // The monitor's own write has been made by then.
-        QCOMPARE(rig.plan("alert set", {{"alert", "brokers-down"}}).error().code, ErrorCode::NothingToDo);
+        QVERIFY(rig.plan("alert set", {{"alert", "brokers-down"}}).error().code == ErrorCode::NothingToDo);
         QCOMPARE(rig.plan("alert set", {{"alert", "lag"}}).error().what, u"--group");
 
         QVERIFY(rig.run("alert silence", {{"until", "2099-01-01T08:00"}}) && follow());
