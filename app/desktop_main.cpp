@@ -62,8 +62,13 @@ int runDesktop(int argc, char** argv) {
     QTranslator english, texts;
     if (english.load(QStringLiteral(":/samsa/translations/samsa_en.qm")))
         QCoreApplication::installTranslator(&english);
-    if (QLocale().language() != QLocale::English && texts.load(QLocale(), QStringLiteral("samsa"), QStringLiteral("_"), QStringLiteral(":/samsa/translations")))
-        QCoreApplication::installTranslator(&texts);
+    const auto translate = [&texts] {
+        QCoreApplication::removeTranslator(&texts);
+        if (QLocale().language() != QLocale::English &&
+            texts.load(QLocale(), QStringLiteral("samsa"), QStringLiteral("_"), QStringLiteral(":/samsa/translations")))
+            QCoreApplication::installTranslator(&texts);
+    };
+    translate();
 
     QCommandLineParser parser;
     parser.setApplicationDescription(Main::tr("A native desktop workbench for Apache Kafka"));
@@ -120,11 +125,18 @@ int runDesktop(int argc, char** argv) {
     }
 
     ui::shell::WindowState state(home + QStringLiteral("/window.json"));
-    const QString schemeText = parser.isSet(scheme) ? parser.value(scheme) : state.value(QStringLiteral("window"), QStringLiteral("theme")).toString();
+    const auto preferences = ui::shell::Preferences::load(state);
+    if (const QLocale wanted(preferences.language);
+        !preferences.language.isEmpty() && wanted.language() != QLocale().language()) {
+        QLocale::setDefault(QLocale(wanted.language(), wanted.script(), QLocale().territory()));
+        translate();
+    }
+    const QString schemeText = parser.isSet(scheme) ? parser.value(scheme) : preferences.theme;
     const auto choice = ui::theme::choiceFromText(schemeText.isEmpty() ? QStringLiteral("system") : schemeText);
     if (parser.isSet(scheme) && !choice)
         return refuse(Main::tr("--theme must be light, dark or system, not '%1'").arg(schemeText));
     ui::theme::Appearance appearance(choice.value_or(ui::theme::Choice::System));
+    appearance.setTextSize(preferences.textPercent / 100.0);
 
     // A keychain's entries belong to this profile: one that was moved has its own.
     models::workbench::Services services(models::secrets::userKeychain());
@@ -132,7 +144,7 @@ int runDesktop(int argc, char** argv) {
     QObject::connect(&instance, &ui::shell::SingleInstance::received, &window, [&window](const QString& text) {
         auto& main = window.main();
         if (const auto location = ui::shell::Location::fromText(text))
-            main.go(*location);
+            main.openLink(*location);
         main.setWindowState(main.windowState() & ~Qt::WindowMinimized);
         main.raise();
         main.activateWindow();

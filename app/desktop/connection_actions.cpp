@@ -1,14 +1,12 @@
 #include "app/desktop/connection_actions.h"
 
+#include "models/base/format.h"
 #include "models/connections/remove_connection.h"
 #include "models/connections/set_connection_access.h"
 #include "ui/changes/change_flow.h"
 #include "ui/connections/connection_dialog.h"
 #include "ui/connections/unlock_dialog.h"
 #include "ui/connections/vault_dialog.h"
-
-#include <QDateTime>
-#include <QLocale>
 
 namespace app::desktop {
 
@@ -19,13 +17,11 @@ using secrets::VaultState;
 using ui::theme::Tone;
 using workbench::Services;
 
-ConnectionActions::ConnectionActions(Services& services, ui::shell::MainWindow& main,
-                                     const ui::shell::PageRegistry& pages)
+ConnectionActions::ConnectionActions(Services& services, ui::shell::MainWindow& main)
     : m_services(services)
-    , m_main(main)
-    , m_pages(pages) {
+    , m_main(main) {
     makeActions();
-    m_main.setClusterBanner([this](const QString& key) { return banner(key); });
+    m_main.setLockBand([this](const QString& key) { return lockBand(key); });
     connect(&m_main, &ui::shell::MainWindow::currentLocationChanged, this, &ConnectionActions::refresh);
     connect(&m_services, &Services::clustersChanged, this, &ConnectionActions::refresh);
     connect(&m_services, &Services::sessionCreated, this, &ConnectionActions::follow);
@@ -58,40 +54,43 @@ void ConnectionActions::makeActions() {
     m_edit = add({.id = QStringLiteral("connection.edit"),
                   .text = tr("Edit this connection…"),
                   .key = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_E),
-                  .menu = QStringLiteral("file"),
+                  .menu = QStringLiteral("cluster"),
                   .run = [this] { edit(here()); }});
     m_unlock = add({.id = QStringLiteral("cluster.unlock"),
                     .text = tr("Unlock temporarily…"),
                     .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_U),
                     .safety = ui::shell::Safety::Changes,
                     .icon = QStringLiteral("unlock"),
-                    .menu = QStringLiteral("file"),
+                    .menu = QStringLiteral("cluster"),
                     .explanation = tr("Allow changes to this cluster for a limited time"),
                     .run = [this] { unlock(here()); }});
     m_lock = add({.id = QStringLiteral("cluster.lock"),
                   .text = tr("Lock again"),
                   .key = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_U),
                   .icon = QStringLiteral("lock"),
-                  .menu = QStringLiteral("file"),
+                  .menu = QStringLiteral("cluster"),
                   .explanation = tr("Block changes to this cluster"),
                   .run = [this] { lock(here()); }});
     m_openVault = add({.id = QStringLiteral("vault.unlock"),
                        .text = tr("Unlock the vault…"),
                        .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V),
                        .icon = QStringLiteral("unlock"),
-                       .menu = QStringLiteral("file"),
+                       .menu = QStringLiteral("main"),
                        .explanation = tr("Use the saved passwords until the vault is locked or Samsa closes"),
-                       .run = [this] { openVault(); }});
+                       .run = [this] { openVault(); },
+                       .group = 1});
     m_lockVault = add({.id = QStringLiteral("vault.lock"),
                        .text = tr("Lock the vault"),
                        .icon = QStringLiteral("lock"),
-                       .menu = QStringLiteral("file"),
+                       .menu = QStringLiteral("main"),
                        .explanation = tr("Open connections stay open"),
-                       .run = [this] { m_services.secrets->lockVault(); }});
+                       .run = [this] { m_services.secrets->lockVault(); },
+                       .group = 1});
     m_changeVault = add({.id = QStringLiteral("vault.password"),
                          .text = tr("Change the master password…"),
-                         .menu = QStringLiteral("file"),
-                         .run = [this] { changeVaultPassword(); }});
+                         .menu = QStringLiteral("main"),
+                         .run = [this] { changeVaultPassword(); },
+                         .group = 1});
 }
 
 session::ClusterSession* ConnectionActions::sessionHere() {
@@ -116,38 +115,30 @@ void ConnectionActions::refresh() {
     m_changeVault->setRefusal(vault == VaultState::Open   ? QString()
                               : vault == VaultState::None ? tr("There is no vault")
                                                           : tr("It is locked"));
-    m_main.refreshBanner();
+    m_main.refreshBands();
 }
 
 void ConnectionActions::follow(session::ClusterSession* session) {
     connect(session, &session::ClusterSession::readOnlyChanged, this, &ConnectionActions::refresh);
 }
 
-std::pair<ui::shell::Pill, QAction*> ConnectionActions::banner(const QString& key) {
-    auto* session = key.isEmpty() ? nullptr : m_services.session(key);
-    if (!session)
-        return {};
-    if (session->state() == session::SessionState::Failed && session->stateError().code == ErrorCode::Locked) {
-        const auto* profile = m_services.connections->find(key);
-        if (profile && profile->place == SecretStorage::Vault && m_services.secrets->vault() != VaultState::Open)
-            return {{tr("The vault is locked. It holds the password for %1.").arg(session->name()), Tone::Warn},
-                    m_openVault};
-        return {{tr("%1 needs a password: %2").arg(session->name(), session->stateError().why), Tone::Warn}, m_edit};
-    }
-    if (!session->isProtected())
+ui::shell::BandContent ConnectionActions::lockBand(const QString& key) {
+    const auto* session = m_services.session(key);
+    if (session == nullptr || !session->isProtected())
         return {};
     const bool production = session->config().production;
     if (session->isReadOnly())
-        return {{production ? tr("%1 is a production cluster and read-only.").arg(session->name())
-                            : tr("%1 is read-only.").arg(session->name()),
-                 Tone::Neutral},
-                m_unlock};
-    const QString until =
-        QLocale().toString(QDateTime::fromMSecsSinceEpoch(session->unlockedUntilMs()).time(), QStringLiteral("HH:mm"));
-    return {{production ? tr("Production cluster %2 is unlocked until %1.").arg(until, session->name())
-                        : tr("%2 is unlocked until %1.").arg(until, session->name()),
-             Tone::Bad},
-            m_lock};
+        return {production ? tr("Production, locked.") : tr("Read-only."),
+                tr("You can read and search. Nothing on %1 can be changed.").arg(session->name()),
+                Tone::Neutral,
+                QStringLiteral("lock"),
+                {{tr("Unlock…"), m_unlock}}};
+    const QString until = format::clock(session->unlockedUntilMs(), false).left(5);
+    return {production ? tr("Production, unlocked.") : tr("Unlocked."),
+            tr("%2 is unlocked until %1.").arg(until, session->name()),
+            Tone::Bad,
+            QStringLiteral("unlock"),
+            {{tr("Lock again"), m_lock}}};
 }
 
 void ConnectionActions::unlock(const QString& key) {
@@ -221,7 +212,7 @@ void ConnectionActions::save(ConnectionProfile profile, bool connect) {
     emit changed();
     refresh();
     if (connect)
-        m_main.go({profile.id, m_pages.entries().first().kind, {}, {}});
+        m_main.showCluster(profile.id);
     m_main.notify({tr("Saved %1").arg(profile.name), Tone::Good});
     if (weakens)
         flow().start(connections::SetConnectionAccess{.id = profile.id, .access = wanted, .confirmed = true});
@@ -262,12 +253,9 @@ void ConnectionActions::remove(const QString& key) {
 }
 
 void ConnectionActions::closeRemoved(const QString& key) {
-    const bool shown = m_main.place().cluster == key;
-    m_main.closePages(key);
+    m_main.closeTabsOf(key);
     m_services.forget(key);
     emit changed();
-    if (shown || !m_main.page())
-        m_main.go({{}, QStringLiteral("welcome"), {}, {}});
 }
 
 void ConnectionActions::fillMenu(QMenu* menu, const QString& key) {

@@ -16,9 +16,8 @@ namespace app::desktop {
 class ConnectionActions : public QObject {
     Q_OBJECT
 public:
-    ConnectionActions(models::workbench::Services& services, ui::shell::MainWindow& main,
-                      const ui::shell::PageRegistry& pages);
-    ~ConnectionActions() override { m_main.setClusterBanner({}); }
+    ConnectionActions(models::workbench::Services& services, ui::shell::MainWindow& main);
+    ~ConnectionActions() override { m_main.setLockBand({}); }
 
     void edit(const QString& key); ///< empty = a new one
     void unlock(const QString& key);
@@ -26,8 +25,6 @@ public:
     void openVault();
     void changeVaultPassword();
     void fillMenu(QMenu* menu, const QString& key);
-    /// What stands over the pages of this cluster.
-    [[nodiscard]] std::pair<ui::shell::Pill, QAction*> banner(const QString& key);
 
 signals:
     void changed(); ///< the list, a name, a mark
@@ -35,6 +32,7 @@ signals:
 private:
     void makeActions();
     void refresh();
+    [[nodiscard]] ui::shell::BandContent lockBand(const QString& key);
     void follow(models::session::ClusterSession* session);
     void save(models::connections::ConnectionProfile profile, bool connect);
     void keepSecrets(const models::connections::ConnectionProfile& profile);
@@ -46,7 +44,6 @@ private:
 
     models::workbench::Services& m_services;
     ui::shell::MainWindow& m_main;
-    const ui::shell::PageRegistry& m_pages;
     ui::changes::ChangeFlow* m_flow = nullptr;
     ui::shell::Action* m_edit;
     ui::shell::Action* m_unlock;

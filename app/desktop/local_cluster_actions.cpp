@@ -107,14 +107,18 @@ void LocalClusterActions::makeCommands() {
         {"local.delete", tr("Delete the cluster…"), Safety::Destructive, tr("Also deletes all its data"), nullptr,
          &D::remove},
     };
+    int group = 1;
     for (const auto& command : m_commands) {
-        if (!command.id)
+        if (!command.id) {
+            ++group;
             continue;
+        }
         ui::shell::ActionSpec spec;
         spec.id = QLatin1String(command.id);
         spec.text = command.text;
         spec.safety = command.safety;
         spec.menu = u"cluster"_s;
+        spec.group = group;
         spec.explanation = command.explanation;
         spec.run = [this, run = command.run] {
             if (const auto cluster = here())
@@ -131,7 +135,8 @@ void LocalClusterActions::makeCommands() {
                                   [this] {
                                       m_state.setValue(kWindow, kOnClose, {});
                                       refresh();
-                                  }},
+                                  },
+                              .group = group + 1},
                              &m_main);
 }
 
@@ -223,6 +228,7 @@ void LocalClusterActions::promptForNewCluster() {
 void LocalClusterActions::start(const LocalCluster& cluster) {
     StartOptions options;
     options.name = cluster.name;
+    m_main.notify({tr("Starting the local cluster %1").arg(cluster.name), Tone::Info});
     m_services.local.start(options, reportResult(cluster, tr("%1 is running").arg(cluster.name)));
 }
 
@@ -372,6 +378,8 @@ void LocalClusterActions::showUsers(const LocalCluster& cluster) {
             auto* dialog = new ui::localcluster::UsersDialog(cluster.name, *access, &m_main);
             connect(dialog, &ui::localcluster::UsersDialog::copyWanted, this,
                     [this](const QString& text, const QString& what) { m_main.copy(text, what); });
+            connect(dialog, &ui::localcluster::UsersDialog::allUsersWanted, this,
+                    [this, key = Services::localKey(cluster.name)] { m_main.go({key, u"users"_s, {}, {}}); });
             dialog->open();
         });
 }
@@ -394,13 +402,12 @@ void LocalClusterActions::confirmDelete(const LocalCluster& cluster, bool dataOn
         connect(service, &QObject::destroyed, this, [this, key] { delete m_flows.take(key); });
     }
     m_flows[key]->start(localcluster::DeleteCluster{cluster.name, dataOnly}, true, [this, key, dataOnly] {
-        // The pages still show what was deleted.
-        const auto place = m_main.place();
-        m_main.closePages(key);
-        if (!dataOnly)
-            m_services.forget(key);
-        if (place.cluster == key)
-            m_main.go(dataOnly ? place : ui::shell::Location{{}, u"welcome"_s, {}, {}});
+        if (dataOnly) { // The pages still show what was deleted.
+            m_main.reloadPages(key);
+            return;
+        }
+        m_main.closeTabsOf(key);
+        m_services.forget(key);
     });
 }
 

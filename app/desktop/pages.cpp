@@ -4,6 +4,7 @@
 #include "ui/access/page_specs.h"
 #include "ui/alerts/page_specs.h"
 #include "ui/audit/page_specs.h"
+#include "ui/compose/page_specs.h"
 #include "ui/connections/vault_dialog.h"
 #include "ui/deadletters/page_specs.h"
 #include "ui/groups/page_specs.h"
@@ -38,7 +39,8 @@ QList<ui::shell::PageSpec> pagesWithoutCluster(models::workbench::Services& serv
     const auto gallery = [](ui::shell::PageContext& context, const QString&, QWidget* parent) {
         return new ui::shell::GalleryPage(context, parent);
     };
-    return {{QStringLiteral("welcome"), {}, welcome}, {QStringLiteral("gallery"), {}, gallery}};
+    return {{.kind = QStringLiteral("welcome"), .title = {}, .make = welcome, .icon = QStringLiteral("cluster")},
+            {.kind = QStringLiteral("gallery"), .title = {}, .make = gallery, .icon = QStringLiteral("overview")}};
 }
 
 } // namespace
@@ -47,13 +49,17 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::overview::pageSpecs(services));
     pages.addAll(ui::topics::pageSpecs(services));
     pages.addAll(ui::messages::pageSpecs(services));
+    for (auto spec : ui::compose::pageSpecs(services)) {
+        spec.savesWork = true;
+        pages.add(std::move(spec));
+    }
     pages.addAll(ui::replay::pageSpecs(services));
     pages.addAll(ui::deadletters::pageSpecs(services));
     pages.addAll(ui::groups::pageSpecs(services));
     pages.addAll(ui::schemas::pageSpecs(services));
     pages.addAll(ui::settings::pageSpecs(services));
-    pages.addAll(ui::access::pageSpecs(services));
     pages.addAll(ui::maintenance::pageSpecs(services));
+    pages.addAll(ui::access::pageSpecs(services));
     pages.addAll(ui::alerts::pageSpecs(services, std::bind_front(openVaultDialog, services.secrets.get())));
     pages.addAll(ui::audit::pageSpecs(services));
     pages.addAll(pagesWithoutCluster(services));

@@ -38,7 +38,7 @@ bool SchemaDrop::eventFilter(QObject* watched, QEvent* event) {
 void SchemaDrop::offer(const QString& path) {
     const auto here = m_window.place();
     if (!here.cluster.isEmpty() && here.kind != u"messages")
-        m_window.go({here.cluster, QStringLiteral("messages"), here.kind == u"topics" ? here.name : QString(), {}});
+        m_window.go({here.cluster, QStringLiteral("messages"), {}, {}}); // The window keeps the topic.
     if (auto* page = qobject_cast<ui::messages::MessagesPage*>(m_window.page()))
         page->offerSchemaFile(path);
     else

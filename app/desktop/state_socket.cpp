@@ -181,6 +181,12 @@ QByteArray StateSocket::state() const {
                     {u"active"_s, main.isActiveWindow()},
                     {u"dark"_s, ui::theme::of(&main).dark()},
                     {u"place"_s, main.place().toText()}};
+    QJsonArray tabs;
+    for (const auto* tab : main.tabs())
+        tabs.append(QJsonObject{{u"title"_s, tab->label().title},
+                                {u"place"_s, tab->location().toText()},
+                                {u"current"_s, tab == main.currentTab()}});
+    all.insert(u"tabs"_s, tabs);
     const QRect frame = main.frameGeometry();
     all.insert(u"frame"_s, QJsonArray{frame.x(), frame.y(), frame.width(), frame.height()});
     QWidget* root = &main;

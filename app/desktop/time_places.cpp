@@ -8,7 +8,10 @@
 namespace app::desktop {
 
 QList<ui::shell::PaletteItem> messagesAt(const ui::shell::Location& shown, const QString& words) {
-    static const QStringList ofTopics{QStringLiteral("messages"), QStringLiteral("topics"), QStringLiteral("send")};
+    static const QStringList ofTopics{QStringLiteral("messages"),      QStringLiteral("topics"),
+                                      QStringLiteral("send"),          QStringLiteral("deadletters"),
+                                      QStringLiteral("partitions"),    QStringLiteral("consumers"),
+                                      QStringLiteral("topic-settings")};
     if (shown.cluster.isEmpty())
         return {};
     auto moment = models::parseMoment(words);

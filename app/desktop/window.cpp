@@ -1,11 +1,11 @@
 #include "app/desktop/window.h"
 
+#include "app/desktop/cluster_status.h"
 #include "app/desktop/schema_drop.h"
 #include "app/desktop/time_places.h"
 #include "models/maintenance/throttle_cleaner.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/other_page_commands.h"
-#include "ui/shell/sidebar_health.h"
 #include "ui/widgets/dialog.h"
 
 #include <QMenu>
@@ -31,30 +31,45 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
         commands.addConnection = [this] { m_connections->edit({}); };
     commands.startDemo = [this] { startDemo(); };
     commands.allClustersPage = QStringLiteral("audit");
-    commands.setDark = [this, &state](bool dark) {
-        m_appearance.setChoice(dark ? ui::theme::Choice::Dark : ui::theme::Choice::Light);
-        state.setValue(QStringLiteral("window"), QStringLiteral("theme"), dark ? QStringLiteral("dark") : QStringLiteral("light"));
+    commands.homePage = QStringLiteral("welcome");
+    commands.setAppearance = [this](const ui::shell::Preferences& preferences) {
+        m_appearance.setChoice(ui::theme::choiceFromText(preferences.theme).value_or(ui::theme::Choice::System));
+        m_appearance.setTextSize(preferences.textPercent / 100.0);
     };
+    commands.savesQueries = [this](const QString& key) { return savesQueries(key); };
     m_main = std::make_unique<ui::shell::MainWindow>(m_actions, m_pages, state, &services.jobs, commands);
     m_main->setClusterMenu([this](QMenu* menu, const QString& key) { fillClusterMenu(menu, key); });
+    m_main->setConnectionBand([this](const QString& key) { return connectionBand(m_services, m_actions, key); });
+    m_connect = m_actions.add({.id = ui::shell::kConnectCluster,
+                               .text = tr("Connect"),
+                               .menu = QStringLiteral("cluster"),
+                               .explanation = tr("Connect to this cluster, or try again now"),
+                               .run = [this] { connectShown(); }},
+                              m_main.get());
     new SchemaDrop(*m_main);
     m_clusters = std::make_unique<LocalClusterActions>(services, *m_main, state);
     connect(m_clusters.get(), &LocalClusterActions::started, this, &Window::arrive);
     m_main->setCloseGuard([this] { return mayClose(); });
     m_replays = std::make_unique<InterruptedReplays>(services, *m_main);
     if (services.connections) {
-        m_connections = std::make_unique<ConnectionActions>(services, *m_main, m_pages);
+        m_connections = std::make_unique<ConnectionActions>(services, *m_main);
         connect(m_connections.get(), &ConnectionActions::changed, this, &Window::refreshSidebar);
+        // A cluster may have become production, whose queries must leave the disk.
+        connect(services.connections.get(), &connections::ConnectionStore::changed, m_main.get(),
+                &ui::shell::MainWindow::scheduleSave);
+        connect(services.connections.get(), &connections::ConnectionStore::loaded, m_main.get(),
+                &ui::shell::MainWindow::scheduleSave);
     }
     m_actions.add({.id = QStringLiteral("file.forgetSearches"),
                    .text = tr("Clear recent searches"),
-                   .menu = QStringLiteral("file"),
+                   .menu = QStringLiteral("main"),
                    .explanation = tr("Forgets them now instead of when the window closes"),
                    .run =
                        [this, &state] {
                            state.forget(ui::shell::WindowState::kRecentSearches);
                            m_main->notify({tr("Cleared recent searches"), Tone::Good});
-                       }},
+                       },
+                   .group = 2},
                   m_main.get());
     // Gathered: several snapshots a second change the counts.
     m_sidebarTimer->setSingleShot(true);
@@ -81,9 +96,10 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
         if (!problem.isEmpty())
             m_main->notify({tr("Stopped producing sample data. %1").arg(problem), Tone::Bad});
     });
-    connect(m_main.get(), &ui::shell::MainWindow::currentLocationChanged, this, [this](const Location& place) {
-        if (!place.cluster.isEmpty())
-            m_services.connectTo(place.cluster);
+    connect(m_main.get(), &ui::shell::MainWindow::aboutToShowCluster, &services, &Services::connectTo);
+    connect(m_main.get(), &ui::shell::MainWindow::currentLocationChanged, this, &Window::refreshConnectAction);
+    connect(&services, &Services::sessionCreated, this, [this](const session::ClusterSession* session) {
+        connect(session, &session::ClusterSession::readOnlyChanged, m_sidebarTimer, qOverload<>(&QTimer::start));
     });
     m_main->palette().addSource([this](const QString& words, int max) {
         QList<ui::shell::PaletteItem> items;
@@ -104,13 +120,13 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
             if (!session)
                 continue;
             const QString where = cluster.production ? tr("%1 · production").arg(cluster.name) : cluster.name;
-            if (session->topics() && m_pages.find(QStringLiteral("topics")))
+            if (session->topics() && m_pages.find(QStringLiteral("messages")))
                 for (const auto& topic : session->topics()->topics)
                     if (items.size() < max && fits(tr("Topic"), topic.name))
                         items.append({tr("Topic"),
                                       topic.name,
                                       where,
-                                      {cluster.key, QStringLiteral("topics"), topic.name, {}},
+                                      {cluster.key, QStringLiteral("messages"), topic.name, {}},
                                       {},
                                       true});
             if (session->groups() && m_pages.find(QStringLiteral("groups")))
@@ -133,6 +149,32 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
 }
 
 Window::~Window() = default;
+
+bool Window::savesQueries(const QString& key) {
+    const auto* session = m_services.session(key);
+    auto* masks = session != nullptr && !session->config().production ? m_services.masks(key) : nullptr;
+    if (masks == nullptr)
+        return false;
+    connect(masks, &masking::ClusterMasks::changed, m_main.get(), &ui::shell::MainWindow::scheduleSave,
+            Qt::UniqueConnection);
+    return masks->current().problem.isEmpty() && masks->current().rules.isEmpty();
+}
+
+void Window::connectShown() {
+    const QString key = m_main->place().cluster;
+    auto* session = m_services.session(key);
+    if (session != nullptr && session->state() != session::SessionState::Idle)
+        session->refresh();
+    else
+        m_services.connectTo(key);
+}
+
+void Window::refreshConnectAction() {
+    const auto* session = m_services.session(m_main->place().cluster);
+    m_connect->setRefusal(session == nullptr || session->config().local ? tr("Only for connections to other clusters")
+                          : session->state() == session::SessionState::Connected ? tr("It is connected")
+                                                                                 : QString());
+}
 
 void Window::notifyStuckThrottle(const QString& key, const QString& why) {
     const QString name = m_services.session(key)->name();
@@ -171,30 +213,29 @@ bool Window::mayClose() {
 
 void Window::start(const std::optional<Location>& place) {
     refreshSidebar();
-    // A place of a connection can be gone to when the connections have been read.
+    const bool loading = m_services.connections && !m_services.connections->isLoaded();
     const auto wanted = place ? place : m_main->lastLocation();
-    if (wanted && m_services.connections && !m_services.connections->isLoaded() && !wanted->cluster.isEmpty() && Services::localName(wanted->cluster).isEmpty()) {
-        m_main->go({{}, QStringLiteral("welcome"), {}, {}});
-        connect(m_services.connections.get(), &connections::ConnectionStore::loaded, this, [this, place, wanted] {
-            start(place || m_services.session(wanted->cluster) ? wanted : std::nullopt);
-        }, Qt::SingleShotConnection);
+    if (loading && wanted && !wanted->cluster.isEmpty() && Services::localName(wanted->cluster).isEmpty()) {
+        connect(
+            m_services.connections.get(), &connections::ConnectionStore::loaded, this, [this, place] { start(place); },
+            Qt::SingleShotConnection);
         return;
     }
-    if (place) {
-        m_main->go(*place);
+    // A connection counts as gone only once the saved ones have been read.
+    m_main->closeOrphanedTabs([this, loading](const QString& key) {
+        return m_services.session(key) != nullptr ||
+               (Services::localName(key).isEmpty() && (loading || !m_services.connections));
+    });
+    if (place)
+        m_main->openLink(*place);
+    if (m_main->currentTab() != nullptr || m_main->showLastTab())
         return;
+    for (const auto& section : m_main->sections()) {
+        if (!section.clusters.isEmpty()) {
+            m_main->showCluster(QString(section.clusters.first().key));
+            return;
+        }
     }
-    const auto last = m_main->lastLocation();
-    if (last && (last->cluster.isEmpty() || m_services.session(last->cluster))) {
-        m_main->go(*last);
-        return;
-    }
-    for (const auto& section : m_main->sections())
-        for (const auto& cluster : section.clusters)
-            if (!cluster.places.isEmpty()) {
-                m_main->go(cluster.places.first().location);
-                return;
-            }
     m_main->go({{}, QStringLiteral("welcome"), {}, {}});
 }
 
@@ -240,9 +281,8 @@ void Window::arrive(const QString& name) {
     const QString key = Services::localKey(name);
     m_services.connectTo(key);
     refreshSidebar();
-    // Who waits for it on one of its pages stays there.
-    if (m_services.session(key) && !m_pages.entries().isEmpty() && m_main->place().cluster != key)
-        m_main->go({key, m_pages.entries().first().kind, {}, {}});
+    if (m_services.session(key) != nullptr && m_main->place().cluster != key)
+        m_main->showCluster(key);
     m_main->notify({tr("%1 is running").arg(name), Tone::Good});
     if (name != m_demoCluster)
         return;
@@ -260,7 +300,7 @@ void Window::notifyAlert(const QString& key, const alerts::Event& event) {
     const Location place = !event.rule.group.isEmpty() ? Location{key, QStringLiteral("groups"), event.rule.group, {}}
                                                        : Location{key, QStringLiteral("alerts"), event.rule.id(), {}};
     const auto show = [this, place] {
-        m_main->go(place);
+        m_main->openLink(place);
         m_main->setWindowState(m_main->windowState() & ~Qt::WindowMinimized);
         m_main->raise();
         m_main->activateWindow();
@@ -279,69 +319,8 @@ bool Window::showsAlertsOf(const QString& key) const {
 }
 
 void Window::refreshSidebar() {
-    QList<ui::shell::SidebarSection> sections{{tr("On this machine"), {}}, {tr("Remote"), {}}};
-    const auto places = [this](const QString& key) {
-        QList<ui::shell::SidebarEntry> all;
-        for (const auto& page : m_pages.entries())
-            if (!page.title.isEmpty())
-                all.append({{key, page.kind, {}, {}}, page.title, page.count ? page.count(key) : QString()});
-        return all;
-    };
-    for (const auto& cluster : m_services.local.clusters()) {
-        ui::shell::SidebarCluster row;
-        row.key = Services::localKey(cluster.name);
-        row.name = cluster.name;
-        int up = 0;
-        for (const auto& node : cluster.nodes)
-            up += node.state == localcluster::NodeState::Running;
-        const int all = static_cast<int>(cluster.nodes.size());
-        row.off = !cluster.up;
-        if (!cluster.up)
-            row.note = tr("stopped");
-        else
-            row.note = up == all ? tr("%n broker(s)", nullptr, all) : tr("%1 of %2").arg(up).arg(all);
-        row.tone = up == all ? Tone::Good : (cluster.serving() || up > 0 ? Tone::Bad : Tone::Warn);
-        row.stateText = cluster.up ? tr("%1 of %2 brokers are up").arg(up).arg(all) : tr("stopped");
-        auto* session = m_services.session(row.key);
-        if (cluster.up && session != nullptr && session->state() != session::SessionState::Idle)
-            ui::shell::showHealth(row, *session);
-        row.places = places(row.key);
-        sections[0].clusters.append(row);
-    }
-    if (m_services.connections) {
-        for (const auto& profile : m_services.connections->profiles()) {
-            ui::shell::SidebarCluster row;
-            row.key = profile.id;
-            row.name = profile.name;
-            row.production = profile.production;
-            auto* session = m_services.session(profile.id);
-            const auto state = session ? session->state() : session::SessionState::Idle;
-            row.off = state == session::SessionState::Idle;
-            row.tone = state == session::SessionState::Connected
-                           ? Tone::Good
-                           : (state == session::SessionState::Failed ? Tone::Bad : Tone::Warn);
-            switch (state) {
-            case session::SessionState::Idle: row.note = profile.production ? tr("production") : tr("not connected"); break;
-            case session::SessionState::Connecting: row.note = tr("connecting"); break;
-            case session::SessionState::Connected: row.note = profile.production ? tr("production") : QString(); break;
-            case session::SessionState::Stale:
-                row.note = tr("not responding");
-                break;
-            case session::SessionState::Failed: {
-                row.note = ui::shell::errorText(session->stateError()).title;
-                if (row.note.size() > 1 && row.note[1].isLower()) // as the notes above and below it; "TLS" stays
-                    row.note[0] = row.note[0].toLower();
-                break;
-            }
-            }
-            row.stateText = row.note;
-            if (state == session::SessionState::Connected || state == session::SessionState::Stale)
-                ui::shell::showHealth(row, *session);
-            row.places = places(row.key);
-            sections[1].clusters.append(row);
-        }
-    }
-    m_main->setSidebar(sections);
+    refreshConnectAction();
+    m_main->setSidebar(sidebarSections(m_services, m_pages));
 }
 
 void Window::fillClusterMenu(QMenu* menu, const QString& key) {

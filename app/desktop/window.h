@@ -22,7 +22,7 @@ public:
 
     [[nodiscard]] ui::shell::MainWindow& main() { return *m_main; }
     [[nodiscard]] ui::shell::ActionRegistry& actions() { return m_actions; }
-    /// Shows `place`, else the last one, else the first cluster, else the welcome page.
+    /// Shows `place`, else the last tab, else the first cluster, else the welcome page.
     void start(const std::optional<ui::shell::Location>& place);
     /// Starts a local cluster (or takes the running one) and goes to its overview; a demo load of so many messages a second follows, 0 = none.
     void startLocal(double demoRate);
@@ -32,6 +32,10 @@ private:
     void startCluster(const models::localcluster::StartOptions& options);
     void arrive(const QString& name); ///< a local cluster serves: connect, show, start the load if it was asked for
     void refreshSidebar();
+    void refreshConnectAction();
+    void connectShown();
+    /// False for production, and for a cluster that has or may have masking rules.
+    bool savesQueries(const QString& key);
     void notifyAlert(const QString& key, const models::alerts::Event& event);
     void notifyStuckThrottle(const QString& key, const QString& why);
     [[nodiscard]] bool showsAlertsOf(const QString& key) const;
@@ -51,6 +55,7 @@ private:
     QPointer<QWidget> m_quitQuestion;
     QHash<QString, QString> m_firingNotices; ///< The text of the notice of each firing alert, by cluster and rule.
     QTimer* m_sidebarTimer;
+    ui::shell::Action* m_connect = nullptr;
     QString m_demoCluster; ///< gets the demo load once it serves, and no other one does; empty = none
     double m_demoRate = 0; ///< of that load
 };

@@ -147,7 +147,7 @@ TopicsSnapshot ClusterView::topics(qint64 monotonicNs) const {
         topic.name = from.name;
         const auto note = m_topicNotes.value(from.name);
         topic.id = note.id;
-        topic.internal = from.internal || note.internal;
+        topic.internal = from.internal || note.internal || from.name == u"_schemas";
         topic.error = from.error;
         if (const auto retention = m_retention.constFind(from.name); retention != m_retention.cend())
             topic.retention = *retention;

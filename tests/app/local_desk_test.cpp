@@ -97,6 +97,26 @@ private slots:
         QVERIFY(entry.outcome == audit::Outcome::Done);
     }
 
+    void aStoppedClusterSaysSoOnEveryPageAndCanBeStarted() {
+        ClusterHome home;
+        Desk desk(home.path());
+        startByForm(desk, u"mine"_s);
+        desk.services->local.stop(u"mine"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!desk.services->local.cluster(u"mine"_s)->up, kWaitTimeoutMs);
+        for (const char* kind : {"topics", "messages", "partitions", "send", "groups", "brokers", "access"}) {
+            desk.main().go({u"local:mine"_s, QLatin1String(kind), {}, {}});
+            QCOMPARE(desk.main().place().kind, QLatin1String(kind));
+            QTRY_VERIFY2(shows(desk.main(), u"mine is stopped."_s), kind);
+        }
+        const auto* page = desk.main().page();
+        for (auto* band : desk.main().findChildren<ui::shell::Band*>())
+            if (band->isVisible())
+                Desk::button(band, u"Start"_s)->click();
+        QTRY_VERIFY_WITH_TIMEOUT(desk.services->local.cluster(u"mine"_s)->up, kWaitTimeoutMs);
+        QTRY_VERIFY(!shows(desk.main(), u"mine is stopped."_s));
+        QCOMPARE(desk.main().page(), page);
+    }
+
     /// A keychain that is locked gives nothing to move to the vault.
     void aPasswordThatCannotBeFetchedStaysWhereItIs() {
         QTemporaryDir home;

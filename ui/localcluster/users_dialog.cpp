@@ -20,6 +20,11 @@ UsersDialog::UsersDialog(const QString& cluster, const models::localcluster::Loc
     for (const auto& user : access.users)
         addUser(user, &user == &access.users.first());
     body()->addStretch(1);
+    setFooterText(tr("Users that you added are under Access, with their client settings."));
+    addChoice(tr("All users"), theme::ButtonKind::Quiet, [this] {
+        dismiss();
+        emit allUsersWanted();
+    });
     addChoice(tr("Close"), theme::ButtonKind::Normal, [this] { dismiss(); });
 }
 

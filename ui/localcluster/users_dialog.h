@@ -12,6 +12,7 @@ public:
     UsersDialog(const QString& cluster, const models::localcluster::LocalAccess& access, QWidget* near);
 
 signals:
+    void allUsersWanted();
     void copyWanted(const QString& text, const QString& what);
 
 private:

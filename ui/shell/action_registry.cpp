@@ -34,17 +34,19 @@ void Action::updateToolTip() {
 ActionRegistry::ActionRegistry(QObject* parent) : QObject(parent) {}
 
 Action* ActionRegistry::add(ActionSpec spec, QObject* owner) {
+    QStringList& problems = m_window ? m_window->m_problems : m_problems;
     if (spec.text.isEmpty())
-        m_problems.append(QStringLiteral("%1 has no text").arg(spec.id));
+        problems.append(QStringLiteral("%1 has no text").arg(spec.id));
     if (find(spec.id) && find(spec.id)->parent() == owner)
-        m_problems.append(QStringLiteral("%1 is registered twice").arg(spec.id));
+        problems.append(QStringLiteral("%1 is registered twice").arg(spec.id));
     bool free = true;
     if (!spec.key.isEmpty()) {
-        for (const auto& other : m_actions) {
-            if (!other || other->id() == spec.id || other->spec().key != spec.key)
+        for (const Action* other : actions()) {
+            if (other->id() == spec.id || other->spec().key != spec.key)
                 continue;
             if (other->spec().context.isEmpty() || spec.context.isEmpty() || other->spec().context == spec.context) {
-                m_problems.append(QStringLiteral("%1 is the key of both %2 and %3").arg(spec.key.toString(), other->id(), spec.id));
+                problems.append(
+                    QStringLiteral("%1 is the key of both %2 and %3").arg(spec.key.toString(), other->id(), spec.id));
                 free = false;
             }
         }
@@ -72,31 +74,28 @@ Action* ActionRegistry::add(ActionSpec spec, QObject* owner) {
 
 QList<Action*> ActionRegistry::actions() const {
     QList<Action*> all;
-    for (const auto& action : m_actions)
-        if (action)
-            all.append(action.data());
+    for (const ActionRegistry* registry : std::initializer_list<const ActionRegistry*>{m_window, this, m_tab})
+        for (const auto& action : registry != nullptr ? registry->m_actions : QList<QPointer<Action>>())
+            if (action)
+                all.append(action.data());
     return all;
 }
 
 Action* ActionRegistry::find(const QString& id) const {
-    // The newest with this id: pages of several clusters bring their own.
-    for (auto it = m_actions.rbegin(); it != m_actions.rend(); ++it)
-        if (*it && (*it)->id() == id)
-            return it->data();
-    return nullptr;
+    // The newest one counts, because a page that was replaced is destroyed later.
+    const QList<Action*> all = actions();
+    const auto found =
+        std::find_if(all.crbegin(), all.crend(), [&id](const Action* action) { return action->id() == id; });
+    return found == all.crend() ? nullptr : *found;
 }
 
 QList<Action*> ActionRegistry::actionsIn(const QString& context) const {
-    QList<Action*> found;
-    for (const auto& action : m_actions) {
-        if (!action || !(action->spec().context.isEmpty() || action->spec().context == context))
-            continue;
-        // Of pages that exist for several clusters only the shown one counts.
+    QList<Action*> found = actions();
+    found.removeIf([&context](const Action* action) {
         const auto* widget = qobject_cast<const QWidget*>(action->parent());
-        if (widget && !widget->isVisible() && !action->spec().context.isEmpty())
-            continue;
-        found.append(action.data());
-    }
+        return !action->spec().context.isEmpty() &&
+               (action->spec().context != context || (widget != nullptr && !widget->isVisible()));
+    });
     return found;
 }
 

@@ -31,9 +31,10 @@ struct ActionSpec {
     QString context = {};   ///< kind of the page where it applies; empty = everywhere
     Safety safety = Safety::Harmless;
     QString icon = {};      ///< name in resources/icons, without ".svg"
-    QString menu = {};      ///< id of the menu it stands in: "file", "go", "view", "cluster", "help"; empty = the page's menu
+    QString menu = {};      ///< "main", "tabs", "go", "cluster", "view" or "none". If it is empty, the menu is Page.
     QString explanation = {}; ///< one sentence for tooltip and palette
     std::function<void()> run = {};
+    int group = 0; ///< A menu sorts its entries by this number and draws a line between groups.
 };
 
 /// A QAction that knows its id, its context and why it cannot be done now.
@@ -55,11 +56,15 @@ private:
     QString m_refusal;
 };
 
-/// One for the program, made in app/, passed to pages by their PageContext.
+/// The window has one, and so has each tab. A tab's registry also finds the window's actions, and the window's finds
+/// those of the current tab, so pages in different tabs can use the same IDs and keys.
 class ActionRegistry : public QObject {
     Q_OBJECT
 public:
     explicit ActionRegistry(QObject* parent = nullptr);
+
+    void setWindowRegistry(ActionRegistry* window) { m_window = window; }
+    void setTabRegistry(ActionRegistry* tab) { m_tab = tab; }
 
     /// `owner` owns the action; when it is a QWidget, the key works while that widget is shown. An id or a key that is taken in
     /// the same context is a mistake: `problems()` lists it and the second key is not bound.
@@ -76,7 +81,9 @@ signals:
 
 private:
     QList<QPointer<Action>> m_actions;
-    QStringList m_problems;
+    QStringList m_problems; ///< The window's registry collects those of all tabs.
+    QPointer<ActionRegistry> m_window;
+    QPointer<ActionRegistry> m_tab;
 };
 
 } // namespace ui::shell

@@ -1,23 +1,70 @@
 #include "ui/shell/header_bar.h"
 
-#include "ui/theme/icons.h"
+#include "ui/shell/pieces.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/pill.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QPainter>
-#include <QTimeZone>
 
 namespace ui::shell {
 
+namespace {
+constexpr int kHeaderSpacing = 8;
+constexpr int kShortestTitle = 110;
+} // namespace
+
+class HeaderBar::SubTabButton : public widgets::Button {
+public:
+    SubTabButton(QAction* action, QWidget* parent)
+        : Button(action, theme::ButtonKind::Quiet, parent) {
+        setAttribute(Qt::WA_Hover);
+        setFocusPolicy(Qt::TabFocus);
+        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
+    }
+    void set(const HeaderSubTab& tab) {
+        m_tab = tab;
+        action()->setText(tab.title);
+        setToolTip({});
+        setAccessibleDescription(tab.current ? HeaderBar::tr("Current page") : tab.count);
+        updateGeometry();
+        update();
+    }
+    QSize sizeHint() const override { return {line(true).width(theme::of(this)), theme::of(this).rowHeight()}; }
+    QSize minimumSizeHint() const override { return sizeHint(); }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        const auto& t = theme::of(this);
+        QPainter painter(this);
+        line(m_tab.current).paint(&painter, rect(), layoutDirection(), t);
+        if (m_tab.current || underMouse())
+            painter.fillRect(QRect(8, height() - 2, width() - 16, 2), m_tab.current ? t.accent : t.line);
+        if (hasFocus())
+            theme::drawFocusRing(&painter, rect().adjusted(0, 6, 0, -6), t);
+    }
+
+private:
+    [[nodiscard]] PieceLine line(bool strong) const {
+        const auto& t = theme::of(this);
+        return {{Piece::text(m_tab.title, strong ? theme::Face::Medium : theme::Face::Text,
+                             strong || underMouse() ? t.ink : t.ink2),
+                 Piece::text(m_tab.count, theme::Face::Small, t.ink3)},
+                4,
+                8};
+    }
+    HeaderSubTab m_tab;
+};
+
 HeaderBar::HeaderBar(QWidget* parent) : QWidget(parent) {
-    setFixedHeight(48);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(theme::kPad, 0, theme::kPad, 1);
-    layout->setSpacing(10);
+    layout->setContentsMargins(theme::kPad, 0, theme::kPageGap, 1);
+    layout->setSpacing(kHeaderSpacing);
     m_crumbAction = widgets::localAction(this, QString(), [this] { emit locationChosen(m_crumbLocation); });
     m_crumb = new widgets::Button(m_crumbAction, theme::ButtonKind::Quiet, this);
     m_crumb->setProperty("samsaLeft", true);
@@ -27,27 +74,90 @@ HeaderBar::HeaderBar(QWidget* parent) : QWidget(parent) {
     m_pillArea = new QWidget(this);
     auto* pills = new QHBoxLayout(m_pillArea);
     pills->setContentsMargins(0, 0, 0, 0);
-    pills->setSpacing(10);
+    pills->setSpacing(kHeaderSpacing);
     m_toolLayout = new QHBoxLayout;
     m_actionLayout = new QHBoxLayout;
-    m_actionLayout->setSpacing(10);
+    m_actionLayout->setSpacing(kHeaderSpacing);
     layout->addWidget(m_crumb);
     layout->addWidget(m_slash);
     layout->addWidget(m_title);
+    m_subTabLayout = new QHBoxLayout;
+    m_subTabLayout->setSpacing(0);
+    m_subTabLayout->setContentsMargins(6, 0, 0, 0);
+    layout->addLayout(m_subTabLayout);
     layout->addWidget(m_pillArea);
     layout->addStretch(1);
     layout->addLayout(m_toolLayout);
     layout->addLayout(m_actionLayout);
-    m_more = widgets::localAction(this, tr("More"), [this] {
-        QMenu menu(this);
-        for (const auto* button : m_buttons)
-            if (button->isHidden() && button->action())
-                menu.addAction(button->action());
-        menu.exec(m_moreButton->mapToGlobal(QPoint(0, m_moreButton->height() + 2)));
-    });
-    m_moreButton = new widgets::Button(m_more, tr("More") + QStringLiteral(" \u25be"), theme::ButtonKind::Quiet, this);
+    m_more = widgets::localAction(this, tr("More"), [this] { showMore(); });
+    const auto more = [](const theme::Theme& t, bool hovered) {
+        const QColor ink = hovered ? t.ink : t.ink2;
+        return PieceLine{
+            {Piece::text(tr("More"), theme::Face::Medium, ink), Piece::icon(QStringLiteral("chevron-down"), ink, 12)}};
+    };
+    m_moreButton = new FlatButton(m_more, more, this);
     m_moreButton->hide();
     m_actionLayout->addWidget(m_moreButton);
+}
+
+QSize HeaderBar::sizeHint() const {
+    return {200, theme::of(this).rowHeight() + 16};
+}
+
+bool HeaderBar::hasSubTabFocus() const {
+    return std::ranges::any_of(m_subTabButtons, &QWidget::hasFocus);
+}
+
+void HeaderBar::showMore() {
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(tr("More"));
+    menu->setToolTipsVisible(true);
+    for (const auto* button : m_subTabButtons)
+        if (button->isHidden())
+            menu->addAction(button->action());
+    menu->addSeparator();
+    for (const auto* button : m_buttons)
+        if (button->isHidden() && button->action())
+            menu->addAction(button->action());
+    menu->popup(m_moreButton->mapToGlobal(QPoint(0, m_moreButton->height() + 2)));
+}
+
+void HeaderBar::showSubTabs(const QList<HeaderSubTab>& subTabs) {
+    m_subTabs = subTabs;
+    while (m_subTabButtons.size() > subTabs.size()) {
+        auto* button = m_subTabButtons.takeLast();
+        button->hide();
+        button->deleteLater();
+    }
+    while (m_subTabButtons.size() < subTabs.size()) {
+        auto* action = widgets::localAction(
+            this, {}, [this, i = m_subTabButtons.size()] { emit subTabChosen(m_subTabs.value(i).kind); });
+        auto* button = new SubTabButton(action, this);
+        action->setParent(button);
+        setTabOrder(m_subTabButtons.isEmpty() ? m_crumb : m_subTabButtons.last(), button);
+        m_subTabButtons.append(button);
+        m_subTabLayout->addWidget(button);
+    }
+    for (qsizetype i = 0; i < subTabs.size(); ++i)
+        m_subTabButtons[i]->set(subTabs[i]);
+}
+
+void HeaderBar::showTools(QWidget* tools) {
+    if (m_tools == tools)
+        return;
+    if (m_tools) {
+        m_toolLayout->removeWidget(m_tools);
+        m_tools->hide();
+        if (m_toolsOwner)
+            m_tools->setParent(m_toolsOwner);
+    }
+    m_tools = tools;
+    if (tools != nullptr) {
+        m_toolsOwner = tools->parentWidget();
+        m_toolLayout->addWidget(tools);
+        tools->show();
+    }
 }
 
 static QStringList textsOf(const QList<Action*>& actions) {
@@ -74,9 +184,10 @@ bool HeaderBar::shows(const PageHeader& header) const {
            textsOf(header.actions) == m_buttonTexts;
 }
 
-void HeaderBar::show(const PageHeader& header) {
-    if (shows(header))
+void HeaderBar::show(const PageHeader& header, const QList<HeaderSubTab>& subTabs) {
+    if (shows(header) && subTabs == m_subTabs)
         return;
+    showSubTabs(subTabs);
     m_last = {header.title, header.crumb, header.crumbLocation, header.pills};
     m_buttonTexts = textsOf(header.actions);
     m_textScale = theme::of(this).textScale;
@@ -85,7 +196,7 @@ void HeaderBar::show(const PageHeader& header) {
     m_crumbLocation = header.crumbLocation;
     m_crumb->setVisible(crumb);
     m_slash->setVisible(crumb);
-    layout()->setContentsMargins(crumb ? theme::kPad - 8 : theme::kPad, 0, theme::kPad, 1);
+    layout()->setContentsMargins(crumb ? theme::kPad - 8 : theme::kPad, 0, theme::kPageGap, 1);
     m_title->setText(header.title);
     while (m_pills.size() < header.pills.size()) {
         auto* pill = new widgets::PillLabel({}, theme::Tone::Neutral, m_pillArea);
@@ -104,23 +215,12 @@ void HeaderBar::show(const PageHeader& header) {
         }
     }
     m_pillCount = header.pills.size();
-    m_title->setMinimumWidth(std::min(m_title->sizeHint().width(), crumb ? 180 : 280));
-    if (m_tools != header.tools) {
-        if (m_tools) {
-            m_toolLayout->removeWidget(m_tools);
-            m_tools->hide();
-        }
-        m_tools = header.tools;
-        if (m_tools) {
-            m_toolLayout->addWidget(m_tools);
-            m_tools->show();
-        }
-    }
-    // Buttons are made anew only when the commands change: focus and pointer stay on them while pills change every second.
+    showTools(header.tools);
+    // The buttons are replaced only when the actions change, so they keep the focus while pills change.
     QList<QPointer<Action>> wanted;
     for (auto* action : header.actions)
         wanted.append(action);
-    if (wanted == m_shown && m_primary == header.primary) {
+    if (wanted == m_shown && m_primary == header.primary && m_quiet.size() == header.quiet.size()) {
         fit();
         return;
     }
@@ -129,7 +229,12 @@ void HeaderBar::show(const PageHeader& header) {
     m_quiet.clear();
     for (auto* action : header.quiet)
         m_quiet.append(action);
-    qDeleteAll(m_buttons);
+    for (auto* button : m_buttons) { // A click on one of them may have led here.
+        m_actionLayout->removeWidget(button);
+        button->hide();
+        button->setText({});
+        button->deleteLater();
+    }
     m_buttons.clear();
     for (auto* action : header.actions) {
         if (!action)
@@ -152,20 +257,24 @@ int HeaderBar::widthOfButtons() const {
     int all = 0;
     for (const auto* button : m_buttons)
         if (!button->isHidden())
-            all += button->sizeHint().width() + 10;
-    return all + (m_moreButton->isHidden() ? 0 : m_moreButton->sizeHint().width() + 10);
+            all += button->sizeHint().width() + kHeaderSpacing;
+    return all + (m_moreButton->isHidden() ? 0 : m_moreButton->sizeHint().width() + kHeaderSpacing);
 }
 
 void HeaderBar::fit() {
-    int room = width() - 2 * theme::kPad - m_title->minimumWidth() - 20;
+    int titleWidth = std::min(m_title->sizeHint().width(), m_crumb->isHidden() ? 280 : 180);
+    int room = width() - theme::kPad - theme::kPageGap - titleWidth - 4 * kHeaderSpacing;
+    for (const auto* button : m_subTabButtons)
+        room -= button->sizeHint().width();
     if (m_crumb->isVisibleTo(this))
         room -= m_crumb->sizeHint().width() + m_slash->sizeHint().width() + 20;
     if (m_tools)
-        room -= std::max(m_tools->minimumSizeHint().width(), std::min(160, m_tools->sizeHint().width())) + 10;
+        room -=
+            std::max(m_tools->minimumSizeHint().width(), std::min(160, m_tools->sizeHint().width())) + kHeaderSpacing;
     // Actions that do not fit beside the most important pill go into a menu: the quiet ones first, the primary one never.
-    const int pill = m_pillCount > 0 ? m_pills.first()->sizeHint().width() + 10 : 0;
+    const int pill = m_pillCount > 0 ? m_pills.first()->sizeHint().width() + kHeaderSpacing : 0;
     for (auto* button : m_buttons)
-        button->show();
+        button->setVisible(button->action() != nullptr && button->action()->isVisible());
     m_moreButton->hide();
     for (const bool quiet : {true, false}) {
         for (auto* button : m_buttons) {
@@ -176,12 +285,25 @@ void HeaderBar::fit() {
             button->hide();
         }
     }
+    // Then the title gets shorter, and at last the sub-tabs go into the menu, from the end.
+    const int cut = std::clamp(widthOfButtons() - room, 0, std::max(0, titleWidth - kShortestTitle));
+    titleWidth -= cut;
+    room += cut;
+    m_title->setMinimumWidth(titleWidth);
+    for (qsizetype i = m_subTabs.size() - 1; i >= 0; --i) {
+        const bool shown = m_subTabs[i].current || widthOfButtons() <= room;
+        m_subTabButtons[i]->setVisible(shown);
+        if (!shown) {
+            room += m_subTabButtons[i]->sizeHint().width();
+            m_moreButton->show();
+        }
+    }
     room -= widthOfButtons();
     // A narrow window drops whole pills, the last ones first: a word cut in half says nothing. What they said is in the title's tooltip.
     QStringList dropped;
     bool fits = true;
     for (qsizetype i = 0; i < m_pills.size(); ++i) {
-        const int needed = m_pills[i]->sizeHint().width() + 10;
+        const int needed = m_pills[i]->sizeHint().width() + kHeaderSpacing;
         fits = fits && needed <= room;
         const bool shown = i < m_pillCount && fits;
         m_pills[i]->setVisible(shown);
@@ -195,136 +317,17 @@ void HeaderBar::fit() {
 
 void HeaderBar::resizeEvent(QResizeEvent*) { fit(); }
 
+void HeaderBar::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange)
+        fit();
+}
+
 void HeaderBar::paintEvent(QPaintEvent*) {
     const auto& t = theme::of(this);
     QPainter painter(this);
     painter.fillRect(rect(), t.panel);
     painter.fillRect(QRect(0, height() - 1, width(), 1), t.line);
-}
-
-StatusLine::StatusLine(QAction* jobs, QWidget* parent) : QWidget(parent), m_jobs(jobs) {
-    setFixedHeight(28);
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(12, 1, 12, 0);
-    layout->setSpacing(14);
-    m_parts = (new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))->shrinkable();
-    m_jobsButton = (new widgets::Button(jobs, theme::ButtonKind::Quiet, this))->small();
-    m_zone = new widgets::PlainLabel(tr("Local time"), this, theme::Face::Small, theme::Ink::Secondary);
-    m_zone->setToolTip(QString::fromLatin1(QTimeZone::systemTimeZoneId()));
-    layout->addWidget(m_parts, 1);
-    layout->addWidget(m_jobsButton);
-    layout->addWidget(m_zone);
-    m_jobsButton->hide();
-}
-
-void StatusLine::setParts(const QStringList& parts) {
-    const QString text = parts.join(QStringLiteral("    "));
-    if (m_parts->text() != text)
-        m_parts->setText(text);
-}
-
-void StatusLine::setJobs(int running, const QString& text) {
-    m_jobs->setText(text);
-    m_jobsButton->setVisible(running > 0);
-}
-
-void StatusLine::avoid(const QRect& floating) {
-    m_floating = floating;
-    makeRoom();
-}
-
-void StatusLine::makeRoom() {
-    const QRect parts = m_parts->geometry().translated(pos());
-    const bool rtl = layoutDirection() == Qt::RightToLeft;
-    const int covered = m_floating.isEmpty() ? 0 : std::max(0, rtl ? m_floating.right() + theme::kGap - parts.left() : parts.right() + theme::kGap - m_floating.left());
-    m_parts->setContentsMargins(rtl ? covered : 0, 0, rtl ? 0 : covered, 0);
-}
-
-void StatusLine::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    layout()->activate();
-    makeRoom();
-}
-
-void StatusLine::paintEvent(QPaintEvent*) {
-    const auto& t = theme::of(this);
-    QPainter painter(this);
-    painter.fillRect(rect(), t.panel);
-    painter.fillRect(QRect(0, 0, width(), 1), t.line);
-}
-
-namespace {
-QColor bannerInk(const theme::Theme& t, theme::Tone tone) { return tone == theme::Tone::Bad ? t.onProd : tone == theme::Tone::Warn ? t.warn : t.ink2; }
-} // namespace
-
-/// Words on the line's own colour: a button as elsewhere would be a hole in it.
-class Banner::LineButton : public widgets::Button {
-public:
-    LineButton(QAction* action, Banner* banner) : Button(action, theme::ButtonKind::Quiet, banner), m_banner(banner) {
-        small();
-        setCursor(Qt::PointingHandCursor);
-    }
-
-protected:
-    void paintEvent(QPaintEvent*) override {
-        const auto& t = theme::of(this);
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        const QColor ink = bannerInk(t, m_banner->pill().tone);
-        if (hasFocus() || underMouse()) {
-            painter.setPen(QPen(ink, hasFocus() ? theme::kFocusRing : 1));
-            painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), theme::kControlRadius, theme::kControlRadius);
-        }
-        painter.setPen(ink);
-        painter.setFont(t.font(theme::Face::Medium));
-        painter.drawText(rect(), Qt::AlignCenter, text());
-    }
-
-private:
-    Banner* m_banner;
-};
-
-Banner::Banner(QWidget* parent) : QWidget(parent) {
-    auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(38, 1, 12, 1);
-    layout->setSpacing(14);
-    m_text = (new widgets::PlainLabel({}, this, theme::Face::SmallMedium))->shrinkable();
-    layout->addWidget(m_text, 1);
-    setMinimumHeight(26);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    hide();
-}
-
-void Banner::show(const Pill& pill, QAction* action) {
-    if (m_pill == pill && m_action == action)
-        return;
-    m_pill = pill;
-    if (m_action != action || m_button == nullptr) {
-        m_action = action;
-        if (m_button)
-            m_button->deleteLater();
-        m_button.clear();
-        if (action != nullptr) {
-            m_button = new LineButton(action, this);
-            layout()->addWidget(m_button);
-        }
-    }
-    m_text->setText(pill.text);
-    m_text->setInk(pill.tone == theme::Tone::Bad ? theme::Ink::OnProduction : pill.tone == theme::Tone::Warn ? theme::Ink::Warn : theme::Ink::Secondary);
-    setAccessibleName(pill.text);
-    setVisible(!pill.text.isEmpty());
-    update();
-}
-
-void Banner::paintEvent(QPaintEvent*) {
-    const auto& t = theme::of(this);
-    const bool loud = m_pill.tone == theme::Tone::Bad;
-    QPainter painter(this);
-    painter.fillRect(rect(), loud ? t.prod : t.sunken);
-    if (!loud)
-        painter.fillRect(QRect(0, height() - 1, width(), 1), t.line);
-    const bool rtl = layoutDirection() == Qt::RightToLeft;
-    theme::drawIcon(&painter, QRect(rtl ? width() - 30 : 16, (height() - 14) / 2, 14, 14), loud ? QStringLiteral("unlock") : QStringLiteral("lock"), bannerInk(t, m_pill.tone));
 }
 
 } // namespace ui::shell

@@ -1,5 +1,5 @@
 #pragma once
-// The calm line over each page: what it is, its state in words, then actions from quiet to primary. And the status line below.
+// The line over each page: its title, its sub-tabs, its state in words, and its actions from quiet to primary.
 
 #include "ui/shell/page.h"
 
@@ -15,27 +15,47 @@ class Button;
 
 namespace ui::shell {
 
+struct HeaderSubTab {
+    QString kind;
+    QString title;
+    QString count;
+    bool current = false;
+    bool operator==(const HeaderSubTab&) const = default;
+};
+
 class HeaderBar : public QWidget {
     Q_OBJECT
 public:
     explicit HeaderBar(QWidget* parent = nullptr);
-    void show(const PageHeader& header);
+    void show(const PageHeader& header, const QList<HeaderSubTab>& subTabs = {});
+    [[nodiscard]] bool hasSubTabFocus() const;
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override { return sizeHint(); }
 
 signals:
     void locationChosen(const ui::shell::Location& place); ///< by the crumb, or by a pill that is a link
+    void subTabChosen(const QString& kind);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
 
 private:
     [[nodiscard]] bool shows(const PageHeader& header) const;
+    class SubTabButton;
+    void showSubTabs(const QList<HeaderSubTab>& subTabs);
+    void showTools(QWidget* tools);
+    void showMore();
     void fit();
     [[nodiscard]] int widthOfButtons() const;
     widgets::Button* m_crumb;
     QAction* m_crumbAction;
     widgets::PlainLabel* m_slash;
     widgets::PlainLabel* m_title;
+    QHBoxLayout* m_subTabLayout;
+    QList<HeaderSubTab> m_subTabs;
+    QList<SubTabButton*> m_subTabButtons;
     QWidget* m_pillArea;
     QList<widgets::PillLabel*> m_pills;
     QList<Location> m_pillLocations;
@@ -43,6 +63,7 @@ private:
     QHBoxLayout* m_toolLayout;
     QHBoxLayout* m_actionLayout;
     QPointer<QWidget> m_tools;
+    QPointer<QWidget> m_toolsOwner; ///< It gets the tools back, so that they are destroyed with their page.
     QList<QPointer<Action>> m_shown;
     QPointer<Action> m_primary;
     QList<widgets::Button*> m_buttons;
@@ -53,49 +74,6 @@ private:
     PageHeader m_last; ///< its texts and places
     QStringList m_buttonTexts;
     double m_textScale = 0;
-};
-
-/// "localhost:19091 · Kafka 4.3 protocol · data kept" and, at the right, jobs and the time zone.
-class StatusLine : public QWidget {
-    Q_OBJECT
-public:
-    explicit StatusLine(QAction* jobs, QWidget* parent = nullptr);
-    void setParts(const QStringList& parts);
-    void setJobs(int running, const QString& text);
-    /// What floats over the line's end, in its parent; empty = nothing. The parts are cut before it and not covered.
-    void avoid(const QRect& floating);
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
-
-private:
-    void makeRoom();
-    QRect m_floating;
-    widgets::PlainLabel* m_parts;
-    widgets::PlainLabel* m_zone;
-    QAction* m_jobs;
-    widgets::Button* m_jobsButton;
-};
-
-/// A line over the whole page: production, locked or not; a vault that has to be unlocked. With one button at its end.
-class Banner : public QWidget {
-    Q_OBJECT
-public:
-    explicit Banner(QWidget* parent = nullptr);
-    /// Hidden when the text is empty. `action` may be null; it outlives the window.
-    void show(const Pill& pill, QAction* action = nullptr);
-    [[nodiscard]] const Pill& pill() const { return m_pill; }
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
-private:
-    class LineButton;
-    Pill m_pill;
-    widgets::PlainLabel* m_text;
-    QPointer<QAction> m_action;
-    QPointer<LineButton> m_button;
 };
 
 } // namespace ui::shell

@@ -1,322 +1,255 @@
+// The window's parts, and what they show of the current tab.
 #include "ui/shell/main_window.h"
 
-#include "models/base/job.h"
+#include "models/base/time_zone.h"
 #include "ui/shell/header_bar.h"
-#include "ui/shell/overlays.h"
-#include "ui/theme/icons.h"
+#include "ui/shell/pieces.h"
+#include "ui/shell/status_bar.h"
+#include "ui/shell/tab_strip.h"
+#include "ui/shell/window_input.h"
 #include "ui/widgets/notice_bar.h"
 #include "ui/widgets/state_view.h"
 
 #include <QApplication>
 #include <QClipboard>
 #include <QCloseEvent>
-#include <QMenuBar>
-#include <QScreen>
+#include <QPainter>
 #include <QStackedWidget>
 #include <QTimer>
 #include <QVBoxLayout>
-#include <QWindow>
 
 namespace ui::shell {
 
+using namespace Qt::StringLiterals;
+
 namespace {
-constexpr int kTickMs = 250;
-constexpr int kHistoryMax = 200;
-constexpr QSize kFrameGuess(2, 32);
-const auto kWindow = QStringLiteral("window");
+
+class TopBar : public QWidget {
+public:
+    explicit TopBar(QWidget* parent)
+        : QWidget(parent) {
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    }
+    QSize sizeHint() const override { return {200, theme::of(this).rowHeight() + 10}; }
+    QSize minimumSizeHint() const override { return sizeHint(); }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        const auto& t = theme::of(this);
+        QPainter painter(this);
+        painter.fillRect(rect(), t.sunken);
+        painter.fillRect(QRect(0, height() - 1, width(), 1), t.line);
+    }
+};
+
+QBoxLayout* tightLayout(QBoxLayout::Direction direction, QWidget* parent) {
+    auto* layout = new QBoxLayout(direction, parent);
+    layout->setContentsMargins({});
+    layout->setSpacing(0);
+    return layout;
+}
+
 } // namespace
 
-MainWindow::MainWindow(ActionRegistry& actions, const PageRegistry& pages, WindowState& state, models::JobRunner* jobs, WindowCommands commands)
-    : m_actions(actions), m_pages(pages), m_state(state), m_jobs(jobs), m_tick(new QTimer(this)) {
-    setWindowTitle(QStringLiteral("Samsa"));
+MainWindow::MainWindow(ActionRegistry& actions, const PageRegistry& pages, WindowState& state, models::JobRunner* jobs,
+                       WindowCommands commands)
+    : m_actions(actions)
+    , m_pages(pages)
+    , m_state(state)
+    , m_jobs(jobs)
+    , m_commands(std::move(commands))
+    , m_tasks(new TaskList(jobs, this))
+    , m_input(new WindowInput(this))
+    , m_tick(new QTimer(this))
+    , m_saveTimer(new QTimer(this)) {
+    setWindowTitle(u"Samsa"_s);
     setMinimumSize(800, 520);
-    makeActions(commands);
-    auto* centre = new QWidget(this);
-    auto* across = new QHBoxLayout(centre);
-    across->setContentsMargins(0, 0, 0, 0);
-    across->setSpacing(0);
-    m_sidebar = new Sidebar(m_paletteAction, {m_addConnection, m_startCluster}, centre);
-    auto* main = new QWidget(centre);
-    auto* down = new QVBoxLayout(main);
-    down->setContentsMargins(0, 0, 0, 0);
-    down->setSpacing(0);
-    m_banner = new Banner(main);
-    m_header = new HeaderBar(main);
-    m_stack = new QStackedWidget(main);
-    m_status = new StatusLine(m_jobsAction, main);
-    down->addWidget(m_banner);
-    down->addWidget(m_header);
-    down->addWidget(m_stack, 1);
-    down->addWidget(m_status);
-    across->addWidget(m_sidebar);
-    across->addWidget(main, 1);
-    setCentralWidget(centre);
-    m_notice = new widgets::NoticeBar(main); // over the stack: pages come and go below it
-    connect(m_notice, &widgets::NoticeBar::placed, m_status, &StatusLine::avoid);
-    m_palette = new Palette(m_actions, this);
-    makeMenus();
-    connect(m_sidebar, &Sidebar::chosen, this, &MainWindow::go);
-    connect(m_sidebar, &Sidebar::clusterMenuWanted, this, [this](const QString& key, const QPoint& at) {
-        QMenu menu(this);
-        if (m_clusterMenu)
-            m_clusterMenu(&menu, key);
-        if (!menu.isEmpty())
-            menu.exec(at);
+    if (!models::zone::set(Preferences::load(state).timeZone))
+        models::zone::set({});
+    makeGoActions();
+    makeTabActions();
+    makeProgramActions();
+    makeWidgets();
+    m_tick->setInterval(250);
+    m_saveTimer->setSingleShot(true);
+    m_saveTimer->setInterval(200);
+    connect(m_saveTimer, &QTimer::timeout, this, &MainWindow::saveTabs);
+    connect(m_tasks, &TaskList::finished, this, [this](Notice outcome) {
+        if (outcome.cluster != place().cluster) // The user must hear of it, whichever cluster is shown.
+            outcome.cluster.clear();
+        notify(outcome);
     });
-    connect(m_header, &HeaderBar::locationChosen, this, &MainWindow::go);
-    connect(m_palette, &Palette::chosen, this, &MainWindow::go);
-    m_palette->addSource([this](const QString&, int) {
-        QList<PaletteItem> here, elsewhere; // equal names: where one is comes first
-        for (const auto& section : m_sidebar->sections()) {
-            for (const auto& cluster : section.clusters) {
-                auto& items = cluster.key == place().cluster ? here : elsewhere;
-                for (const auto& place : cluster.places)
-                    items.append({tr("Go"), place.title, cluster.production ? tr("%1 · production").arg(cluster.name) : cluster.name, place.location, {}, true});
-                if (cluster.places.isEmpty())
-                    continue;
-                items.append({tr("Cluster"), cluster.name, cluster.note, cluster.places.first().location, {}, true});
-            }
-        }
-        return here + elsewhere;
+    connect(m_input, &WindowInput::altTapped, this, [this] {
+        if (!isCovered())
+            showMenu();
     });
-    m_tick->setInterval(kTickMs);
-    m_tick->start();
-    if (m_jobs) {
-        connect(m_jobs, &models::JobRunner::runningCountChanged, this, &MainWindow::updateJobs);
-        updateJobs();
-    }
+    connect(m_input, &WindowInput::historyWanted, this, [this](int by) {
+        if (!isCovered())
+            step(by);
+    });
+    connect(m_input, &WindowInput::pressed, this, [this](const QWidget* widget) {
+        if (widget != m_drawerButton && !m_sidebar->isAncestorOf(widget))
+            setDrawerOpen(false);
+    });
     restoreGeometryState();
+    restoreTabs();
 }
 
 MainWindow::~MainWindow() {
-    // Pages go before what they use.
-    qDeleteAll(m_open);
-    m_open.clear();
+    delete m_input;
+    m_body->removeEventFilter(this);
+    m_header->show({});
+    for (Tab* tab : m_tabs.all()) {
+        tab->disconnect(this);
+        tab->releasePages();
+    }
+    delete m_stack; // The pages go before the tabs that they use, and may still write their state.
+    saveTabs();
 }
 
-void MainWindow::makeActions(const WindowCommands& commands) {
-    const auto add = [this](ActionSpec spec) { return m_actions.add(std::move(spec), this); };
-    m_paletteAction = add({.id = QStringLiteral("go.palette"),
-                           .text = tr("Go to anything or run a command"),
-                           .key = QKeySequence(Qt::CTRL | Qt::Key_K),
-                           .icon = QStringLiteral("search"),
-                           .menu = QStringLiteral("go"),
-                           .run = [this] { m_palette->open(place().kind); }});
-    add({.id = QStringLiteral("go.commands"),
-         .text = tr("All commands"),
-         .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_P),
-         .menu = QStringLiteral("go"),
-         .run = [this] { m_palette->open(place().kind, QStringLiteral(">")); }});
-    m_back = add({.id = QStringLiteral("go.back"), .text = tr("Back"), .key = QKeySequence(Qt::ALT | Qt::Key_Left), .icon = QStringLiteral("back"),
-                  .menu = QStringLiteral("go"), .run = [this] { step(-1); }});
-    m_forward = add({.id = QStringLiteral("go.forward"), .text = tr("Forward"), .key = QKeySequence(Qt::ALT | Qt::Key_Right), .icon = QStringLiteral("forward"),
-                     .menu = QStringLiteral("go"), .run = [this] { step(1); }});
-    add({.id = QStringLiteral("go.sidebar"),
-         .text = tr("Focus the cluster list"),
-         .key = QKeySequence(Qt::ALT | Qt::Key_0),
-         .menu = QStringLiteral("go"),
-         .run = [this] { m_sidebar->list()->setFocus(Qt::ShortcutFocusReason); }});
-    add({.id = QStringLiteral("go.page"),
-         .text = tr("Focus the page"),
-         .key = QKeySequence(Qt::Key_F6),
-         .menu = QStringLiteral("go"),
-         .run = [this] {
-             if (m_page)
-                 (m_page->firstFocus() ? m_page->firstFocus() : m_page.data())->setFocus(Qt::ShortcutFocusReason);
-         }});
-    int number = 1;
-    for (const auto& entry : m_pages.entries()) {
-        if (entry.title.isEmpty())
-            continue;
-        // As with a browser's tabs: the first eight by their numbers, and 9 for the last.
-        const int digit = entry.kind == commands.allClustersPage ? 9 : number < 9 ? number++ : 0;
-        add({.id = QStringLiteral("go.place.") + entry.kind,
-             .text = tr("Go to %1").arg(entry.title),
-             .key = digit == 0 ? QKeySequence() : QKeySequence(QStringLiteral("Alt+%1").arg(digit)),
-             .menu = QStringLiteral("go"),
-             .run = [this, kind = entry.kind, ofAll = entry.kind == commands.allClustersPage] {
-                 const QString cluster = place().cluster;
-                 if (!cluster.isEmpty() || ofAll)
-                     go({cluster, kind, {}, {}});
-             }});
-    }
-    add({.id = QStringLiteral("go.copyLink"),
-         .text = tr("Copy link to this page"),
-         .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_L),
-         .icon = QStringLiteral("copy"),
-         .menu = QStringLiteral("go"),
-         .run = [this] { copy((m_page ? m_page->link() : Location{}).toText(), tr("a link to this page")); }});
-    m_addConnection = add({.id = QStringLiteral("file.addConnection"), .text = tr("Add a connection"), .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N),
-                           .icon = QStringLiteral("plus"), .menu = QStringLiteral("file"), .run = commands.addConnection});
-    m_startCluster = add({.id = QStringLiteral("file.startCluster"), .text = tr("Start a local cluster"), .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
-                          .icon = QStringLiteral("play"), .menu = QStringLiteral("file"), .run = commands.startCluster});
-    if (commands.startDemo)
-        add({.id = QStringLiteral("file.startDemo"),
-             .text = tr("Try it with sample data"),
-             .icon = QStringLiteral("play"),
-             .menu = QStringLiteral("file"),
-             .explanation = tr("Start a local cluster with sample topics, groups and live messages"),
-             .run = commands.startDemo});
-    if (!commands.addConnection)
-        m_addConnection->setRefusal(tr("Connections cannot be added here"));
-    if (!commands.startCluster)
-        m_startCluster->setRefusal(tr("Local clusters cannot be started here"));
-    add({.id = QStringLiteral("file.quit"), .text = tr("Quit"), .key = QKeySequence(Qt::CTRL | Qt::Key_Q), .menu = QStringLiteral("file"), .run = [this] { close(); }});
-    add({.id = QStringLiteral("view.theme"), .text = tr("Switch between light and dark"), .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_D),
-         .menu = QStringLiteral("view"), .run = [this, set = commands.setDark] { if (set) set(!theme::of(this).dark()); }});
-    add({.id = QStringLiteral("view.fullScreen"), .text = tr("Full screen"), .key = QKeySequence(Qt::Key_F11), .menu = QStringLiteral("view"),
-         .run = [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); }});
-    m_jobsAction = add({.id = QStringLiteral("view.jobs"),
-                        .text = tr("Running tasks"),
-                        .key = QKeySequence(Qt::CTRL | Qt::Key_J),
-                        .icon = QStringLiteral("jobs"),
-                        .menu = QStringLiteral("view"),
-                        .run = [this] { showJobs(); }});
-    add({.id = QStringLiteral("help.keys"),
-         .text = tr("Keyboard shortcuts"),
-         .key = QKeySequence(Qt::Key_Question),
-         .menu = QStringLiteral("help"),
-         .run = [this] { showKeys(); }});
-    m_back->setRefusal(tr("There is no previous page"));
-    m_forward->setRefusal(tr("There is no next page"));
+void MainWindow::makeWidgets() {
+    auto* center = new QWidget(this);
+    QWidget* top = makeTopBar(center);
+    m_body = new QWidget(center);
+    QList<QAction*> additions;
+    for (const QString& id : {u"file.addConnection"_s, u"file.startCluster"_s, u"file.startDemo"_s})
+        if (Action* action = m_actions.find(id))
+            additions.append(action);
+    m_sidebar = new Sidebar(additions, m_body); // placeSidebar() positions it, because a drawer covers the page.
+    m_lockBand = new Band(Band::Look::Solid, m_body);
+    m_header = new HeaderBar(m_body);
+    m_connectionBand = new Band(Band::Look::Tinted, m_body);
+    m_stack = new QStackedWidget(m_body);
+    m_stack->addWidget(new QWidget(m_stack));
+    m_status = new StatusBar(*m_tasks, m_actions.find(u"view.jobs"_s), m_actions.find(u"file.preferences"_s), center);
+    auto* main = tightLayout(QBoxLayout::TopToBottom, m_body);
+    main->addWidget(m_lockBand);
+    main->addWidget(m_header);
+    main->addWidget(m_connectionBand);
+    main->addWidget(m_stack, 1);
+    auto* whole = tightLayout(QBoxLayout::TopToBottom, center);
+    whole->addWidget(top);
+    whole->addWidget(m_body, 1);
+    whole->addWidget(m_status);
+    setCentralWidget(center);
+    m_body->installEventFilter(this);
+
+    m_notice = new widgets::NoticeBar(center);
+    connect(m_notice, &widgets::NoticeBar::placed, m_status, &StatusBar::avoid);
+    connect(m_status, &StatusBar::endWidthChanged, m_notice, &widgets::NoticeBar::setEndMargin);
+    m_palette = new Palette(m_actions, this);
+    m_palette->addSource([this](const QString&, int) { return placesForPalette(); });
+    connect(m_palette, &Palette::chosen, this, &MainWindow::go);
+    connect(m_sidebar, &Sidebar::chosen, this, &MainWindow::go);
+    connect(m_sidebar, &Sidebar::clusterChosen, this, &MainWindow::showCluster);
+    connect(m_header, &HeaderBar::locationChosen, this, &MainWindow::go);
+    connect(m_header, &HeaderBar::subTabChosen, this, [this](const QString& kind) {
+        if (const PageSpec* spec = m_pages.find(kind); spec != nullptr && currentTab() != nullptr)
+            route(currentTab(), currentTab()->subTabLocation(*spec), false, false);
+    });
+    connect(m_strip, &TabStrip::chosen, this, [this](int index) { showTab(tabs().value(index)); });
+    connect(m_strip, &TabStrip::closeWanted, this, [this](int index) { closeTab(tabs().value(index)); });
+    connect(m_strip, &TabStrip::menuWanted, this,
+            [this](int index, const QPoint& at) { showTabMenu(tabs().value(index), at); });
+    connect(m_strip, &TabStrip::moved, this, [this](int from, int to) {
+        m_tabs.move(tabs().value(from), to);
+        refreshStrip();
+        scheduleSave();
+    });
 }
 
-void MainWindow::makeMenus() {
-    for (const auto& [id, title] :
-         {std::pair("file", tr("&File")), std::pair("go", tr("&Go")), std::pair("", tr("&Page")),
-          std::pair("cluster", tr("&Cluster")), std::pair("view", tr("&View")), std::pair("help", tr("&Help"))}) {
-        QMenu* menu = menuBar()->addMenu(title);
-        connect(menu, &QMenu::aboutToShow, this, [this, menu, id = QString::fromLatin1(id)] { fillMenu(menu, id); });
-    }
-}
-
-void MainWindow::fillMenu(QMenu* menu, const QString& id) {
-    menu->clear();
-    for (Action* action : m_actions.actionsIn(place().kind))
-        if (action->spec().menu == id)
-            menu->addAction(action);
-    if (menu->isEmpty())
-        menu->addAction(tr("No commands here"))->setEnabled(false);
-}
-
-void MainWindow::go(const Location& target) {
-    if (target.isEmpty() || !m_pages.find(target.kind)) {
-        notify({tr("This page does not exist: %1").arg(target.toText().left(200)), theme::Tone::Bad});
-        return;
-    }
-    Location wanted = target; // its own: what asked may have shown it from a row that goes with the going
-    if (const auto* entry = m_pages.find(target.kind); entry->requiresName && target.name.isEmpty()) {
-        // From a topic's page to its messages, not to those of whichever topic was read last.
-        const Location here = place();
-        const auto* from = m_pages.find(here.kind);
-        if (from != nullptr && from != entry && here.cluster == target.cluster && !entry->about.isEmpty() && from->about == entry->about)
-            wanted.name = here.name;
-    }
-    visit(wanted, true);
-}
-
-void MainWindow::visit(const Location& target, bool remember) {
-    const auto* entry = m_pages.find(target.kind);
-    if (!entry)
-        return;
-    // What the reader leaves is remembered as it was left.
-    if (m_page && m_at >= 0 && m_at < m_history.size() && !m_opening)
-        m_history[m_at].place = m_page->location();
-    if (!m_noticeCluster.isEmpty() && target.cluster != m_noticeCluster)
-        m_notice->hide(); // its Undo would be read as this cluster's
-    const QString key = target.cluster + u'\n' + target.kind;
-    Page* page = m_open.value(key);
-    if (!page) {
-        page = entry->make(*this, target.cluster, m_stack);
-        if (!page) {
-            notify({tr("This page does not exist: %1").arg(target.toText().left(200)), theme::Tone::Bad});
-            return;
-        }
-        m_open.insert(key, page);
-        m_stack->addWidget(page);
-        connect(page, &Page::headerChanged, this, [this, page] { if (page == m_page) refreshHeader(); });
-        connect(page, &Page::locationChanged, this, [this, page] {
-            if (page != m_page || m_at < 0 || m_opening)
-                return;
-            m_history[m_at].place = page->location();
-            m_state.setValue(kWindow, QStringLiteral("place"), page->location().withoutSearch().toText());
-        });
-    }
-    const bool keyboardInSidebar = m_sidebar->list()->hasFocus();
-    m_page = page;
-    m_opening = remember; // until it has its own place in the history, it would write over the last one's
-    page->open(target);
-    m_stack->setCurrentWidget(page);
-    if (remember && !(m_at >= 0 && m_history[m_at].place == target)) {
-        m_history.resize(m_at + 1);
-        m_history.append({target});
-        if (m_history.size() > kHistoryMax)
-            m_history.removeFirst();
-        m_at = static_cast<int>(m_history.size()) - 1;
-    }
-    m_opening = false;
-    m_back->setRefusal(m_at > 0 ? QString() : tr("There is no previous page"));
-    m_forward->setRefusal(m_at + 1 < m_history.size() ? QString() : tr("There is no next page"));
-    m_sidebar->setCurrent(target);
-    refreshHeader();
-    if (!keyboardInSidebar && !m_palette->isVisible()) {
-        // A page that still waits for its cluster keeps the keyboard for what it will show: refreshHeader() hands it on.
-        QWidget* first = page->firstFocus();
-        (first && first->isVisible() ? first : page)->setFocus(Qt::OtherFocusReason);
-    }
-    m_state.setValue(kWindow, QStringLiteral("place"), target.withoutSearch().toText());
-    emit currentLocationChanged(target);
-}
-
-void MainWindow::step(int by) {
-    const int to = m_at + by;
-    if (to < 0 || to >= m_history.size())
-        return;
-    if (m_page)
-        m_history[m_at].place = m_page->location();
-    const Location target = m_history[to].place;
-    m_page.clear(); // its view was remembered above
-    m_at = to;
-    visit(target, false);
+QWidget* MainWindow::makeTopBar(QWidget* parent) {
+    using theme::Face;
+    auto* top = new TopBar(parent);
+    m_brand = new QWidget(top);
+    const auto drawer = [](const theme::Theme& t, bool) {
+        return PieceLine{{Piece::icon(u"sidebar"_s, t.ink2, 16)}, 0, 6};
+    };
+    m_drawerButton = new FlatButton(widgets::localAction(this, tr("Sidebar"), [this] { setDrawerOpen(!m_drawerOpen); }),
+                                    drawer, m_brand);
+    const auto brand = [](const theme::Theme& t, bool) {
+        return PieceLine{{Piece::icon(u"beetle"_s, t.accent, 20), Piece::text(u"Samsa"_s, Face::Strong, t.ink),
+                          Piece::icon(u"chevron-down"_s, t.ink2, 12)},
+                         6,
+                         6};
+    };
+    m_menuButton = new FlatButton(m_actions.find(u"view.menu"_s), brand, m_brand);
+    m_menuButton->setMinimumHeight(26);
+    auto* left = tightLayout(QBoxLayout::LeftToRight, m_brand);
+    left->setContentsMargins(theme::kGap, 0, theme::kGap, 0);
+    left->addWidget(m_drawerButton);
+    left->addWidget(m_menuButton);
+    left->addStretch(1);
+    m_strip = new TabStrip(m_actions.find(u"tab.new"_s), top);
+    Action* palette = m_actions.find(u"go.palette"_s);
+    const auto goTo = [key = palette->spec().key.toString(QKeySequence::NativeText).replace(u'+', u' ')](
+                          const theme::Theme& t, bool hovered) {
+        return PieceLine{
+            {Piece::text(tr("Go to"), Face::Small, hovered ? t.ink : t.ink2), {Piece::Kind::KeyCap, key}}, 6, 6};
+    };
+    auto* row = tightLayout(QBoxLayout::LeftToRight, top);
+    row->addWidget(m_brand);
+    row->addWidget(m_strip, 1);
+    row->addWidget(new FlatButton(palette, goTo, top));
+    row->addSpacing(4);
+    return top;
 }
 
 void MainWindow::refreshHeader() {
-    if (!m_page)
-        return;
-    const PageHeader header = m_page->header();
-    m_header->show(header);
-    refreshBanner();
-    m_status->setParts(m_page->status());
-    const QString title = header.title.isEmpty() ? QStringLiteral("Samsa") : tr("%1 - Samsa").arg(header.title);
+    Page* shown = page();
+    const Location here = place();
+    PageHeader header = shown != nullptr ? shown->header() : PageHeader{};
+    const QString title = header.title.isEmpty() ? u"Samsa"_s : tr("%1 - Samsa").arg(header.title);
+    QList<HeaderSubTab> subTabs;
+    if (shown != nullptr && !here.cluster.isEmpty())
+        for (const PageSpec* spec : m_pages.subTabsOf(here.kind))
+            subTabs.append({spec->kind, spec->subTab.title,
+                            spec->subTab.count ? spec->subTab.count(here.cluster, here.name) : QString(),
+                            spec->kind == here.kind});
+    // The title stays the same within a family, so the sub-tabs do not move under the pointer.
+    if (const PageSpec* entry = m_pages.sidebarEntryOf(here.kind); entry != nullptr && !subTabs.isEmpty()) {
+        const bool ofTopic = entry->subTab.family == kTopicFamily;
+        if (ofTopic || header.crumb.isEmpty()) {
+            header.title = ofTopic && !here.name.isEmpty() ? here.name : entry->title;
+            header.crumb.clear();
+        }
+    }
+    m_header->show(header, subTabs);
+    refreshBands();
+    m_status->setParts(shown != nullptr ? shown->status() : QStringList());
     if (windowTitle() != title)
         setWindowTitle(title);
-    if (QWidget* first = m_page->hasFocus() ? m_page->firstFocus() : nullptr; first && first->isVisible())
-        first->setFocus(Qt::OtherFocusReason);
+    if (shown != nullptr && shown->hasFocus())
+        focusPage();
 }
 
-void MainWindow::refreshBanner() {
-    if (!m_page)
+void MainWindow::focusPage() {
+    if (page() == nullptr)
         return;
-    const Pill own = m_page->banner();
-    if (!own.text.isEmpty() || !m_clusterBanner) {
-        m_banner->show(own);
-        return;
+    // A page that still waits for its cluster holds the focus itself, and refreshHeader() passes it on later.
+    QWidget* first = page()->firstFocus();
+    (first != nullptr && first->isVisible() ? first : page())->setFocus(Qt::OtherFocusReason);
+}
+
+void MainWindow::refreshBands() {
+    const QString cluster = page() != nullptr ? currentTab()->cluster() : QString();
+    m_lockBand->setContent(m_lockSource && !cluster.isEmpty() ? m_lockSource(cluster) : BandContent{});
+    const PageSpec* spec = cluster.isEmpty() ? nullptr : m_pages.find(place().kind);
+    BandContent second =
+        m_connectionSource && spec != nullptr && spec->needsConnection ? m_connectionSource(cluster) : BandContent{};
+    if (second.lead.isEmpty() && page() != nullptr) {
+        const Pill own = page()->banner();
+        second = {own.text, {}, own.tone, u"info"_s};
     }
-    const auto [pill, action] = m_clusterBanner(m_page->location().cluster);
-    m_banner->show(pill, action);
-}
-
-Location MainWindow::place() const { return m_page ? m_page->location() : Location{}; }
-
-std::optional<Location> MainWindow::lastLocation() const {
-    const auto last = Location::fromText(m_state.value(kWindow, QStringLiteral("place")).toString());
-    return last && m_pages.find(last->kind) ? last : std::nullopt;
+    m_connectionBand->setContent(second);
 }
 
 void MainWindow::notify(const Notice& notice) {
     m_noticeText = notice.text;
     m_noticeCluster = notice.cluster;
+    m_noticeTab = nullptr;
     m_notice->tell(notice.text, notice.tone, notice.actionText, notice.action);
+    QTimer::singleShot(0, m_tasks, &TaskList::refresh); // It may announce a task that waits.
 }
 
 void MainWindow::withdrawNotice(const QString& text) {
@@ -329,109 +262,130 @@ void MainWindow::copy(const QString& text, const QString& what) {
     notify({tr("Copied %1").arg(what), theme::Tone::Good});
 }
 
-QVariant MainWindow::state(const Location& at, const QString& key) const { return m_state.value(QStringLiteral("view/") + at.cluster, at.kind + u'/' + key); }
-void MainWindow::setState(const Location& at, const QString& key, const QVariant& value) { m_state.setValue(QStringLiteral("view/") + at.cluster, at.kind + u'/' + key, value); }
+QVariant MainWindow::state(const Location& place, const QString& key) const {
+    return m_state.value(u"view/"_s + place.cluster, place.kind + u'/' + key);
+}
 
-QObject* MainWindow::tickSource() { return m_tick; }
+void MainWindow::setState(const Location& place, const QString& key, const QVariant& value) {
+    m_state.setValue(u"view/"_s + place.cluster, place.kind + u'/' + key, value);
+}
+
+QVariant MainWindow::tabState(const QString& key) const {
+    return currentTab() != nullptr ? currentTab()->tabState(key) : QVariant();
+}
+
+void MainWindow::setTabState(const QString& key, const QVariant& value) {
+    if (currentTab() != nullptr)
+        currentTab()->setTabState(key, value);
+}
+
+void MainWindow::addTask(RunningTask task) {
+    m_tasks->add(std::move(task));
+}
+
+void MainWindow::setTasks(std::function<QList<Task>()> tasks) {
+    m_tasks->setWaiting(std::move(tasks));
+}
+
+QObject* MainWindow::tickSource() {
+    if (!m_tick->isActive()) // Pages use their tab's timer, so this one runs only on request.
+        m_tick->start();
+    return m_tick;
+}
 
 void MainWindow::onTick(QWidget* receiver, std::function<void()> f) {
-    connect(m_tick, &QTimer::timeout, receiver, [receiver, f = std::move(f)] {
+    connect(static_cast<QTimer*>(tickSource()), &QTimer::timeout, receiver, [receiver, f = std::move(f)] {
         if (receiver->isVisible() && !receiver->window()->isMinimized())
             f();
     });
 }
 
-void MainWindow::setSidebar(const QList<SidebarSection>& sections) { m_sidebar->setSections(sections); }
+void MainWindow::setSidebar(const QList<SidebarSection>& sections) {
+    if (sections != m_sidebar->sections()) {
+        m_sidebar->setSections(sections);
+        assignClusterColors();
+        refreshStrip();
+    }
+    refreshHeader(); // The counts of the sub-tabs and the bands come from the same sources.
+}
 
-void MainWindow::closePages(const QString& cluster) {
-    for (auto it = m_open.begin(); it != m_open.end();) {
-        if (!it.key().startsWith(cluster + u'\n')) {
-            ++it;
-            continue;
+void MainWindow::assignClusterColors() {
+    std::array<int, theme::kClusterColors> uses{};
+    QList<const SidebarCluster*> uncolored;
+    for (const auto& section : sections()) {
+        for (const auto& cluster : section.clusters) {
+            const QVariant saved = m_state.value(u"colors"_s, cluster.key);
+            if (!saved.isValid() || saved.toInt() < 0 || saved.toInt() >= theme::kClusterColors) {
+                uncolored.append(&cluster);
+                continue;
+            }
+            theme::setClusterColor(cluster.key, saved.toInt());
+            ++uses[saved.toUInt()];
         }
-        if (it.value() == m_page)
-            m_page.clear();
-        m_stack->removeWidget(it.value());
-        it.value()->deleteLater();
-        it = m_open.erase(it);
+    }
+    for (const SidebarCluster* cluster : uncolored) {
+        // The first color is left to clusters that are not production.
+        const auto least = std::min_element(uses.begin() + (cluster->production ? 1 : 0), uses.end());
+        ++*least;
+        const int index = static_cast<int>(least - uses.begin());
+        theme::setClusterColor(cluster->key, index);
+        m_state.setValue(u"colors"_s, cluster->key, index);
     }
 }
 
-void MainWindow::updateJobs() {
-    const int running = m_jobs ? m_jobs->runningCount() : 0;
-    m_status->setJobs(running, running > 0 ? tr("%n task(s) running", nullptr, running) : tr("Running tasks"));
+void MainWindow::applyPreferences(const Preferences& preferences) {
+    preferences.save(m_state);
+    models::zone::set(preferences.timeZone);
+    if (m_commands.setAppearance)
+        m_commands.setAppearance(preferences);
+    m_status->refreshZone();
+    refreshHeader();
+    update();
 }
 
-void MainWindow::showKeys() { (new KeysDialog(m_actions, place().kind, this))->open(); }
-
-void MainWindow::showJobs() {
-    (new JobsDialog(m_jobs, m_tasks ? m_tasks() : QList<Task>(), this))->open();
+bool MainWindow::isCovered() const {
+    return m_palette->isVisible() ||
+           std::ranges::any_of(findChildren<widgets::Dialog*>(Qt::FindDirectChildrenOnly), &QWidget::isVisible);
 }
 
-void MainWindow::rememberGeometry() {
-    if (!m_restored || !isVisible())
-        return;
-    m_state.setValue(kWindow, QStringLiteral("maximized"), isMaximized());
-    if (isMaximized() || isFullScreen())
-        return;
-    m_state.setValue(kWindow, QStringLiteral("size"), QStringLiteral("%1x%2").arg(width()).arg(height()));
-    if (QGuiApplication::platformName() != QStringLiteral("wayland"))
-        m_state.setValue(kWindow, QStringLiteral("position"), QStringLiteral("%1,%2").arg(x()).arg(y()));
-}
-
-void MainWindow::restoreGeometryState() {
-    const QRect screen = QGuiApplication::primaryScreen() ? QGuiApplication::primaryScreen()->availableGeometry() : QRect(0, 0, 1440, 900);
-    const QStringList size = m_state.value(kWindow, QStringLiteral("size")).toString().split(u'x');
-    QSize wanted = size.size() == 2 ? QSize(size[0].toInt(), size[1].toInt()) : QSize(1440, 900);
-    if (wanted.width() < 400 || wanted.height() < 300)
-        wanted = {1440, 900};
-    resize(wanted.boundedTo(screen.size() - kFrameGuess)); // what the frame really takes is known when there is one: fitToScreen()
-    const QStringList at = m_state.value(kWindow, QStringLiteral("position")).toString().split(u',');
-    if (at.size() == 2) {
-        const QPoint point(at[0].toInt(), at[1].toInt());
-        // A screen that is gone: the system chooses.
-        if (QGuiApplication::screenAt(point + QPoint(40, 20)))
-            move(point);
-    }
-    if (m_state.value(kWindow, QStringLiteral("maximized")).toBool())
-        setWindowState(Qt::WindowMaximized);
-    m_restored = true;
-}
-
-void MainWindow::fitToScreen() {
-    if (m_fitted || !windowHandle() || isMaximized() || isFullScreen())
-        return;
-    const QMargins frame = windowHandle()->frameMargins();
-    if (frame.isNull())
-        return; // none yet, or never
-    m_fitted = true;
-    const QRect free = screen()->availableGeometry();
-    const QSize most = free.size() - QSize(frame.left() + frame.right(), frame.top() + frame.bottom());
-    if (width() > most.width() || height() > most.height())
-        resize(size().boundedTo(most));
-    const QPoint corner(std::clamp(x(), free.left(), std::max(free.left(), free.right() + 1 - width() - frame.left() - frame.right())),
-                        std::clamp(y(), free.top(), std::max(free.top(), free.bottom() + 1 - height() - frame.top() - frame.bottom())));
-    if (corner != pos())
-        move(corner);
-}
-
-void MainWindow::resizeEvent(QResizeEvent* event) {
-    QMainWindow::resizeEvent(event);
-    rememberGeometry();
-}
-void MainWindow::moveEvent(QMoveEvent* event) {
-    QMainWindow::moveEvent(event);
-    fitToScreen();
-    rememberGeometry();
-}
-void MainWindow::changeEvent(QEvent* event) {
-    QMainWindow::changeEvent(event);
-    if (event->type() == QEvent::WindowStateChange) {
-        rememberGeometry();
-        isMinimized() ? m_tick->stop() : m_tick->start(); // nobody looks
-    }
-    if (event->type() == QEvent::ActivationChange)
+bool MainWindow::event(QEvent* event) {
+    const bool handled = QMainWindow::event(event);
+    if (!m_restored)
+        return handled;
+    switch (event->type()) {
+    case QEvent::Move:
         fitToScreen();
+        [[fallthrough]];
+    case QEvent::Resize:
+        rememberGeometry();
+        break;
+    case QEvent::ActivationChange:
+        fitToScreen();
+        break;
+    case QEvent::WindowStateChange:
+        rememberGeometry();
+        if (currentTab() != nullptr)
+            currentTab()->setTicking(!isMinimized());
+        break;
+    default:
+        break;
+    }
+    return handled;
+}
+
+bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
+    const auto type = event->type();
+    if (watched == m_body &&
+        (type == QEvent::Resize || type == QEvent::FontChange || type == QEvent::LayoutDirectionChange))
+        placeSidebar();
+    return QMainWindow::eventFilter(watched, event);
+}
+
+void MainWindow::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Escape && m_drawerOpen)
+        setDrawerOpen(false);
+    else
+        QMainWindow::keyPressEvent(event);
 }
 
 void MainWindow::closeNow() {
@@ -439,16 +393,35 @@ void MainWindow::closeNow() {
     close();
 }
 
+bool MainWindow::confirmQuit() {
+    if (m_quitQuestion && m_quitQuestion->isVisible())
+        return false;
+    const QStringList unfinished = m_tasks->unfinished();
+    if (unfinished.isEmpty())
+        return !m_mayClose || m_mayClose();
+    const int count = static_cast<int>(unfinished.size());
+    const QString consequence = tr("Quitting stops them. Messages that were already sent are not taken back.");
+    auto* dialog = new widgets::Dialog(tr("Quit with %n running task(s)?", nullptr, count),
+                                       unfinished.mid(0, 8).join(u'\n') + u"\n\n"_s + consequence, this);
+    m_quitQuestion = dialog;
+    dialog->addChoice(tr("Stop and quit"), theme::ButtonKind::Normal, [this, dialog] {
+        dialog->dismiss();
+        if (!m_mayClose || m_mayClose())
+            closeNow();
+    });
+    dialog->addChoice(tr("Keep Samsa open"), theme::ButtonKind::Primary, [dialog] { dialog->dismiss(); });
+    dialog->open();
+    return false;
+}
+
 void MainWindow::closeEvent(QCloseEvent* event) {
-    if (m_mayClose && !m_closingNow && !qApp->isSavingSession() && !m_mayClose()) {
+    if (!m_closingNow && !qApp->isSavingSession() && !confirmQuit()) {
         event->ignore();
         return;
     }
-    if (m_page)
-        m_state.setValue(kWindow, QStringLiteral("place"), m_page->location().withoutSearch().toText());
+    saveTabs();
     m_state.saveNow();
-    if (m_jobs)
-        m_jobs->cancelAll();
+    m_tasks->stopAll();
     event->accept();
     QApplication::quit();
 }

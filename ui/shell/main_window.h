@@ -1,141 +1,198 @@
 #pragma once
-// The window: sidebar, header line, page, status line, palette, keys, history. It knows pages by their registry and clusters by
-// the values of the sidebar, nothing of Kafka.
+// The window: tabs, sidebar, header, status bar, menu and palette. It knows pages by their registry and clusters by the
+// values of the sidebar, and nothing about Kafka. As a PageContext it stands in for the current tab.
 
+#include "ui/shell/band.h"
 #include "ui/shell/overlays.h"
-#include "ui/shell/page_registry.h"
 #include "ui/shell/palette.h"
+#include "ui/shell/preferences.h"
 #include "ui/shell/sidebar.h"
-#include "ui/shell/window_state.h"
+#include "ui/shell/tab_list.h"
 
 #include <QMainWindow>
-#include <QPointer>
 
-class QStackedWidget;
-
-namespace models {
-class JobRunner;
-}
 namespace ui::widgets {
 class NoticeBar;
-}
+class StateView;
+} // namespace ui::widgets
 
 namespace ui::shell {
 
-class Banner;
 class HeaderBar;
-class StatusLine;
+class StatusBar;
+class TabStrip;
+class TaskList;
+class WindowInput;
 
-/// Commands that the window needs but cannot do itself; app/ gives them.
+/// What the window needs but cannot do itself; app/ gives it.
 struct WindowCommands {
     std::function<void()> addConnection;
     std::function<void()> startCluster;
-    std::function<void(bool dark)> setDark;
-    std::function<void()> startDemo = {}; ///< none: the command is not there
-    QString allClustersPage = {};         ///< kind of the page that has something to show without a cluster, too
+    /// It applies the theme and the text size. The window saves the preferences and sets the time zone.
+    std::function<void(const Preferences& preferences)> setAppearance;
+    std::function<void()> startDemo = {}; ///< If it is null, the command is not offered.
+    QString allClustersPage = {};         ///< The kind of the page that has something to show without a cluster, too.
+    QString homePage = {};                ///< The kind of the page that is shown when there is no tab.
+    /// Whether the cluster's queries may be written to disk. If it is null, none are.
+    std::function<bool(const QString& cluster)> savesQueries = {};
 };
 
 class MainWindow : public QMainWindow, public PageContext {
     Q_OBJECT
 public:
+    /// It restores the tabs of the last session, but shows none of them yet.
     MainWindow(ActionRegistry& actions, const PageRegistry& pages, WindowState& state, models::JobRunner* jobs, WindowCommands commands);
     ~MainWindow() override;
 
-    // PageContext
+    /// Shows the place in the current tab. A place of another cluster, or one that would replace work in progress, goes
+    /// to a tab that already shows it or to a new one.
     void go(const Location& place) override;
+    void goInNewTab(const Location& place) override;
     ActionRegistry& actions() override { return m_actions; }
     void notify(const Notice& notice) override;
     void copy(const QString& text, const QString& what) override;
     QVariant state(const Location& place, const QString& key) const override;
     void setState(const Location& place, const QString& key, const QVariant& value) override;
+    QVariant tabState(const QString& key) const override;
+    void setTabState(const QString& key, const QVariant& value) override;
+    void addTask(RunningTask task) override;
     QObject* tickSource() override;
     void onTick(QWidget* receiver, std::function<void()> f) override;
+
+    /// For a link from outside: it opens in a tab that already shows its page, or in a new one.
+    void openLink(const Location& place);
+    /// Shows the cluster's most recently used tab, or opens one.
+    void showCluster(const QString& key);
+    [[nodiscard]] const QList<Tab*>& tabs() const { return m_tabs.all(); }
+    [[nodiscard]] Tab* currentTab() const { return m_tabs.current(); }
+    void showTab(Tab* tab);
+    /// It asks first if the tab has work in progress.
+    void closeTab(Tab* tab);
+    /// Closes the restored tabs whose cluster fails `exists`, unless they hold a draft.
+    void closeOrphanedTabs(const std::function<bool(const QString& cluster)>& exists);
+    /// Shows the tab that was used last. It returns false if there is none.
+    bool showLastTab();
+    /// Where the window is. It is empty before the first tab is shown.
+    [[nodiscard]] Location place() const;
+    /// The place of the tab that was used last, which may be that of the last session.
+    [[nodiscard]] std::optional<Location> lastLocation() const;
+    [[nodiscard]] Page* page() const;
+    /// Destroys the cluster's pages, because what they show is gone. Its tabs make new ones.
+    void reloadPages(const QString& cluster);
+    /// Closes the tabs of a cluster that was removed.
+    void closeTabsOf(const QString& cluster);
+    /// Saves the tabs soon. Call it when WindowCommands::savesQueries may have changed.
+    void scheduleSave();
 
     /// Hides the notice with this text if it is still shown, because it is no longer true.
     void withdrawNotice(const QString& text);
     void setSidebar(const QList<SidebarSection>& sections);
     [[nodiscard]] const QList<SidebarSection>& sections() const { return m_sidebar->sections(); }
     [[nodiscard]] Palette& palette() { return *m_palette; }
-    /// Where the window is.
-    [[nodiscard]] Location place() const;
-    /// The place of the last session, if its page still exists.
-    [[nodiscard]] std::optional<Location> lastLocation() const;
-    /// Pages of a cluster that is gone are destroyed.
-    void closePages(const QString& cluster);
-    /// The line over the pages of a cluster, where the page has none of its own: what it says, and its one command (or null).
-    void setClusterBanner(std::function<std::pair<Pill, QAction*>(const QString& key)> banner) { m_clusterBanner = std::move(banner); }
-    /// Long work beside the jobs, for the list of running tasks.
-    void setTasks(std::function<QList<Task>()> tasks) { m_tasks = std::move(tasks); }
-    /// Asked before the window closes; false: not now, and whoever says so has asked the user. Not asked when the
-    /// desktop's session ends.
+    /// Fills the menu of a cluster in the sidebar.
+    void setClusterMenu(std::function<void(QMenu* menu, const QString& key)> fill) {
+        m_sidebar->setClusterMenu(std::move(fill));
+    }
+    using BandSource = std::function<BandContent(const QString& cluster)>;
+    /// The band above the header, which says whether the cluster is locked.
+    void setLockBand(BandSource source) { m_lockSource = std::move(source); }
+    /// The band below the header, which says that the cluster is stopped or cannot be reached.
+    void setConnectionBand(BandSource source) { m_connectionSource = std::move(source); }
+    void refreshBands();
+    /// The source of the tasks that wait for the user. It is asked again with each notice.
+    void setTasks(std::function<QList<Task>()> tasks);
+    /// It is asked before the window closes, unless the desktop's session ends. If it returns false, it has asked the
+    /// user a question.
     void setCloseGuard(std::function<bool()> mayClose) { m_mayClose = std::move(mayClose); }
     /// Closes without asking.
     void closeNow();
-    /// It says something else now.
-    void refreshBanner();
-    [[nodiscard]] Page* page() const { return m_page; }
-    /// Fills the menu of a cluster in the sidebar.
-    void setClusterMenu(std::function<void(QMenu* menu, const QString& key)> fill) { m_clusterMenu = std::move(fill); }
 
 signals:
+    void aboutToShowCluster(const QString& key); ///< One of its pages is about to be made or shown.
     void currentLocationChanged(const ui::shell::Location& place);
 
 protected:
     void closeEvent(QCloseEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
-    void moveEvent(QMoveEvent* event) override;
-    void changeEvent(QEvent* event) override;
+    bool event(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void makeActions(const WindowCommands& commands);
-    void makeMenus();
-    void fillMenu(QMenu* menu, const QString& id);
-    void visit(const Location& place, bool remember);
-    void step(int by);
+    // main_window.cpp
+    void makeWidgets();
+    QWidget* makeTopBar(QWidget* parent);
     void refreshHeader();
-    void showKeys();
-    void showJobs();
+    void focusPage();
+    void assignClusterColors();
+    void applyPreferences(const Preferences& preferences);
+    [[nodiscard]] bool isCovered() const;
+    bool confirmQuit();
+    // main_window_commands.cpp
+    void makeGoActions();
+    void makeTabActions();
+    void makeProgramActions();
+    void showMenu();
+    void showTabMenu(Tab* tab, const QPoint& globalPosition);
+    [[nodiscard]] QList<PaletteItem> placesForPalette();
+    // main_window_tabs.cpp
+    Tab* makeTab();
+    [[nodiscard]] std::optional<Location> resolve(const Location& place);
+    void route(Tab* from, const Location& place, bool askedByPage, bool reopen = true);
+    void openElsewhere(const Location& target);
+    void openTab(const Location& target);
+    bool visit(Tab* tab, const Location& target, bool reopen);
+    void present(Tab* tab);
+    void removeTabs(const QList<Tab*>& closing);
+    void newTab();
+    void step(int by);
+    void refreshStrip();
+    void restoreTabs();
+    void saveTabs();
+    // main_window_geometry.cpp
+    void placeSidebar();
+    void setDrawerOpen(bool open);
     void rememberGeometry();
-    /// Once the window manager has given it a frame: the whole window with its frame is on the screen.
-    void fitToScreen();
     void restoreGeometryState();
-    void updateJobs();
+    /// Moves the whole window onto the screen once the window manager has given it a frame.
+    void fitToScreen();
 
-    struct Visit {
-        Location place;
-    };
     ActionRegistry& m_actions;
     const PageRegistry& m_pages;
     WindowState& m_state;
     models::JobRunner* m_jobs;
+    WindowCommands m_commands;
+    TabList m_tabs;
+    TaskList* m_tasks;
+    WindowInput* m_input;
+    QTimer* m_tick;
+    QTimer* m_saveTimer;
+
+    QWidget* m_brand = nullptr;
+    QWidget* m_menuButton = nullptr;
+    QWidget* m_drawerButton = nullptr;
+    TabStrip* m_strip = nullptr;
+    QWidget* m_body = nullptr; ///< The area between the tabs and the status bar.
     Sidebar* m_sidebar = nullptr;
+    Band* m_lockBand = nullptr;
     HeaderBar* m_header = nullptr;
-    Banner* m_banner = nullptr;
+    Band* m_connectionBand = nullptr;
     QStackedWidget* m_stack = nullptr;
-    StatusLine* m_status = nullptr;
+    widgets::StateView* m_noPage = nullptr;
+    StatusBar* m_status = nullptr;
     Palette* m_palette = nullptr;
     widgets::NoticeBar* m_notice = nullptr;
+
     QString m_noticeText;
-    QString m_noticeCluster; ///< of what the notice says
-    QTimer* m_tick = nullptr;
-    QHash<QString, Page*> m_open; ///< cluster and kind -> page
-    QPointer<Page> m_page;
-    QList<Visit> m_history;
-    int m_at = -1;
-    bool m_opening = false; ///< a page shows a place that is not in the history yet
-    Action* m_back = nullptr;
-    Action* m_forward = nullptr;
-    Action* m_jobsAction = nullptr;
-    Action* m_paletteAction = nullptr;
-    Action* m_addConnection = nullptr;
-    Action* m_startCluster = nullptr;
-    std::function<QList<Task>()> m_tasks;
+    QString m_noticeCluster;
+    Tab* m_noticeTab = nullptr; ///< The tab to whose pages the notice's action may refer.
+    BandSource m_lockSource;
+    BandSource m_connectionSource;
     std::function<bool()> m_mayClose;
+    QPointer<QWidget> m_quitQuestion;
     bool m_closingNow = false;
+    bool m_drawerOpen = false;
     bool m_restored = false;
     bool m_fitted = false;
-    std::function<void(QMenu*, const QString&)> m_clusterMenu;
-    std::function<std::pair<Pill, QAction*>(const QString&)> m_clusterBanner;
 };
 
 } // namespace ui::shell

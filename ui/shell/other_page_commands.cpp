@@ -11,7 +11,7 @@ constexpr int kPageLoadMs = 5000;
 
 void runOnPage(MainWindow& window, const Location& place, const PageCommand& command) {
     window.go(place);
-    const auto actions = window.actions().actionsIn(place.kind);
+    const auto actions = window.actions().actionsIn(window.place().kind);
     const auto found = std::ranges::find(actions, command.id, &Action::id);
     if (found == actions.end())
         return;
@@ -25,12 +25,12 @@ void runOnPage(MainWindow& window, const Location& place, const PageCommand& com
         action->trigger();
     } else { // The page may still be loading.
         auto* waiting = new QTimer(action);
-        const auto finish = [waiting, action, explain, page = window.page()] {
+        const auto finish = [waiting, action, explain, page = QPointer(window.page())] {
             if (!waiting->isActive())
                 return;
             waiting->stop();
             waiting->deleteLater();
-            if (page->isVisible())
+            if (page && page->isVisible())
                 action->isEnabled() ? action->trigger() : explain();
         };
         waiting->callOnTimeout(waiting, finish);
@@ -47,12 +47,13 @@ QList<PaletteItem> commandsOfOtherPages(MainWindow& window, const PageRegistry& 
     for (const auto& page : pages.entries()) {
         if (here.cluster.isEmpty() || page.kind == here.kind)
             continue;
-        const Location place{here.cluster, page.kind, {}, {}};
+        const bool sameTopic = page.subTab.family == kTopicFamily && pages.familyOf(here.kind) == kTopicFamily;
+        const Location place{here.cluster, page.kind, sameTopic ? here.name : QString(), {}};
         for (const auto& command : page.commands)
-            items.append(
-                {.kind = Palette::tr("Do"), .text = command.text, .note = page.title, .run = [&window, place, command] {
-                     runOnPage(window, place, command);
-                 }});
+            items.append({.kind = Palette::tr("Do"),
+                          .text = command.text,
+                          .note = page.name(),
+                          .run = [&window, place, command] { runOnPage(window, place, command); }});
     }
     return items;
 }

@@ -72,7 +72,8 @@ JobsDialog::JobsDialog(models::JobRunner* jobs, const QList<Task>& tasks, QWidge
     m_rows->setSpacing(12);
     if (jobs) {
         for (auto it = jobs->jobs().rbegin(); it != jobs->jobs().rend(); ++it)
-            addRow(*it);
+            if (std::ranges::find(tasks, (*it)->title(), &Task::title) == tasks.end())
+                addRow(*it);
         connect(jobs, &models::JobRunner::jobAdded, this, &JobsDialog::addRow);
     }
     for (const auto& task : tasks)
@@ -92,7 +93,12 @@ void JobsDialog::addTask(const Task& task) {
     line->addWidget((new widgets::PlainLabel(task.title, box, theme::Face::Medium))->shrinkable(), 1);
     line->addWidget(new widgets::PillLabel(task.state, task.tone, box));
     down->addLayout(line);
-    auto* detail = new widgets::PlainLabel(task.detail(), box, theme::Face::Small, theme::Ink::Secondary);
+    auto* bar = new QProgressBar(box);
+    bar->setTextVisible(false);
+    bar->setAccessibleName(task.title);
+    bar->setVisible(task.progress != nullptr);
+    down->addWidget(bar);
+    auto* detail = new widgets::PlainLabel({}, box, theme::Face::Small, theme::Ink::Secondary);
     detail->setWordWrap(true);
     down->addWidget(detail);
     auto* row = new QHBoxLayout;
@@ -108,7 +114,16 @@ void JobsDialog::addTask(const Task& task) {
     down->addLayout(row);
     m_rows->addWidget(box);
     auto* timer = new QTimer(box);
-    connect(timer, &QTimer::timeout, box, [detail, text = task.detail] { detail->setText(text()); });
+    const auto update = [task, box, detail, bar] {
+        const TaskProgress progress = task.progress ? task.progress() : TaskProgress{};
+        detail->setText(task.detail ? task.detail() : progress.text);
+        bar->setRange(0, progress.share < 0 ? 0 : 1000);
+        bar->setValue(qRound(1000 * progress.share));
+        if (progress.finished)
+            box->hide();
+    };
+    update();
+    connect(timer, &QTimer::timeout, box, update);
     timer->start(500);
 }
 

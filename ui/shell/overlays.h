@@ -1,7 +1,7 @@
 #pragma once
 // The list of keys (`?`) and of what runs in the background.
 
-#include "ui/shell/action_registry.h"
+#include "ui/shell/page.h"
 #include "ui/widgets/dialog.h"
 
 #include <QList>
@@ -29,6 +29,7 @@ struct Task {
     theme::Tone tone = theme::Tone::Neutral;
     std::function<QString()> detail;                          ///< asked again while it is shown
     QList<std::pair<QString, std::function<void()>>> choices; ///< the dialog closes before one is carried out
+    std::function<TaskProgress()> progress = {};              ///< If it is set, the row has a progress bar.
 };
 
 /// Each job: what, how far, how it ended, cancel.

@@ -16,6 +16,9 @@ namespace ui::shell {
 
 /// The action that leads to the overview of the cluster whose page is shown; for states that say "not connected". In tests of one page there is none.
 inline const QString kToOverview = QStringLiteral("go.place.overview");
+/// The window's actions that start and connect the cluster of the current tab.
+inline const QString kStartCluster = QStringLiteral("local.start");
+inline const QString kConnectCluster = QStringLiteral("cluster.connect");
 
 /// A state in words for the header line: "1 broker down, no message lost".
 struct Pill {
@@ -99,12 +102,14 @@ public:
     [[nodiscard]] virtual Location location() const = 0;
     /// What a copied link leads to: the thing that is chosen rather than the page around it.
     [[nodiscard]] virtual Location link() const { return location(); }
-    /// A banner over the page, as long as it stands: production unlocked (Bad) or locked (Neutral). Empty = none.
+    /// A band below the header, unless the window has to say there that the cluster cannot be reached.
     [[nodiscard]] virtual Pill banner() const { return {}; }
     /// Where the keyboard goes when the page is shown; null = its first widget.
     [[nodiscard]] virtual QWidget* firstFocus() { return nullptr; }
     /// The text on the tab. If it is empty, the tab shows the header's title.
     [[nodiscard]] virtual QString tabTitle() const { return {}; }
+    /// The name of the tab's icon. If it is empty, the tab shows the PageSpec's.
+    [[nodiscard]] virtual QString tabIcon() const { return {}; }
     /// A word such as "draft" or "searching" while leaving would lose work. The tab shows it, and other places then
     /// open in a new tab. Emit headerChanged() when it changes.
     [[nodiscard]] virtual QString workInProgress() const { return {}; }

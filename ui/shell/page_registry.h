@@ -43,9 +43,15 @@ struct PageSpec {
     std::function<Location(const Location& place)> redirect = {};
     /// False for a page that works while its cluster is stopped or unreachable, and says so itself.
     bool needsConnection = true;
+    /// Whether the page keeps its work in progress in tabState, so that the work returns after a restart.
+    bool savesWork = false;
+
+    /// What the page is called in menus and in the palette.
+    [[nodiscard]] QString name() const { return title.isEmpty() ? subTab.title : title; }
 };
 
 inline const QString kAboutTopic = QStringLiteral("topic");
+inline const QString kTopicFamily = QStringLiteral("topic");
 
 /// All pages, in the order of the sidebar.
 class PageRegistry {
@@ -53,12 +59,16 @@ public:
     void add(PageSpec spec) { m_entries.append(std::move(spec)); }
     void addAll(const QList<PageSpec>& specs) { m_entries += specs; }
     [[nodiscard]] const QList<PageSpec>& entries() const { return m_entries; }
-    [[nodiscard]] const PageSpec* find(const QString& kind) const {
-        for (const auto& spec : m_entries)
-            if (spec.kind == kind)
-                return &spec;
-        return nullptr;
-    }
+    [[nodiscard]] const PageSpec* find(const QString& kind) const;
+    [[nodiscard]] QString familyOf(const QString& kind) const;
+    /// The pages of this kind's family, in their order.
+    [[nodiscard]] QList<const PageSpec*> subTabsOf(const QString& kind) const;
+    /// The entry that the sidebar highlights for this kind, or null.
+    [[nodiscard]] const PageSpec* sidebarEntryOf(const QString& kind) const;
+    /// The pages that have a title, section by section.
+    [[nodiscard]] QList<const PageSpec*> sidebarEntries() const;
+    /// Follows redirects. It returns nothing if they lead to no page.
+    [[nodiscard]] std::optional<Location> resolve(Location place) const;
 
 private:
     QList<PageSpec> m_entries;

@@ -1,43 +1,57 @@
 #include "ui/shell/sidebar.h"
 
+#include "ui/shell/pieces.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
-#include "ui/theme/text_line.h"
-#include "ui/widgets/button.h"
-#include "ui/widgets/label.h"
-#include "ui/widgets/pill.h"
 
 #include <QListView>
+#include <QMenu>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QVBoxLayout>
 
 namespace ui::shell {
 
+using namespace Qt::StringLiterals;
+
 namespace {
-enum Kind { Head, Cluster, Place };
-struct Row {
-    Kind kind = Head;
-    QString text, note, tip;
-    theme::Tone tone = theme::Tone::Good;
-    bool off = false, production = false, open = false, current = false;
-    Location location;
-    QString key;
-    bool operator==(const Row&) const = default;
+
+struct SidebarRow {
+    enum class Kind { Heading, Page, Cluster };
+    Kind kind = Kind::Heading;
+    QString text = {};
+    QString note = {};
+    QString icon = {};
+    Location location = {};
+    QString tip = {};
+    theme::Tone tone = theme::Tone::Neutral;
+    bool current = false;
+    bool atBottom = false; ///< This heading takes the spare height, which moves the rows below it to the bottom.
+    bool operator==(const SidebarRow&) const = default;
 };
 
-class Beetle : public QWidget {
-public:
-    using QWidget::QWidget;
-    QSize sizeHint() const override { return {20, 20}; }
-
-protected:
-    void paintEvent(QPaintEvent*) override {
-        const auto& t = theme::of(this);
-        QPainter painter(this);
-        theme::drawIcon(&painter, rect(), QStringLiteral("beetle"), t.accent, t.ink2);
+QString sectionTitle(Section section) {
+    switch (section) {
+    case Section::Top:
+        break;
+    case Section::Data:
+        return Sidebar::tr("Data");
+    case Section::Pipelines:
+        return Sidebar::tr("Pipelines");
+    case Section::Cluster:
+        return Sidebar::tr("Cluster");
+    case Section::Lab:
+        return Sidebar::tr("Lab");
     }
-};
+    return {};
+}
+
+/// Only trouble has a color.
+theme::Tone troubleOf(const SidebarCluster& cluster) {
+    return cluster.off || cluster.tone == theme::Tone::Good ? theme::Tone::Neutral : cluster.tone;
+}
+
 } // namespace
 
 class Sidebar::Model : public QAbstractListModel {
@@ -45,122 +59,156 @@ public:
     using QAbstractListModel::QAbstractListModel;
     int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : static_cast<int>(m_rows.size()); }
     QVariant data(const QModelIndex& index, int role) const override {
-        const Row& row = m_rows[index.row()];
+        const SidebarRow& row = m_rows[index.row()];
         switch (role) {
         case Qt::DisplayRole: return row.text;
-        case Qt::ToolTipRole: return row.tip.isEmpty() ? QVariant() : QStringLiteral("<span>%1</span>").arg(row.tip.toHtmlEscaped());
-        case Qt::AccessibleTextRole: return row.note.isEmpty() ? row.text : row.text + QStringLiteral(", ") + row.note;
+        case Qt::ToolTipRole:
+            return row.tip.isEmpty() ? QVariant() : plainToolTip(row.tip);
+        case Qt::AccessibleTextRole:
+            return row.note.isEmpty() ? row.text : row.text + u", "_s + row.note;
         case Qt::AccessibleDescriptionRole: return row.tip;
         default: return {};
         }
     }
     Qt::ItemFlags flags(const QModelIndex& index) const override {
-        return m_rows[index.row()].kind == Head ? Qt::NoItemFlags : Qt::ItemIsEnabled | Qt::ItemIsSelectable;
+        const bool heading = !index.isValid() || m_rows[index.row()].kind == SidebarRow::Kind::Heading;
+        return heading ? Qt::NoItemFlags : Qt::ItemIsEnabled | Qt::ItemIsSelectable;
     }
-    void set(QList<Row> rows) {
-        // Same things in the same places: only what they say changed. Otherwise the list is short enough to begin anew.
-        bool same = rows.size() == m_rows.size();
-        for (qsizetype i = 0; same && i < rows.size(); ++i)
-            same = rows[i].kind == m_rows[i].kind && rows[i].key == m_rows[i].key && rows[i].location == m_rows[i].location;
-        if (same) {
-            for (qsizetype i = 0; i < rows.size(); ++i) {
-                if (rows[i] == m_rows[i])
-                    continue;
-                m_rows[i] = rows[i];
-                emit dataChanged(index(static_cast<int>(i)), index(static_cast<int>(i)));
-            }
+    void set(const QList<SidebarRow>& rows) {
+        if (!std::ranges::equal(rows, m_rows, {}, &SidebarRow::location, &SidebarRow::location)) {
+            beginResetModel();
+            m_rows = rows;
+            endResetModel();
             return;
         }
-        beginResetModel();
-        m_rows = std::move(rows);
-        endResetModel();
+        for (int i = 0; i < rows.size(); ++i)
+            if (std::exchange(m_rows[i], rows[i]) != rows[i])
+                emit dataChanged(index(i), index(i));
     }
-    [[nodiscard]] const Row& row(int i) const { return m_rows[i]; }
-    [[nodiscard]] int count() const { return static_cast<int>(m_rows.size()); }
+    [[nodiscard]] const QList<SidebarRow>& rows() const { return m_rows; }
 
 private:
-    QList<Row> m_rows;
+    QList<SidebarRow> m_rows;
 };
 
 class Sidebar::Delegate : public QStyledItemDelegate {
 public:
-    Delegate(Model* model, QWidget* view) : QStyledItemDelegate(view), m_model(model), m_view(view) {}
+    Delegate(Model* model, QListView* view)
+        : QStyledItemDelegate(view)
+        , m_model(model)
+        , m_view(view) {}
+
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
-        const auto& t = theme::of(m_view);
-        const int base = t.rowHeight() + 1;
-        switch (m_model->row(index.row()).kind) {
-        case Head: return {100, base + 5};
-        case Cluster: return {100, base + 2};
-        case Place: return {100, base};
-        }
-        return {100, base};
+        const SidebarRow& row = m_model->rows()[index.row()];
+        int spare = row.atBottom ? m_view->height() : 0;
+        for (qsizetype i = 0; spare > 0 && i < m_model->rows().size(); ++i)
+            spare -= heightOf(m_model->rows()[i]);
+        return {100, heightOf(row) + std::max(0, spare)};
     }
+
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        using theme::Face;
         const auto& t = theme::of(m_view);
-        const Row& row = m_model->row(index.row());
-        const bool rtl = option.direction == Qt::RightToLeft;
-        const QRect r = option.rect.adjusted(0, 0, 0, -1);
-        painter->save();
-        if (row.kind == Head) {
-            painter->setPen(t.ink3);
-            theme::drawLine(painter, t.font(theme::Face::SmallMedium), r.adjusted(8, 10, -8, 0),
-                            Qt::AlignVCenter | (rtl ? Qt::AlignRight : Qt::AlignLeft), row.text);
-            painter->restore();
+        const SidebarRow& row = m_model->rows()[index.row()];
+        QRect box = option.rect;
+        if (row.kind == SidebarRow::Kind::Heading) {
+            box.setTop(box.bottom() - t.rowHeight() + 5);
+            PieceLine{{Piece::text(row.text, Face::SmallStrong, t.ink3, 1)}}.paint(painter, box, option.direction, t);
             return;
         }
+        painter->save();
         if (row.current)
-            theme::drawBox(painter, r, t.select, {}, 6);
+            theme::drawBox(painter, box, t.select, {});
         else if (option.state & QStyle::State_MouseOver)
-            theme::drawBox(painter, r, theme::mix(t.ink, t.sunken, 0.05), {}, 6);
-        const int indent = row.kind == Place ? 28 : 24;
-        if (row.kind == Cluster)
-            widgets::drawDot(painter, QPointF(rtl ? r.right() - 12 : r.left() + 12, r.center().y() + 0.5), row.tone, row.off, t);
-        const QFont small = t.font(theme::Face::Small);
-        // The name comes first: a long note has what the name leaves, and two fifths at least.
-        const theme::Face face = row.kind == Cluster && (row.open || !row.off) ? theme::Face::Medium : theme::Face::Text;
-        const int room = r.width() - indent - 16;
-        const int noteWidth = std::min(theme::textWidth(small, row.note) + 2,
-                                       std::max(room * 2 / 5, room - theme::textWidth(t.font(face), row.text) - 2));
-        const QRect note = QStyle::visualRect(option.direction, r, QRect(r.right() - 8 - noteWidth, r.top(), noteWidth + 1, r.height()));
-        painter->setPen(t.ink3);
-        theme::drawLine(painter, small, note, Qt::AlignVCenter | Qt::AlignRight,
-                        theme::elided(small, row.note, Qt::ElideRight, noteWidth));
-        painter->setPen(row.kind == Cluster || row.current ? t.ink : t.ink2);
-        const QRect text = QStyle::visualRect(option.direction, r, QRect(r.left() + indent, r.top(), r.width() - indent - noteWidth - 16, r.height()));
-        theme::drawLine(painter, t.font(face), text, Qt::AlignVCenter | (rtl ? Qt::AlignRight : Qt::AlignLeft),
-                        theme::elided(t.font(face), row.text, Qt::ElideRight, text.width()));
-        if (m_view->hasFocus() && static_cast<QListView*>(m_view)->currentIndex() == index)
-            theme::drawFocusRing(painter, r, t, 6);
+            theme::drawBox(painter, box, theme::mix(t.ink, t.sunken, 0.05), {});
+        const Piece name =
+            Piece::text(row.text, row.current ? Face::Medium : Face::Text, row.current ? t.ink : t.ink2, 1);
+        Piece note =
+            Piece::text(row.note, Face::Small, row.tone == theme::Tone::Neutral ? t.ink3 : t.toneInk(row.tone), 2);
+        PieceLine line{{Piece::icon(row.icon, row.current ? t.accent : t.ink2), name, Piece::stretch(), note}, 8};
+        if (row.kind == SidebarRow::Kind::Cluster) {
+            line = {{Piece::mark(row.location.cluster, 15), name, Piece::icon(row.icon, t.ink2, 12), Piece::stretch(),
+                     note},
+                    7};
+            // A long name must not push out bad news, and a harmless note is not worth half a word.
+            if (line.width(t) > box.width() && row.tone == theme::Tone::Neutral)
+                line.pieces.removeLast();
+        }
+        line.paint(painter, box, option.direction, t);
+        if (m_view->hasFocus() && m_view->currentIndex() == index)
+            theme::drawFocusRing(painter, box, t);
         painter->restore();
     }
 
 private:
+    [[nodiscard]] int heightOf(const SidebarRow& row) const {
+        return theme::of(m_view).rowHeight() + (row.kind == SidebarRow::Kind::Heading ? 4 : 0);
+    }
     Model* m_model;
-    QWidget* m_view;
+    QListView* m_view;
 };
 
-Sidebar::Sidebar(QAction* palette, const QList<QAction*>& bottom, QWidget* parent) : QWidget(parent), m_model(new Model(this)) {
+/// The card with the current cluster's name and state.
+class Sidebar::Switcher : public widgets::Button {
+public:
+    Switcher(QAction* action, QWidget* parent)
+        : Button(action, theme::ButtonKind::Normal, parent) {
+        setAttribute(Qt::WA_Hover);
+        setFocusPolicy(Qt::TabFocus);
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        setContextMenuPolicy(Qt::CustomContextMenu);
+    }
+    void set(const SidebarCluster& cluster) {
+        if (std::exchange(m_cluster, cluster) == cluster)
+            return;
+        const QString state = cluster.stateText.isEmpty() ? cluster.summary : cluster.stateText;
+        setAccessibleDescription(Sidebar::tr("%1: %2").arg(cluster.name, state));
+        setToolTip(plainToolTip(accessibleDescription()));
+        update();
+    }
+    QSize sizeHint() const override { return {100, 2 * theme::of(this).rowHeight() - 4}; }
+    QSize minimumSizeHint() const override { return sizeHint(); }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        const auto& t = theme::of(this);
+        QPainter painter(this);
+        theme::drawBox(&painter, rect(), t.panel, underMouse() ? t.line2 : t.line, 7);
+        const int half = (height() - 12) / 2;
+        const PieceLine name{{Piece::mark(m_cluster.key), Piece::text(m_cluster.name, theme::Face::Strong, t.ink, 1),
+                              Piece::icon(m_cluster.lockIcon, t.ink2, 12), Piece::stretch(),
+                              Piece::icon(u"switch"_s, t.ink2, 12)},
+                             7,
+                             9};
+        name.paint(&painter, QRect(0, 7, width(), half), layoutDirection(), t);
+        const PieceLine state{
+            {Piece::text(m_cluster.summary, theme::Face::Small, t.toneInk(troubleOf(m_cluster)), 1)}, 0, 9};
+        state.paint(&painter, QRect(0, 6 + half, width(), half), layoutDirection(), t);
+        if (hasFocus())
+            theme::drawFocusRing(&painter, rect(), t, 7);
+    }
+
+private:
+    SidebarCluster m_cluster;
+};
+
+Sidebar::Sidebar(const QList<QAction*>& additions, QWidget* parent)
+    : QWidget(parent)
+    , m_additions(additions)
+    , m_model(new Model(this)) {
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(8, 8, 9, 8);
-    layout->setSpacing(1);
-    auto* top = new QHBoxLayout;
-    top->setContentsMargins(8, 4, 6, 2);
-    top->setSpacing(9);
-    auto* beetle = new Beetle(this);
-    beetle->setFixedSize(20, 20);
-    auto* name = new widgets::PlainLabel(QStringLiteral("Samsa"), this, theme::Face::Strong);
-    auto* open = (new widgets::Button(palette, palette->shortcut().toString(QKeySequence::NativeText).replace(u'+', u' '), theme::ButtonKind::Quiet, this));
-    open->setProperty("samsaKeyCap", true);
-    top->addWidget(beetle);
-    top->addWidget(name, 1);
-    top->addWidget(open);
-    layout->addLayout(top);
+    layout->setSpacing(0);
+    m_switcher = new Switcher(widgets::localAction(this, tr("Switch cluster"), [this] { showSwitcher(); }), this);
+    connect(m_switcher, &QWidget::customContextMenuRequested, this,
+            [this](const QPoint& at) { showClusterMenu(m_cluster, m_switcher->mapToGlobal(at)); });
+    layout->addWidget(m_switcher);
+    layout->addSpacing(8);
 
     m_list = new QListView(this);
     m_list->setModel(m_model);
     m_list->setItemDelegate(new Delegate(m_model, m_list));
     m_list->setFrameShape(QFrame::NoFrame);
-    m_list->setUniformItemSizes(false);
     m_list->setMouseTracking(true);
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -169,100 +217,166 @@ Sidebar::Sidebar(QAction* palette, const QList<QAction*>& bottom, QWidget* paren
     m_list->setAccessibleName(tr("Clusters"));
     m_list->viewport()->setAutoFillBackground(false);
     m_list->setTabKeyNavigation(false);
-    const auto choose = [this](const QModelIndex& index) {
-        const Row row = m_model->row(index.row()); // going there makes the rows anew
-        if (row.kind != Head && !row.location.isEmpty())
-            emit chosen(row.location);
-    };
-    connect(m_list, &QListView::clicked, this, choose);
-    connect(m_list, &QListView::activated, this, choose);
+    m_list->installEventFilter(this);
+    m_list->viewport()->installEventFilter(this);
     connect(m_list, &QWidget::customContextMenuRequested, this, [this](const QPoint& at) {
-        const QModelIndex index = m_list->indexAt(at);
-        if (!index.isValid())
-            return;
-        const Row row = m_model->row(index.row()); // the rows may go while the menu is open
-        if (row.kind == Cluster)
-            emit clusterMenuWanted(row.key, m_list->viewport()->mapToGlobal(at));
+        const SidebarRow row = m_model->rows().value(m_list->indexAt(at).row());
+        showClusterMenu(row.location.cluster, m_list->viewport()->mapToGlobal(at));
     });
     layout->addWidget(m_list, 1);
-    for (QAction* action : bottom) {
-        auto* button = new widgets::Button(action, theme::ButtonKind::Quiet, this);
-        button->setIcon(action->icon());
-        button->setProperty("samsaLeft", true);
-        button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        layout->addWidget(button);
-    }
-    setFixedWidth(228);
+
+    auto* addAction = new QAction(tr("Add a cluster"), this);
+    const auto plus = [addAction](const theme::Theme& t, bool) {
+        return PieceLine{{Piece::icon(u"plus"_s, t.ink2), Piece::text(addAction->text(), theme::Face::Text, t.ink2, 1)},
+                         7};
+    };
+    auto* add = new FlatButton(addAction, plus, this);
+    add->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    add->setMinimumHeight(26);
+    connect(addAction, &QAction::triggered, this, [this, add] {
+        QMenu* menu = newMenu(add->text());
+        menu->addActions(m_additions);
+        menu->popup(add->mapToGlobal(QPoint(0, -menu->sizeHint().height() - 2)));
+    });
+    layout->addWidget(add);
+    fill();
 }
 
 QWidget* Sidebar::list() const { return m_list; }
 
-void Sidebar::setSections(const QList<SidebarSection>& sections) {
-    m_sections = sections;
-    QList<Row> rows;
-    for (const auto& section : sections) {
-        if (section.clusters.isEmpty())
-            continue;
-        Row head;
-        head.text = head.key = section.title;
-        rows.append(head);
-        for (const auto& cluster : section.clusters) {
-            Row row;
-            row.kind = Cluster;
-            row.text = cluster.name;
-            row.note = cluster.note;
-            row.tip = cluster.stateText.isEmpty() ? cluster.name : tr("%1: %2").arg(cluster.name, cluster.stateText);
-            row.tone = cluster.tone;
-            row.off = cluster.off;
-            row.production = cluster.production;
-            row.key = cluster.key;
-            row.open = cluster.key == m_current.cluster;
-            if (!cluster.places.isEmpty())
-                row.location = cluster.places.first().location;
-            rows.append(row);
-            if (!row.open)
-                continue;
-            for (const auto& place : cluster.places) {
-                Row sub;
-                sub.kind = Place;
-                sub.text = place.title;
-                sub.note = place.count;
-                sub.location = place.location;
-                sub.key = cluster.key;
-                sub.current = place.location.kind == m_current.kind;
-                rows.append(sub);
-            }
-        }
-    }
-    const QModelIndex before = m_list->currentIndex();
-    const Location wasAt = before.isValid() ? m_model->row(before.row()).location : Location{};
-    m_model->set(rows);
-    m_list->setFocusPolicy(rows.isEmpty() ? Qt::NoFocus : Qt::StrongFocus); // an empty list is no stop for the keyboard
-    if (!m_list->currentIndex().isValid()) {
-        for (int i = 0; i < m_model->count(); ++i) {
-            const Row& row = m_model->row(i);
-            if (row.kind != Head && (row.current || (!wasAt.isEmpty() && row.location == wasAt))) {
-                m_list->setCurrentIndex(m_model->index(i));
-                break;
-            }
-        }
-    }
+const SidebarCluster* Sidebar::cluster(const QString& key) const {
+    for (const auto& section : m_sections)
+        for (const auto& one : section.clusters)
+            if (one.key == key)
+                return &one;
+    return nullptr;
 }
 
-void Sidebar::setCurrent(const Location& place) {
-    m_current = place;
-    setSections(QList<SidebarSection>(m_sections));
-    for (int i = 0; i < m_model->count(); ++i)
-        if (m_model->row(i).current)
+void Sidebar::setSections(const QList<SidebarSection>& sections) {
+    m_sections = sections;
+    fill();
+}
+
+void Sidebar::setCurrent(const QString& cluster, const QString& kind) {
+    m_cluster = cluster;
+    m_kind = kind;
+    fill();
+    const auto current = std::ranges::find(m_model->rows(), true, &SidebarRow::current);
+    if (current != m_model->rows().end())
+        m_list->setCurrentIndex(m_model->index(static_cast<int>(current - m_model->rows().begin())));
+}
+
+void Sidebar::fill() {
+    using Kind = SidebarRow::Kind;
+    QList<SidebarRow> rows, others;
+    const SidebarCluster* shown = cluster(m_cluster);
+    Section section = Section::Top;
+    for (const auto& place : shown != nullptr ? shown->places : QList<SidebarEntry>()) {
+        if (std::exchange(section, place.section) != place.section)
+            rows.append({Kind::Heading, sectionTitle(section)});
+        rows.append({.kind = Kind::Page,
+                     .text = place.title,
+                     .note = place.count,
+                     .icon = place.icon,
+                     .location = place.location,
+                     .current = place.location.kind == m_kind});
+    }
+    for (const auto& group : std::as_const(m_sections))
+        for (const auto& one : group.clusters)
+            if (one.key != m_cluster)
+                others.append({Kind::Cluster,
+                               one.name,
+                               one.note,
+                               one.lockIcon,
+                               {one.key, {}, {}, {}},
+                               one.stateText.isEmpty() ? one.name : tr("%1: %2").arg(one.name, one.stateText),
+                               troubleOf(one)});
+    if (!others.isEmpty())
+        rows.append({.text = shown != nullptr ? tr("Other clusters") : tr("Clusters"), .atBottom = shown != nullptr});
+    rows += others;
+
+    SidebarCluster none;
+    none.name = tr("No cluster");
+    none.summary = others.isEmpty() ? tr("Add one to begin") : tr("Choose one");
+    m_switcher->set(shown != nullptr ? *shown : none);
+    const Location before = m_model->rows().value(m_list->currentIndex().row()).location;
+    m_model->set(rows);
+    m_list->setFocusPolicy(rows.isEmpty() ? Qt::NoFocus : Qt::TabFocus);
+    for (int i = 0; i < rows.size() && !m_list->currentIndex().isValid(); ++i)
+        if (rows[i].kind != Kind::Heading && (rows[i].current || rows[i].location == before))
             m_list->setCurrentIndex(m_model->index(i));
+}
+
+void Sidebar::choose(const QModelIndex& index) {
+    const SidebarRow row = m_model->rows().value(index.row()); // Going there replaces the rows.
+    if (row.kind == SidebarRow::Kind::Page)
+        emit chosen(row.location);
+    else if (row.kind == SidebarRow::Kind::Cluster)
+        emit clusterChosen(row.location.cluster);
+}
+
+bool Sidebar::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_list && event->type() == QEvent::Resize)
+        m_list->doItemsLayout(); // The spare height has changed.
+    if (watched == m_list && event->type() == QEvent::KeyPress) {
+        const int key = static_cast<QKeyEvent*>(event)->key();
+        if (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space) {
+            choose(m_list->currentIndex());
+            return true;
+        }
+    }
+    // The first click may have replaced the row under the pointer, so a double click counts as one.
+    if (watched == m_list->viewport() && event->type() == QEvent::MouseButtonDblClick)
+        return true;
+    if (watched == m_list->viewport() && event->type() == QEvent::MouseButtonPress) {
+        const auto* mouse = static_cast<QMouseEvent*>(event);
+        if (mouse->button() == Qt::LeftButton || mouse->button() == Qt::MiddleButton) {
+            choose(m_list->indexAt(mouse->pos()));
+            return true;
+        }
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+QMenu* Sidebar::newMenu(const QString& name) {
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(name);
+    return menu;
+}
+
+void Sidebar::showClusterMenu(const QString& key, const QPoint& globalPosition) {
+    if (cluster(key) == nullptr || !m_fillMenu)
+        return;
+    QMenu* menu = newMenu(cluster(key)->name);
+    m_fillMenu(menu, key);
+    menu->popup(globalPosition);
+}
+
+void Sidebar::showSwitcher() {
+    QMenu* menu = newMenu(tr("Switch cluster"));
+    for (const auto& section : std::as_const(m_sections)) {
+        menu->addSeparator();
+        for (const auto& one : section.clusters) {
+            const QString text = plainMenuText(one.name) + u'\t' + one.note;
+            QAction* action = menu->addAction(theme::clusterIcon(one.key), text, this,
+                                              [this, key = one.key] { emit clusterChosen(key); });
+            if (one.key == m_cluster)
+                menu->setActiveAction(action);
+        }
+    }
+    menu->addSeparator();
+    if (const SidebarCluster* shown = cluster(m_cluster); shown != nullptr && m_fillMenu)
+        m_fillMenu(menu->addMenu(tr("Manage %1").arg(plainMenuText(shown->name))), m_cluster);
+    menu->addActions(m_additions);
+    menu->popup(m_switcher->mapToGlobal(QPoint(0, m_switcher->height() + 2)));
 }
 
 void Sidebar::paintEvent(QPaintEvent*) {
     const auto& t = theme::of(this);
     QPainter painter(this);
     painter.fillRect(rect(), t.sunken);
-    const int x = layoutDirection() == Qt::RightToLeft ? 0 : width() - 1;
-    painter.fillRect(QRect(x, 0, 1, height()), t.line);
+    painter.fillRect(QStyle::visualRect(layoutDirection(), rect(), QRect(width() - 1, 0, 1, height())), t.line);
 }
 
 } // namespace ui::shell

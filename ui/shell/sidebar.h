@@ -1,15 +1,11 @@
 #pragma once
-// The one sidebar: clusters of this machine and remote ones, the places of the open cluster below it, two ways to get another at
-// the bottom. It shows values; app/ fills them from its services.
+// The sidebar: the current tab's cluster on top, its pages in sections, and the other clusters with one line each. It
+// shows values that app/ fills from its services.
 
-#include "ui/shell/location.h"
-#include "ui/theme/theme.h"
-
-#include <QAbstractListModel>
-#include <QWidget>
+#include "ui/shell/page_registry.h"
 
 class QListView;
-class QVBoxLayout;
+class QMenu;
 
 namespace ui::shell {
 
@@ -17,17 +13,21 @@ struct SidebarEntry {
     Location location;
     QString title; ///< "Topics"
     QString count; ///< "14", may be empty
+    Section section = Section::Top;
+    QString icon = {};
     bool operator==(const SidebarEntry&) const = default;
 };
 struct SidebarCluster {
     QString key;
     QString name;
-    QString note;          ///< "3 brokers", "stopped", "production", "certificate expired"
+    QString note; ///< "3 brokers", "stopped", "production", "certificate expired"
     theme::Tone tone = theme::Tone::Good;
-    bool off = false;      ///< hollow dot: stopped, not connected
+    bool off = false; ///< It is stopped or not connected.
     bool production = false;
-    QString stateText;     ///< for tooltip and screen readers: "2 of 3 brokers are up"
-    QList<SidebarEntry> places; ///< shown while this cluster is the open one; the first opens by a click on the cluster
+    QString stateText;          ///< For tooltips and screen readers: "2 of 3 brokers are up".
+    QList<SidebarEntry> places; ///< A new tab of the cluster shows the first.
+    QString summary = {};       ///< Below its name in the switcher: "Production, 6 brokers".
+    QString lockIcon = {};      ///< "lock" or "unlock" for a protected cluster.
     bool operator==(const SidebarCluster&) const = default;
 };
 struct SidebarSection {
@@ -39,28 +39,44 @@ struct SidebarSection {
 class Sidebar : public QWidget {
     Q_OBJECT
 public:
-    /// The actions at the bottom, and the one behind the key cap at the top.
-    Sidebar(QAction* palette, const QList<QAction*>& bottom, QWidget* parent = nullptr);
+    /// "Add a cluster" offers the actions of `additions`.
+    Sidebar(const QList<QAction*>& additions, QWidget* parent);
     void setSections(const QList<SidebarSection>& sections);
     [[nodiscard]] const QList<SidebarSection>& sections() const { return m_sections; }
-    /// Marks where the window is and opens that cluster's places.
-    void setCurrent(const Location& place);
+    /// Null if there is none. It is valid until the next setSections().
+    [[nodiscard]] const SidebarCluster* cluster(const QString& key) const;
+    /// Shows this cluster's pages and highlights the entry of that kind.
+    void setCurrent(const QString& cluster, const QString& kind);
     [[nodiscard]] QWidget* list() const;
+    /// `fill` adds a cluster's commands to a menu.
+    void setClusterMenu(std::function<void(QMenu* menu, const QString& key)> fill) { m_fillMenu = std::move(fill); }
 
 signals:
     void chosen(const ui::shell::Location& place);
-    void clusterMenuWanted(const QString& key, const QPoint& globalPosition);
+    void clusterChosen(const QString& key);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     class Model;
     class Delegate;
+    class Switcher;
+    void fill();
+    void showSwitcher();
+    void choose(const QModelIndex& index);
+    void showClusterMenu(const QString& key, const QPoint& globalPosition);
+    [[nodiscard]] QMenu* newMenu(const QString& name);
+
+    QList<QAction*> m_additions;
+    Switcher* m_switcher;
     QListView* m_list;
     Model* m_model;
     QList<SidebarSection> m_sections;
-    Location m_current;
+    QString m_cluster;
+    QString m_kind;
+    std::function<void(QMenu*, const QString&)> m_fillMenu;
 };
 
 } // namespace ui::shell

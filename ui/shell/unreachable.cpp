@@ -15,7 +15,9 @@ struct Text {
     Q_DECLARE_TR_FUNCTIONS(Unreachable)
 };
 
-QString titleOf(const QString& cluster, models::ErrorCode code) {
+} // namespace
+
+QString unreachableTitle(const QString& cluster, models::ErrorCode code) {
     using models::ErrorCode;
     switch (code) {
     case ErrorCode::AuthenticationFailed:
@@ -28,8 +30,6 @@ QString titleOf(const QString& cluster, models::ErrorCode code) {
         return Text::tr("%1 is not responding").arg(cluster);
     }
 }
-
-} // namespace
 
 void showUnreachable(widgets::StateView* state, const ActionRegistry& actions, const QString& cluster,
                      const models::Error& error, QAction* again) {
@@ -55,7 +55,7 @@ void showUnreachable(widgets::StateView* state, const ActionRegistry& actions, c
     }
     const bool settings = error.code == ErrorCode::AuthenticationFailed || error.code == ErrorCode::TlsFailed ||
                           error.code == ErrorCode::Invalid;
-    state->showFailed(titleOf(cluster, error.code), whatFailed(error), nextStep(error),
+    state->showFailed(unreachableTitle(cluster, error.code), whatFailed(error), nextStep(error),
                       settings && edit != nullptr ? edit : again);
 }
 
@@ -63,13 +63,18 @@ void showNoAnswerYet(widgets::StateView* state, const ActionRegistry& actions,
                      const models::session::ClusterSession& session, const QString& loading, QAction* again,
                      QAction* connect) {
     using models::session::SessionState;
+    if (connect == nullptr)
+        connect = actions.find(kConnectCluster);
     if (session.state() == SessionState::Failed)
         showUnreachable(state, actions, session.name(), session.stateError(), again);
+    else if (session.state() == SessionState::Idle && session.config().local) // It connects whenever it runs.
+        state->showEmpty(Text::tr("%1 is stopped").arg(session.name()),
+                         Text::tr("Its data is kept. Start it to continue."), actions.find(kStartCluster),
+                         QStringLiteral("cluster"));
     else if (session.state() == SessionState::Idle)
         state->showEmpty(Text::tr("%1 is not connected").arg(session.name()),
-                         connect != nullptr ? Text::tr("Connect to see its brokers, topics and groups.")
-                                            : Text::tr("Go to Overview to connect."),
-                         connect != nullptr ? connect : actions.find(kToOverview), QStringLiteral("cluster"));
+                         Text::tr("Connect to see its brokers, topics and groups."), connect,
+                         QStringLiteral("cluster"));
     else
         state->showLoading(loading);
 }

@@ -13,6 +13,9 @@ class StateView;
 
 namespace ui::shell {
 
+/// "payments refused the login" or "payments is not responding".
+QString unreachableTitle(const QString& cluster, models::ErrorCode code);
+
 /// `again`: refreshes; shown where nothing better helps.
 void showUnreachable(widgets::StateView* state, const ActionRegistry& actions, const QString& cluster,
                      const models::Error& error, QAction* again);

@@ -8,7 +8,7 @@
 namespace ui::shell {
 
 namespace {
-constexpr qint64 kFileBytesMax = 4 << 20;
+constexpr qint64 kFileBytesMax = 256 << 20; ///< The file holds drafts, which can be as large as messages.
 
 QJsonObject withoutKeys(QJsonObject root, const QString& part) {
     for (const auto& group : root.keys()) {
@@ -31,7 +31,7 @@ WindowState::WindowState(const QString& path, QObject* parent) : QObject(parent)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return;
-    const QJsonObject root = QJsonDocument::fromJson(file.read(kFileBytesMax)).object();
+    const QJsonObject root = QJsonDocument::fromJson(file.read(std::min(file.size(), kFileBytesMax))).object();
     file.close();
     if (root.value(QStringLiteral("version")).toInt() == kVersion) {
         m_root = root;

@@ -1,6 +1,7 @@
 #pragma once
-// What the window remembers: its size, the last place, view state per cluster and page. One file, window.json in the state
-// directory, written 500 ms after the last change. A file of an unknown version is set aside, never fatal.
+// What the window remembers: its size, its tabs, the preferences, and view state per cluster and page. One file,
+// window.json in the state directory, written 500 ms after the last change. A file of an unknown version is set aside,
+// never fatal.
 
 #include <QJsonObject>
 #include <QObject>

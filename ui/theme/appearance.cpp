@@ -92,11 +92,16 @@ void Appearance::setChoice(Choice choice) {
     update();
 }
 
+void Appearance::setTextSize(double factor) {
+    m_textSize = factor;
+    update();
+}
+
 void Appearance::update() {
     const bool dark = m_choice == Choice::Dark || (m_choice == Choice::System && m_systemDark);
     Theme theme = make(dark ? Scheme::Dark : Scheme::Light, m_highContrast);
     theme.reducedMotion = m_reducedMotion;
-    theme.textScale = m_textScale;
+    theme.textScale = m_textScale * m_textSize;
     if (theme == of(nullptr))
         return;
     apply(theme);

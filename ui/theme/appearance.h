@@ -21,6 +21,8 @@ class Appearance : public QObject {
 public:
     explicit Appearance(Choice choice, QObject* parent = nullptr);
     void setChoice(Choice choice);
+    /// Multiplies the desktop's text size.
+    void setTextSize(double factor);
     [[nodiscard]] Choice choice() const { return m_choice; }
 
 signals:
@@ -39,6 +41,7 @@ private:
     bool m_highContrast = false;
     bool m_reducedMotion = false;
     double m_textScale = 1.0;
+    double m_textSize = 1.0;
 };
 
 } // namespace ui::theme

@@ -78,16 +78,6 @@ void Style::drawButtonLabel(const QStyleOption* option, QPainter* painter, const
         return;
     const ButtonColours look = buttonColours(option, widget, m_theme);
     painter->save();
-    if (widget && widget->property("samsaKeyCap").toBool()) {
-        // A key that can be clicked: painted as the cap it names.
-        painter->setFont(m_theme.font(Face::MonoSmall));
-        const QRect cap = QRect(option->rect.left(), option->rect.center().y() - 9, option->rect.width(), 18);
-        drawBox(painter, cap, QColor(), m_theme.line2, 4);
-        painter->setPen(hovered(option) ? m_theme.ink : m_theme.ink3);
-        painter->drawText(cap, Qt::AlignCenter, button->text);
-        painter->restore();
-        return;
-    }
     const QFont font = m_theme.font(widget && widget->property("samsaLeft").toBool() ? Face::Text : Face::Medium);
     const bool plain = !button->text.contains(u'&'); // else a letter may be meant
     const bool menu = button->features & QStyleOptionButton::HasMenu;

@@ -15,13 +15,9 @@
 
 namespace ui::widgets {
 
-namespace {
-constexpr int kStatusEnd = 110; ///< what stands at the end of the status line: the time zone
-}
-
 NoticeBar::NoticeBar(QWidget* over) : QWidget(over) {
     auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(28, 6, 6, 6);
+    layout->setContentsMargins(28, 3, 4, 3);
     layout->setSpacing(theme::kGap);
     m_text = new PlainLabel({}, this);
     m_do = localAction(this, QString(), [this] {
@@ -68,13 +64,18 @@ void NoticeBar::tell(const QString& text, theme::Tone tone, const QString& actio
     QAccessible::updateAccessibility(&told);
 }
 
+void NoticeBar::setEndMargin(int margin) {
+    if (std::exchange(m_endMargin, margin) != margin && isVisible())
+        place();
+}
+
 void NoticeBar::place() {
     const int width = std::min(std::max(300, sizeHint().width()), parentWidget()->width() - 32);
     const int height = sizeHint().height();
     // In the strip of the status line and the page's margin: what is said must not stand on what can be done.
     // At its end, where the status line has least to say.
-    const int end = std::min(kStatusEnd, parentWidget()->width() - width - 16);
-    const QRect at(parentWidget()->width() - width - end, parentWidget()->height() - height - 3, width, height);
+    const int end = std::min(m_endMargin, parentWidget()->width() - width - 16);
+    const QRect at(parentWidget()->width() - width - end, parentWidget()->height() - height - 2, width, height);
     setGeometry(QStyle::visualRect(layoutDirection(), parentWidget()->rect(), at));
     emit placed(geometry());
 }

@@ -18,6 +18,8 @@ class NoticeBar : public QWidget {
 public:
     explicit NoticeBar(QWidget* over);
     void tell(const QString& text, theme::Tone tone, const QString& actionText = {}, std::function<void()> action = {});
+    /// The width at the end of the status bar that the notice leaves free if it can.
+    void setEndMargin(int margin);
 
 signals:
     void placed(const QRect& at); ///< in the area it floats over; empty: it went
@@ -35,6 +37,7 @@ private:
     QWidget* m_doButton;
     std::function<void()> m_action;
     QTimer* m_timer;
+    int m_endMargin = 110;
 };
 
 } // namespace ui::widgets

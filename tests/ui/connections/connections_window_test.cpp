@@ -58,7 +58,8 @@ private slots:
         desk.main().go({key, u"topics"_qs, {}, {}});
         auto* create = desk.action("topics.create");
         QVERIFY(create && create->isEnabled()); // Its plan can be previewed.
-        QVERIFY(shows(&desk.main(), u"payments is a production cluster and read-only"_qs));
+        QVERIFY(shows(&desk.main(), u"Nothing on payments can be changed"_qs));
+        QVERIFY(shows(&desk.main(), u"Production, locked."_qs));
         QVERIFY(!desk.action("cluster.lock")->isEnabled());
 
         // The models refuse it, whatever a page does.
@@ -93,7 +94,7 @@ private slots:
 
         desk.action("cluster.lock")->trigger();
         QVERIFY(session->isReadOnly());
-        QVERIFY(shows(&desk.main(), u"payments is a production cluster and read-only"_qs));
+        QVERIFY(shows(&desk.main(), u"Nothing on payments can be changed"_qs));
         QVERIFY(changes->locked()->code == ErrorCode::ReadOnly);
     }
 
@@ -117,7 +118,8 @@ private slots:
         QVERIFY(changes->locked()); // It is never open while Samsa finds out.
         QTRY_VERIFY_WITH_TIMEOUT(changes->target().info().production, 30'000);
         desk.main().go({second.id, u"topics"_qs, {}, {}});
-        QVERIFY(shows(&desk.main(), u"second is a production cluster and read-only"_qs));
+        QVERIFY(shows(&desk.main(), u"Nothing on second can be changed"_qs));
+        QVERIFY(shows(&desk.main(), u"Production, locked."_qs));
         desk.services->reconnect(second.id, second); // Editing it does not lift the lock.
         QVERIFY(changes->locked() && changes->target().info().production);
     }
@@ -168,7 +170,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(desk.services->session(profile.id), 30'000);
         desk.main().go({profile.id, u"topics"_qs, {}, {}});
         QVERIFY(connections::storeAccess(*database, profile.id, connections::Access::Production).result());
-        QTRY_VERIFY_WITH_TIMEOUT(shows(&desk.main(), u"added is a production cluster"_qs), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(shows(&desk.main(), u"Nothing on added can be changed"_qs), 30'000);
+        QVERIFY(shows(&desk.main(), u"Production, locked."_qs));
         QVERIFY(connections::deleteProfile(*database, profile.id).result());
         QTRY_COMPARE_WITH_TIMEOUT(desk.main().place().kind, u"welcome"_qs, 30'000);
         QVERIFY(!desk.services->session(profile.id));

@@ -13,16 +13,17 @@
 #include <QLineEdit>
 #include <QListView>
 #include <QTemporaryDir>
-#include <QMenuBar>
 #include <QTest>
 
 using namespace ui::shell;
 
 namespace {
 
-class TestPage : public Page {
+class PlainPage : public Page {
 public:
-    TestPage(PageContext& context, QString cluster, QString kind, QWidget* parent) : Page(context, parent), m_place{std::move(cluster), std::move(kind), {}, {}} {
+    PlainPage(PageContext& context, QString cluster, QString kind, QWidget* parent)
+        : Page(context, parent)
+        , m_place{std::move(cluster), std::move(kind), {}, {}} {
         context.actions().add({.id = m_place.kind + QStringLiteral(".do"), .text = QStringLiteral("Do with ") + m_place.kind, .key = QKeySequence(QStringLiteral("Ctrl+D")),
                                .context = m_place.kind, .run = [this] { ++runs; }}, this);
     }
@@ -65,11 +66,15 @@ private slots:
         m_pages = std::make_unique<PageRegistry>();
         for (const char* kind : {"topics", "groups"})
             m_pages->add({QLatin1String(kind), QLatin1String(kind),
-                          [kind](PageContext& c, const QString& cluster, QWidget* p) -> Page* { return new TestPage(c, cluster, QLatin1String(kind), p); }});
+                          [kind](PageContext& c, const QString& cluster, QWidget* p) -> Page* {
+                              return new PlainPage(c, cluster, QLatin1String(kind), p);
+                          }});
         m_pages->add({QStringLiteral("gallery"), {}, [](PageContext& c, const QString&, QWidget* p) -> Page* { return new GalleryPage(c, p); }});
         m_pages->add({QStringLiteral("nowhere"), {}, [](PageContext&, const QString&, QWidget*) -> Page* { return nullptr; }});
+        QFile::remove(m_dir.filePath(QStringLiteral("window.json")));
         m_state = std::make_unique<WindowState>(m_dir.filePath(QStringLiteral("window.json")));
-        m_window = std::make_unique<MainWindow>(*m_actions, *m_pages, *m_state, nullptr, WindowCommands{[] {}, [] {}, [](bool) {}});
+        m_window =
+            std::make_unique<MainWindow>(*m_actions, *m_pages, *m_state, nullptr, WindowCommands{[] {}, [] {}, {}});
         m_window->show();
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -83,7 +88,9 @@ private slots:
 
     void fromATopicToItsMessages() {
         const auto make = [](const char* kind) {
-            return [kind](PageContext& c, const QString& cluster, QWidget* p) -> Page* { return new TestPage(c, cluster, QLatin1String(kind), p); };
+            return [kind](PageContext& c, const QString& cluster, QWidget* p) -> Page* {
+                return new PlainPage(c, cluster, QLatin1String(kind), p);
+            };
         };
         PageRegistry pages;
         const QString topic = QStringLiteral("topic");
@@ -91,7 +98,7 @@ private slots:
         pages.add({QStringLiteral("messages"), QStringLiteral("Messages"), make("messages"), topic, true});
         pages.add({QStringLiteral("groups"), QStringLiteral("Groups"), make("groups")});
         ActionRegistry actions;
-        MainWindow window(actions, pages, *m_state, nullptr, WindowCommands{[] {}, [] {}, [](bool) {}});
+        MainWindow window(actions, pages, *m_state, nullptr, WindowCommands{[] {}, [] {}, {}});
         window.show();
         const auto press = [&](const char* action) { actions.find(QLatin1String(action))->trigger(); };
         window.go(at("messages", "payments"));
@@ -112,7 +119,7 @@ private slots:
 
     void goesBackAndForthWithItsView() {
         m_window->go(at("topics"));
-        static_cast<TestPage*>(m_window->page())->filter(QStringLiteral("orders"));
+        static_cast<PlainPage*>(m_window->page())->filter(QStringLiteral("orders"));
         m_window->go(at("groups"));
         m_window->go(at("groups", "billing"));
         QCOMPARE(m_window->place().name, QStringLiteral("billing"));
@@ -201,9 +208,9 @@ private slots:
 
     void keysOfAPageWorkOnlyWhileItIsShown() {
         m_window->go(at("topics"));
-        auto* topics = static_cast<TestPage*>(m_window->page());
+        auto* topics = static_cast<PlainPage*>(m_window->page());
         m_window->go(at("groups"));
-        auto* groups = static_cast<TestPage*>(m_window->page());
+        auto* groups = static_cast<PlainPage*>(m_window->page());
         QTest::keyClick(m_window.get(), Qt::Key_D, Qt::ControlModifier);
         QCOMPARE(topics->runs, 0);
         QCOMPARE(groups->runs, 1);
@@ -213,10 +220,6 @@ private slots:
         m_window->go(at("topics"));
         m_window->go({{}, QStringLiteral("gallery"), {}, {}});
         QVERIFY2(m_actions->problems().isEmpty(), qPrintable(m_actions->problems().join(u'\n')));
-        // A menu's letter is a key, too: Alt+P can open the menu Page or lead to the page, not both.
-        for (const auto* menu : m_window->menuBar()->actions())
-            for (const auto* action : m_actions->actions())
-                QVERIFY2(action->spec().key.isEmpty() || action->spec().key != QKeySequence::mnemonic(menu->text()), qPrintable(action->id() + u' ' + menu->text()));
         QStringList unreachable;
         for (const QString& context : {QStringLiteral("gallery")}) {
             for (Action* action : m_actions->actionsIn(context)) {
@@ -234,7 +237,7 @@ private slots:
         QTest::keyClicks(m_window->palette().findChild<QLineEdit*>(), QStringLiteral(">Do with topics"));
         QTest::keyClick(m_window->palette().findChild<QLineEdit*>(), Qt::Key_Return);
         QVERIFY(!m_window->palette().isVisible());
-        QCOMPARE(static_cast<TestPage*>(m_window->page())->runs, 1);
+        QCOMPARE(static_cast<PlainPage*>(m_window->page())->runs, 1);
     }
 
     void thePaletteOffersNothingWhereNothingIs() {

@@ -1,0 +1,112 @@
+// What surrounds the pages: tab strip, sidebar, menu, running tasks and preferences.
+#include "models/base/time_zone.h"
+#include "tests/support/test_registry.h"
+#include "tests/ui/shell/shell_rig.h"
+#include "ui/shell/tab_strip.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/notice_bar.h"
+
+#include <QApplication>
+#include <QComboBox>
+#include <QMenu>
+
+using namespace Qt::StringLiterals;
+
+class FrameTest : public QObject {
+    Q_OBJECT
+    using Rig = tests::ShellRig;
+
+private slots:
+    void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
+    void cleanup() { models::zone::set({}); }
+
+    void otherClustersFoldAndTheCurrentTabStays() {
+        Rig rig;
+        const auto* strip = rig.window->findChild<ui::shell::TabStrip*>();
+        rig.window->go(Rig::at("prod", "overview"));
+        rig.window->go(Rig::at("dev", "overview"));
+        QVERIFY(!strip->tabRect(0).isEmpty());
+        for (int i = 0; i < 30; ++i)
+            rig.press(Qt::Key_T);
+        QVERIFY(strip->tabRect(0).isEmpty());
+        for (int i = 0; i < rig.window->tabs().size(); ++i) {
+            rig.window->showTab(rig.window->tabs()[i]);
+            QVERIFY(strip->rect().contains(strip->tabRect(i)));
+        }
+    }
+
+    void theSidebarNarrowsAndBecomesADrawer() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "overview"));
+        const auto* sidebar = rig.window->findChild<ui::shell::Sidebar*>();
+        QTRY_COMPARE(sidebar->width(), 200);
+        rig.window->resize(1100, 700);
+        QTRY_COMPARE(sidebar->width(), 168);
+        rig.window->resize(900, 700);
+        QTRY_VERIFY(!sidebar->isVisible());
+        rig.press(Qt::Key_0, Qt::AltModifier);
+        QVERIFY(sidebar->isVisible() && sidebar->list()->hasFocus());
+        QTest::keyClick(sidebar->list(), Qt::Key_Down);
+        QTest::keyClick(sidebar->list(), Qt::Key_Return);
+        QCOMPARE(rig.window->place().cluster, u"prod"_s);
+        QVERIFY(!sidebar->isVisible());
+    }
+
+    void altAloneOpensTheMenuWithQuitLast() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "overview"));
+        rig.press(Qt::Key_2, Qt::AltModifier);
+        QCOMPARE(rig.window->place().kind, u"messages"_s);
+        QVERIFY(QApplication::activePopupWidget() == nullptr);
+        rig.press(Qt::Key_Alt, Qt::NoModifier);
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        QVERIFY(menu != nullptr);
+        QCOMPARE(menu->actions().last()->text(), u"Quit"_s);
+        QVERIFY(menu->actions().at(menu->actions().size() - 2)->isSeparator());
+        menu->close();
+    }
+
+    void thePaletteFindsSubTabs() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "messages", "orders"));
+        QCOMPARE(rig.window->palette().itemsFor(u"partitions"_s, u"messages"_s).first().location,
+                 Rig::at("dev", "partitions", "orders"));
+        QCOMPARE(rig.window->palette().itemsFor(u"compose"_s, u"messages"_s).first().location, Rig::at("dev", "send"));
+    }
+
+    void aTaskOutlivesItsTabAndQuittingAsks() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "send", "orders"));
+        const auto stopped = std::make_shared<bool>(false);
+        const auto progress = [stopped] {
+            return ui::shell::TaskProgress{0.28, u"28 of 100"_s, *stopped, {u"Stopped after 28"_s}};
+        };
+        rig.page()->context().addTask({u"dev"_s, u"Sending"_s, progress, [stopped] { *stopped = true; }});
+        rig.press(Qt::Key_W);
+        QVERIFY(!rig.window->close());
+        QVERIFY(!*stopped);
+        rig.button(u"Keep Samsa open"_s)->click();
+        rig.button(u"Stop: Sending"_s)->click();
+        QTRY_COMPARE(rig.window->findChild<ui::widgets::NoticeBar*>()->accessibleName(), u"Stopped after 28"_s);
+        QVERIFY(rig.button(u"Sending"_s) == nullptr);
+    }
+
+    void preferencesApplyAtOnceAndAreKept() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "overview"));
+        rig.run("file.preferences");
+        const auto boxes = rig.window->findChild<ui::shell::PreferencesDialog*>()->findChildren<QComboBox*>();
+        boxes[0]->setEditText(u"asia/tokyo"_s);
+        boxes[0]->setEditText(u"nowhere"_s);
+        boxes[1]->setCurrentIndex(boxes[1]->findData(125));
+        QCOMPARE(models::zone::id(), u"Asia/Tokyo"_s);
+        QCOMPARE(rig.applied.textPercent, 125);
+        models::zone::set({});
+        rig.restart();
+        QVERIFY(rig.button(u"Asia/Tokyo"_s) != nullptr);
+        QCOMPARE(ui::shell::Preferences::load(*rig.state).textPercent, 125);
+    }
+};
+
+SAMSA_TEST(FrameTest)
+#include "frame_test.moc"

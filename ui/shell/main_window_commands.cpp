@@ -1,0 +1,284 @@
+// The window's own actions, its menus, and the places that it gives to the palette.
+#include "ui/shell/main_window.h"
+#include "ui/shell/task_list.h"
+
+#include <QMenu>
+
+namespace ui::shell {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Adds the actions group by group. With `skipUnavailable`, a group in which nothing can be done is left out.
+void addGroups(QMenu* menu, const QList<Action*>& actions, const QString& id, bool skipUnavailable = false) {
+    QMap<std::pair<int, int>, QList<QAction*>> groups;
+    for (Action* action : actions)
+        if (action->spec().menu == id) // A page's menu also separates looking, changing and deleting.
+            groups[{id.isEmpty() ? static_cast<int>(action->safety()) : 0, action->spec().group}].append(action);
+    menu->setToolTipsVisible(true);
+    for (const auto& group : std::as_const(groups)) {
+        if (skipUnavailable && std::ranges::none_of(group, &QAction::isEnabled))
+            continue;
+        if (!menu->isEmpty())
+            menu->addSeparator();
+        menu->addActions(group);
+    }
+}
+
+} // namespace
+
+void MainWindow::makeGoActions() {
+    const auto add = [this](const QString& id, const QString& text, const QKeySequence& key, int group,
+                            const std::function<void()>& run, const QString& icon = {}) {
+        return m_actions.add(
+            {.id = id, .text = text, .key = key, .icon = icon, .menu = u"go"_s, .run = run, .group = group}, this);
+    };
+    add(
+        u"go.palette"_s, tr("Go to anything or run a command"), Qt::CTRL | Qt::Key_K, 0,
+        [this] { m_palette->open(place().kind); }, u"search"_s);
+    add(u"go.commands"_s, tr("All commands"), Qt::CTRL | Qt::SHIFT | Qt::Key_P, 0,
+        [this] { m_palette->open(place().kind, u">"_s); });
+    add(
+        u"go.back"_s, tr("Back"), Qt::ALT | Qt::Key_Left, 1, [this] { step(-1); }, u"back"_s)
+        ->setRefusal(tr("There is no previous page"));
+    add(
+        u"go.forward"_s, tr("Forward"), Qt::ALT | Qt::Key_Right, 1, [this] { step(1); }, u"forward"_s)
+        ->setRefusal(tr("There is no next page"));
+    const auto listed = m_pages.sidebarEntries();
+    const auto addPlace = [this](const PageSpec& spec, const QString& menu, const QKeySequence& key) {
+        const auto run = [this, kind = spec.kind] {
+            if (const QString cluster = place().cluster; !cluster.isEmpty() || kind == m_commands.allClustersPage)
+                go({cluster, kind, {}, {}});
+            else
+                notify({tr("Choose a cluster first."), theme::Tone::Info});
+        };
+        m_actions.add({.id = u"go.place."_s + spec.kind,
+                       .text = tr("Go to %1").arg(spec.name()),
+                       .key = key,
+                       .icon = spec.icon,
+                       .menu = menu,
+                       .run = run,
+                       .group = 2},
+                      this);
+    };
+    for (int i = 0; i < listed.size(); ++i)
+        addPlace(*listed[i], u"go"_s, i < 9 ? QKeySequence(u"Alt+%1"_s.arg(i + 1)) : QKeySequence());
+    for (const PageSpec& spec : m_pages.entries())
+        if (spec.title.isEmpty() && !spec.subTab.title.isEmpty() && spec.subTab.family != kTopicFamily)
+            addPlace(spec, u"none"_s, {});
+    add(u"go.sidebar"_s, tr("Focus the sidebar"), Qt::ALT | Qt::Key_0, 3, [this] {
+        setDrawerOpen(true);
+        m_sidebar->list()->setFocus(Qt::ShortcutFocusReason);
+    });
+    add(u"go.page"_s, tr("Focus the page"), Qt::Key_F6, 3, [this] {
+        setDrawerOpen(false);
+        focusPage();
+    });
+    add(
+        u"go.copyLink"_s, tr("Copy link to this page"), Qt::CTRL | Qt::SHIFT | Qt::Key_L, 4,
+        [this] { copy((page() != nullptr ? page()->link() : place()).toText(), tr("a link to this page")); },
+        u"copy"_s);
+}
+
+void MainWindow::makeTabActions() {
+    const auto add = [this](const QString& id, const QString& text, const QKeySequence& key, int group,
+                            const std::function<void()>& run) {
+        return m_actions.add({.id = u"tab."_s + id,
+                              .text = text,
+                              .key = key,
+                              .menu = group < 0 ? u"none"_s : u"tabs"_s,
+                              .run = run,
+                              .group = group},
+                             this);
+    };
+    const auto cycle = [this](int by) {
+        if (!tabs().isEmpty())
+            showTab(
+                tabs()[(std::max<qsizetype>(0, tabs().indexOf(currentTab())) + by + tabs().size()) % tabs().size()]);
+    };
+    const auto shift = [this](int by) {
+        m_tabs.move(currentTab(), tabs().indexOf(currentTab()) + by);
+        refreshStrip();
+        scheduleSave();
+    };
+    const auto cycleSubTabs = [this](int by) {
+        const auto family = m_pages.subTabsOf(place().kind);
+        if (family.isEmpty())
+            return;
+        const qsizetype at = family.indexOf(m_pages.find(place().kind));
+        route(currentTab(), currentTab()->subTabLocation(*family[(at + by + family.size()) % family.size()]), false,
+              false);
+    };
+    add(u"new"_s, tr("New tab"), Qt::CTRL | Qt::Key_T, 0, [this] { newTab(); });
+    add(u"duplicate"_s, tr("Open this page in a new tab"), {}, 0,
+        [this] { page() != nullptr ? goInNewTab(place()) : newTab(); });
+    add(u"reopen"_s, tr("Reopen closed tab"), Qt::CTRL | Qt::SHIFT | Qt::Key_T, 0,
+        [this] { showTab(m_tabs.reopen()); });
+    add(u"next"_s, tr("Next tab"), Qt::CTRL | Qt::Key_Tab, 1, [cycle] { cycle(1); });
+    Action* previous =
+        add(u"previous"_s, tr("Previous tab"), Qt::CTRL | Qt::SHIFT | Qt::Key_Tab, 1, [cycle] { cycle(-1); });
+    previous->setShortcuts({previous->shortcut(), Qt::CTRL | Qt::Key_Backtab});
+    add(u"nextPage"_s, tr("Next sub-tab"), Qt::CTRL | Qt::Key_PageDown, 1, [cycleSubTabs] { cycleSubTabs(1); });
+    add(u"previousPage"_s, tr("Previous sub-tab"), Qt::CTRL | Qt::Key_PageUp, 1, [cycleSubTabs] { cycleSubTabs(-1); });
+    add(u"moveBack"_s, tr("Move tab left"), Qt::CTRL | Qt::SHIFT | Qt::Key_PageUp, 2, [shift] { shift(-1); });
+    add(u"moveForward"_s, tr("Move tab right"), Qt::CTRL | Qt::SHIFT | Qt::Key_PageDown, 2, [shift] { shift(1); });
+    add(u"close"_s, tr("Close tab"), Qt::CTRL | Qt::Key_W, 3, [this] { closeTab(currentTab()); });
+    for (int number = 1; number <= 9; ++number)
+        add(u"show.%1"_s.arg(number), number == 9 ? tr("Show the last tab") : tr("Show tab %1").arg(number),
+            QKeySequence(u"Ctrl+%1"_s.arg(number)), -1,
+            [this, number] { showTab(tabs().value(number == 9 ? tabs().size() - 1 : number - 1)); });
+}
+
+void MainWindow::makeProgramActions() {
+    const auto add = [this](ActionSpec spec) { return m_actions.add(std::move(spec), this); };
+    Action* addConnection = add({.id = u"file.addConnection"_s,
+                                 .text = tr("Add a connection"),
+                                 .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N),
+                                 .icon = u"plus"_s,
+                                 .menu = u"main"_s,
+                                 .run = m_commands.addConnection});
+    Action* startCluster = add({.id = u"file.startCluster"_s,
+                                .text = tr("Start a local cluster"),
+                                .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
+                                .icon = u"play"_s,
+                                .menu = u"main"_s,
+                                .run = m_commands.startCluster});
+    if (!m_commands.addConnection)
+        addConnection->setRefusal(tr("Connections cannot be added here"));
+    if (!m_commands.startCluster)
+        startCluster->setRefusal(tr("Local clusters cannot be started here"));
+    if (m_commands.startDemo)
+        add({.id = u"file.startDemo"_s,
+             .text = tr("Try it with sample data"),
+             .menu = u"main"_s,
+             .explanation = tr("Start a local cluster with sample topics, groups and live messages"),
+             .run = m_commands.startDemo});
+    const auto showPreferences = [this] {
+        auto* dialog = new PreferencesDialog(Preferences::load(m_state), this);
+        connect(dialog, &PreferencesDialog::changed, this, &MainWindow::applyPreferences);
+        dialog->open();
+    };
+    add({.id = u"file.preferences"_s,
+         .text = tr("Preferences…"),
+         .key = QKeySequence(Qt::CTRL | Qt::Key_Comma),
+         .icon = u"settings"_s,
+         .menu = u"main"_s,
+         .explanation = tr("Time zone, text size, theme and language"),
+         .run = showPreferences,
+         .group = 8});
+    add({.id = u"help.keys"_s,
+         .text = tr("Keyboard shortcuts"),
+         .key = QKeySequence(Qt::Key_Question),
+         .menu = u"main"_s,
+         .run = [this] { (new KeysDialog(m_actions, place().kind, this))->open(); },
+         .group = 8});
+    add({.id = u"file.quit"_s,
+         .text = tr("Quit"),
+         .key = QKeySequence(Qt::CTRL | Qt::Key_Q),
+         .menu = u"main"_s,
+         .run = [this] { close(); },
+         .group = 9});
+    const auto switchTheme = [this] {
+        Preferences preferences = Preferences::load(m_state);
+        preferences.theme = theme::of(this).dark() ? u"light"_s : u"dark"_s;
+        applyPreferences(preferences);
+    };
+    add({.id = u"view.theme"_s,
+         .text = tr("Switch between light and dark"),
+         .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_D),
+         .menu = u"view"_s,
+         .run = switchTheme});
+    add({.id = u"view.fullScreen"_s,
+         .text = tr("Full screen"),
+         .key = QKeySequence(Qt::Key_F11),
+         .menu = u"view"_s,
+         .run = [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); }});
+    add({.id = u"view.jobs"_s,
+         .text = tr("Running tasks"),
+         .key = QKeySequence(Qt::CTRL | Qt::Key_J),
+         .icon = u"jobs"_s,
+         .menu = u"view"_s,
+         .run = [this] { (new JobsDialog(m_jobs, m_tasks->forDialog(), this))->open(); },
+         .group = 1});
+    add({.id = u"view.menu"_s,
+         .text = tr("Samsa menu"),
+         .key = QKeySequence(Qt::Key_F10),
+         .menu = u"none"_s,
+         .run = [this] { showMenu(); }});
+}
+
+void MainWindow::showMenu() {
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(tr("Samsa menu"));
+    const QList<Action*> available = m_actions.actionsIn(place().kind);
+    for (const auto& [id, title] :
+         {std::pair(QString(), tr("&Page")), std::pair(u"tabs"_s, tr("&Tabs")), std::pair(u"go"_s, tr("&Go")),
+          std::pair(u"cluster"_s, tr("&Cluster")), std::pair(u"view"_s, tr("&View"))}) {
+        QMenu* submenu = menu->addMenu(title);
+        addGroups(submenu, available, id, id == u"cluster");
+        submenu->setEnabled(!submenu->isEmpty());
+    }
+    addGroups(menu, available, u"main"_s, true);
+    menu->popup(m_menuButton->mapToGlobal(QPoint(0, m_menuButton->height() + 2)));
+}
+
+void MainWindow::showTabMenu(Tab* tab, const QPoint& globalPosition) {
+    QList<Tab*> others = tabs();
+    others.removeIf([tab](const Tab* other) {
+        return other == tab || other->cluster() != tab->cluster() || !other->workInProgress().isEmpty();
+    });
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(tab->label().title);
+    menu->addAction(tr("Open this page in a new tab"), this, [this, tab] { goInNewTab(tab->location()); });
+    menu->addAction(tr("Copy link"), this, [this, tab] { copy(tab->location().toText(), tr("a link to this page")); });
+    menu->addSeparator();
+    menu->addAction(tr("Close tab"), this, [this, tab] { closeTab(tab); });
+    menu->addAction(tr("Close the cluster's other tabs"), this, [this, others] { removeTabs(others); })
+        ->setEnabled(!others.isEmpty());
+    menu->addAction(m_actions.find(u"tab.reopen"_s));
+    menu->popup(globalPosition);
+}
+
+QList<PaletteItem> MainWindow::placesForPalette() {
+    const Location here = place();
+    const bool onTopic = m_pages.familyOf(here.kind) == kTopicFamily;
+    QList<PaletteItem> own, others; // Among equal names, those of the current cluster come first.
+    for (const auto& section : sections()) {
+        for (const auto& cluster : section.clusters) {
+            auto& items = cluster.key == here.cluster ? own : others;
+            const QString where = cluster.production ? tr("%1 · production").arg(cluster.name) : cluster.name;
+            for (const PageSpec* spec : m_pages.sidebarEntries())
+                items.append({tr("Go"), spec->title, where, {cluster.key, spec->kind, {}, {}}});
+            for (const PageSpec& spec : m_pages.entries()) {
+                if (spec.subTab.title.isEmpty() || spec.subTab.title == spec.title)
+                    continue;
+                const bool ofTopic = spec.subTab.family == kTopicFamily;
+                const QString name = ofTopic && onTopic && cluster.key == here.cluster ? here.name : QString();
+                const PageSpec* entry = m_pages.sidebarEntryOf(spec.kind);
+                const QString parent = ofTopic            ? (name.isEmpty() ? tr("Topic") : name)
+                                       : entry != nullptr ? entry->title
+                                                          : QString();
+                items.append(
+                    {tr("Go"), spec.subTab.title, u"%1 · %2"_s.arg(parent, where), {cluster.key, spec.kind, name, {}}});
+            }
+            items.append(
+                {.kind = tr("Cluster"), .text = cluster.name, .note = cluster.note, .run = [this, key = cluster.key] {
+                     showCluster(key);
+                 }});
+        }
+    }
+    for (Tab* tab : tabs()) {
+        const SidebarCluster* cluster = m_sidebar->cluster(tab->cluster());
+        if (tab != currentTab())
+            others.append({.kind = tr("Tab"),
+                           .text = tab->label().title,
+                           .note = cluster != nullptr ? cluster->name : QString(),
+                           .run = [this, tab] { showTab(tab); }});
+    }
+    return own + others;
+}
+
+} // namespace ui::shell
