@@ -1,5 +1,7 @@
 #include "app/mcp/tool_schema.h"
 
+#include "models/masking/saved_masks.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -8,6 +10,10 @@ namespace {
 
 using namespace Qt::StringLiterals;
 using models::operations::Parameter;
+
+bool isOnlyForUsers(const Parameter& parameter) {
+    return parameter.type == Parameter::Type::Secret || parameter.name == models::masking::kShowOriginals;
+}
 
 QString jsonType(const Parameter& parameter) {
     if (parameter.type == Parameter::Type::Integer)
@@ -45,7 +51,7 @@ QJsonObject inputSchema(const models::operations::Operation& operation) {
     QJsonObject properties;
     QJsonArray required;
     for (const auto& parameter : operation.parameters) {
-        if (parameter.type == Parameter::Type::Secret)
+        if (isOnlyForUsers(parameter))
             continue;
         QJsonObject schema{{u"type"_s, jsonType(parameter)}};
         if (!parameter.choices.isEmpty() && parameter.type == Parameter::Type::Text)
@@ -66,7 +72,7 @@ QJsonObject inputSchema(const models::operations::Operation& operation) {
 QString signature(const models::operations::Operation& operation) {
     QStringList parameters;
     for (const auto& each : operation.parameters)
-        if (each.type != Parameter::Type::Secret)
+        if (!isOnlyForUsers(each))
             parameters.append(each.name + (each.required ? u": "_s : u"?: "_s) +
                               (each.choices.isEmpty() ? jsonType(each) : each.choices.join(u'|')) +
                               (each.repeated ? u"[]"_s : QString()));
@@ -78,7 +84,7 @@ models::Result<models::operations::Arguments> argumentsOf(const models::operatio
     models::operations::Arguments arguments;
     for (auto given = json.begin(); given != json.end(); ++given) {
         const auto parameter = std::ranges::find(operation.parameters, given.key(), &Parameter::name);
-        if (parameter == operation.parameters.end() || parameter->type == Parameter::Type::Secret)
+        if (parameter == operation.parameters.end() || isOnlyForUsers(*parameter))
             return models::fail(models::ErrorCode::Invalid, given.key(), u"there is no such argument"_s);
         const QJsonValue value = given.value();
         if (value.isNull() || (parameter->type == Parameter::Type::Flag && value == false))

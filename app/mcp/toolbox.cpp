@@ -92,7 +92,7 @@ struct Toolbox::Call {
 
 Toolbox::Toolbox(const Options& options)
     : m_options(options)
-    , m_workbench({u"MCP"_s, options.vaultPassword}) {
+    , m_workbench({.via = u"MCP"_s, .vaultPassword = options.vaultPassword, .forAssistant = true}) {
     for (auto tool = kNamedTools.begin(); tool != kNamedTools.end(); ++tool) {
         const Operation& operation = *allOperations().find(tool.value());
         define(tool.key(), u"%1. %2"_s.arg(operation.title, operation.description).trimmed(), inputSchema(operation),
@@ -259,7 +259,7 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
             TRY(requireEntryOfCluster(context, arguments.integer(u"id"_s)));
         auto* log = TRY(context.backend<models::audit::AuditLog>());
         const auto entry = TRY(models::changes::entryToUndo(*log, cluster->info().key, arguments.integer(u"id"_s, 0)));
-        // An undo must not reach what the tools do not offer, such as saved connections or local brokers.
+        // An undo must not reach what the tools do not offer, such as connections, masking rules or local brokers.
         auto undo = TRY(pipeline.planUndo(entry));
         if (const auto needs = undo.change->type().needs; !needs.kafka && !needs.registry)
             return fail(ErrorCode::Refused, undo.title, u"only the user can undo this"_s);

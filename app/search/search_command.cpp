@@ -6,6 +6,8 @@
 #include "app/common/terminal.h"
 #include "models/base/format.h"
 #include "models/client/cluster_handle.h"
+#include "models/masking/masker.h"
+#include "models/masking/saved_masks.h"
 #include "models/messages/json_lines.h"
 #include "models/registry/registry.h"
 #include "models/search/search_run.h"
@@ -44,15 +46,27 @@ public:
         , m_decoders(decoders)
         , m_lines(wire::TopicScan::kWorkersMax) {}
 
+    /// Call it before the search starts.
+    void maskWith(const masking::Masks& masks, const QString& topic, const models::search::Decoders& decoders) {
+        m_maskers.resize(m_lines.size());
+        for (auto& masker : m_maskers)
+            masker = std::make_unique<masking::Masker>(masks, topic, decoders.key, decoders.value);
+    }
+
     void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& record) override {
         if (m_count)
             return;
         auto& lines = m_lines[static_cast<std::size_t>(worker)];
-        models::messages::appendJsonLine(lines, m_topic, batch, record);
-        if (m_decoders)
-            if (const QString why = models::messages::appendDecoded(lines, record, *m_decoders.key, *m_decoders.value);
-                !why.isEmpty())
-                m_undecoded.add(why);
+        if (m_maskers.empty()) {
+            models::messages::appendJsonLine(lines, m_topic, batch, record);
+            appendDecoded(lines, record);
+        } else {
+            const auto masked = m_maskers[static_cast<std::size_t>(worker)]->maskOrWithhold(wire::recordOf(batch, record));
+            if (masked.mask && !masked.mask->withheld.isEmpty())
+                m_withheld.add(masked.mask->withheld);
+            models::messages::appendJsonLine(lines, m_topic, masked);
+            appendDecoded(lines, masked);
+        }
         if (lines.size() > kWriteBytes)
             flush(worker);
     }
@@ -94,9 +108,18 @@ public:
     [[nodiscard]] int heldBack() const { return m_heldBack; }
     /// The matches that were printed without their decoded key or value.
     [[nodiscard]] const serdes::Unread& undecoded() const { return m_undecoded; }
+    /// The matches that could not be masked.
+    [[nodiscard]] const serdes::Unread& withheld() const { return m_withheld; }
     std::function<void()> onClosed;
 
 private:
+    template <class Record>
+    void appendDecoded(std::string& lines, const Record& record) {
+        if (m_decoders)
+            if (const QString why = models::messages::appendDecoded(lines, record, *m_decoders.key, *m_decoders.value);
+                !why.isEmpty())
+                m_undecoded.add(why);
+    }
     void write() {
         std::size_t done = 0;
         while (done < m_pending.size() && !m_closed) {
@@ -121,6 +144,8 @@ private:
     const bool m_count;
     const models::search::Decoders m_decoders;
     serdes::Unread m_undecoded;
+    serdes::Unread m_withheld;
+    std::vector<std::unique_ptr<masking::Masker>> m_maskers; ///< by worker; empty if the topic has no rules
     std::vector<std::string> m_lines; ///< by worker
     std::mutex m_mutex;               ///< guards the two below
     std::string m_pending;
@@ -228,6 +253,10 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
     if (!decoders)
         return failed(decoders.error());
     pattern->setDecoders(*decoders);
+    const auto masks = request.count ? masking::Masks()
+                                     : masking::masksForReading(totals.cluster->context(), topic, request.showOriginals);
+    if (!masks)
+        return failed(masks.error());
     auto scan = wire::TopicScan::open(config);
     if (!scan)
         return failed(scan.error());
@@ -248,6 +277,8 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
 
     const auto route = (*scan)->route();
     Printer printer(topic.toStdString(), request.count, request.decode ? *decoders : models::search::Decoders());
+    if (masks->appliesTo(topic))
+        printer.maskWith(*masks, topic, *decoders);
     SearchRun search(std::move(*scan), std::move(*pattern), printer);
     printer.onClosed = [&] { search.stop(); };
     std::atomic<bool> interrupted{false};
@@ -329,6 +360,13 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
         printToStderr(
             QStringLiteral("%1 could not be decoded:").arg(many(printer.undecoded().count(), "match", "matches")));
         printReasons(printer.undecoded());
+        code = code == kOk ? kIncomplete : code;
+    }
+    if (printer.withheld().count() > 0) {
+        printToStderr(QStringLiteral("%1 could not be masked and %2 withheld:")
+                          .arg(many(printer.withheld().count(), "match", "matches"),
+                               printer.withheld().count() == 1 ? QStringLiteral("was") : QStringLiteral("were")));
+        printReasons(printer.withheld());
         code = code == kOk ? kIncomplete : code;
     }
     if (!request.quiet)

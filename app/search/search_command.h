@@ -26,9 +26,10 @@ struct Request {
     bool committed = false;
     bool checkCrc = false;
     bool quiet = false;
+    bool showOriginals = false; ///< Masked fields are printed as they are, and the audit log records that.
 };
 
-/// Returns kIncomplete if some messages were not looked at. The matches that were found are printed all the same.
+/// Returns kIncomplete if some messages were not looked at, or were withheld. The matches that were found are printed all the same.
 int run(const Request& request);
 
 } // namespace app::search

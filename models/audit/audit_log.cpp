@@ -279,8 +279,8 @@ QFuture<Result<QList<AuditEntry>>> AuditLog::find(const AuditQuery& query) {
     where(" AND kind=?", query.kind);
     where(" AND cluster_name=?", query.clusterName);
     if (query.undoCandidates) {
-        sql += " AND outcome NOT IN ('Failed','Refused') AND undone_by IS NULL AND undoes=0 AND kind NOT IN (?,?,?)";
-        values.append({QString(kUnlockKind), QString(kExportKind), QString(kCopyKind)});
+        sql += " AND outcome NOT IN ('Failed','Refused') AND undone_by IS NULL AND undoes=0 AND kind NOT IN (?,?,?,?)";
+        values.append({QString(kUnlockKind), QString(kExportKind), QString(kCopyKind), QString(kRevealKind)});
     }
     // SQLite folds the case of ASCII only; names of Kafka have nothing else.
     for (QString word : query.words.split(u' ', Qt::SkipEmptyParts)) {

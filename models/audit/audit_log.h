@@ -46,6 +46,7 @@ struct AuditEntry {
 inline constexpr QLatin1String kUnlockKind("Unlock");
 inline constexpr QLatin1String kExportKind("ExportMessages");
 inline constexpr QLatin1String kCopyKind("CopyMessages");
+inline constexpr QLatin1String kRevealKind("ShowOriginals");
 
 /// Returns an entry that starts now, with the name of the user who runs this process.
 AuditEntry newEntry(const QString& clusterKey, const QString& clusterName, const QString& kind, const QString& target);

@@ -1,0 +1,11 @@
+# These run for every message of a masked copy, so they are compiled together and optimized.
+set(hot avro_masking.cpp json_masking.cpp masker.cpp part_masker.cpp protobuf_masking.cpp pseudonyms.cpp rule_tree.cpp
+        substitutes.cpp tree_masking.cpp)
+samsa_qt_library(models_masking_rewriters SOURCES ${hot} masks.cpp rule_path.cpp schema_guide.cpp
+  LINKS models_base models_client models_serdes Qt6::Core)
+samsa_qt_library(models_masking
+  OPERATIONS mask_changes.cpp mask_queries.cpp
+  SOURCES cluster_masks.cpp cluster_masks.h personal_data.cpp saved_masks.cpp suggestions.cpp topic_sample.cpp
+  LINKS models_masking_rewriters models_audit models_base models_client models_operations models_serdes models_store Qt6::Core
+  PRIVATE_LINKS models_connections models_registry models_wire)
+samsa_cold(models_masking)

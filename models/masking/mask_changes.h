@@ -9,6 +9,7 @@ namespace models::masking {
 /// A rule replaces the one with the same topic and field.
 struct AddMasks {
     QList<Rule> rules;
+    QList<Rule> removed = {}; ///< An undo that restores some rules may also have to remove others.
     SAMSA_CHANGE(AddMasks);
 };
 

@@ -19,6 +19,8 @@ enum class Method {
     LastFour,  ///< All but the last four characters are replaced.
     Pseudonym, ///< Equal values get the same substitute, which is valid for the field.
 };
+/// In the order in which they are offered.
+inline constexpr Method kMethods[] = {Method::Pseudonym, Method::LastFour, Method::Hide, Method::Remove};
 /// "remove", "hide", "last4" or "pseudonym", as in commands and in storage.
 QString toId(Method method);
 /// The translated name, such as "Keep last 4".

@@ -16,5 +16,9 @@ struct Suggestion {
 QList<Suggestion> suggestRules(const QList<client::Record>& sample, const Masks& masks, const QString& topic,
                                const std::shared_ptr<const serdes::Decoder>& key,
                                const std::shared_ptr<const serdes::Decoder>& value);
+/// The same, and counts the messages whose value could not be decoded.
+QList<Suggestion> suggestRules(const QList<client::Record>& sample, const Masks& masks, const QString& topic,
+                               const std::shared_ptr<const serdes::Decoder>& key,
+                               const std::shared_ptr<const serdes::Decoder>& value, qsizetype& unreadable);
 
 } // namespace models::masking

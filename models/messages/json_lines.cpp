@@ -39,9 +39,7 @@ void appendBytes(std::string& to, std::string_view name, std::string_view encodi
 
 namespace {
 
-/// Up to the headers, which `headers` appends, each by giving name and value to its argument.
-template <class Headers>
-void appendLine(std::string& to, std::string_view topic, qint64 partition, qint64 offset, qint64 timestampMs, std::string_view key, std::string_view value, Headers&& headers) {
+void appendPosition(std::string& to, std::string_view topic, qint64 partition, qint64 offset, qint64 timestampMs) {
     to += "{\"topic\":";
     appendJsonText(to, topic);
     to += ",\"partition\":";
@@ -50,6 +48,12 @@ void appendLine(std::string& to, std::string_view topic, qint64 partition, qint6
     appendNumber(to, offset);
     to += ",\"timestamp\":";
     appendNumber(to, timestampMs);
+}
+
+/// Up to the headers, which `headers` appends, each by giving name and value to its argument.
+template <class Headers>
+void appendLine(std::string& to, std::string_view topic, qint64 partition, qint64 offset, qint64 timestampMs, std::string_view key, std::string_view value, Headers&& headers) {
+    appendPosition(to, topic, partition, offset, timestampMs);
     to += ',';
     appendBytes(to, "key", "keyEncoding", key);
     to += ",\"headers\":[";
@@ -84,10 +88,27 @@ void appendJsonLine(std::string& to, std::string_view topic, const wire::ScanBat
 }
 
 void appendJsonLine(std::string& to, std::string_view topic, const client::Record& record) {
+    if (record.mask && !record.mask->withheld.isEmpty()) { // A null value would read as a tombstone.
+        appendPosition(to, topic, record.partition, record.offset, record.timestampMs);
+        to += ",\"withheld\":";
+        appendJsonText(to, record.mask->withheld.toStdString());
+        to += "}\n";
+        return;
+    }
     appendLine(to, topic, record.partition, record.offset, record.timestampMs, viewOf(record.key), viewOf(record.value), [&record](auto&& put) {
         for (const auto& header : record.headers)
             put({header.name.constData(), static_cast<std::size_t>(header.name.size())}, viewOf(header.value));
     });
+    if (!record.mask || record.mask->fields.isEmpty())
+        return;
+    to.resize(to.size() - 2); // the end of the object and of the line
+    to += ",\"masked\":[";
+    for (const auto& field : record.mask->fields) {
+        appendJsonText(to, field.toStdString());
+        to += ',';
+    }
+    to.pop_back();
+    to += "]}\n";
 }
 
 namespace {

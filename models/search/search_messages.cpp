@@ -1,7 +1,11 @@
 // `topic search`: a search with a bounded answer. `samsa search` streams all matches instead.
 #include "models/base/moment.h"
+#include "models/masking/masker.h"
+#include "models/masking/saved_masks.h"
+#include "models/messages/topic_decoding.h"
 #include "models/operations/operation.h"
 #include "models/registry/registry.h"
+#include "models/search/masked_matcher.h"
 #include "models/search/search_run.h"
 #include "models/serdes/decode.h"
 #include "models/serdes/text_encoding.h"
@@ -28,39 +32,36 @@ constexpr qsizetype kSampleCharactersMax = 8000; ///< Of one key, value or heade
 /// Turns each match into a row.
 class SampleSink : public MatchSink {
 public:
-    explicit SampleSink(Decoders decoders)
-        : m_decoders(std::move(decoders)) {}
+    SampleSink(Decoders decoders, const masking::Masks& masks, const QString& topic)
+        : m_decoders(std::move(decoders))
+        , m_workers(wire::TopicScan::kWorkersMax) {
+        for (auto& worker : m_workers)
+            worker.masker = std::make_unique<masking::Masker>(masks, topic, m_decoders.key, m_decoders.value);
+    }
 
-    void match(int /*worker*/, const wire::ScanBatch& batch, const wire::RawRecord& record) override {
-        QStringList problems;
-        std::vector<serdes::HeaderView> headers;
-        QStringList headerTexts;
-        QJsonArray headerJson;
-        qsizetype headerCharacters = 0;
-        wire::HeaderCursor cursor(record);
-        for (serdes::HeaderView header; cursor.next(header.name, header.value);) {
-            headers.push_back(header);
-            if (headerCharacters > kSampleCharactersMax) {
-                if (headers.size() == static_cast<std::size_t>(headerTexts.size()) + 1)
-                    problems.append(SampleText::tr("A long text is cut; `samsa search` prints all of it."));
-                continue;
-            }
-            const QString name = textOf(header.name, problems);
-            const QString value = textOf(header.value, problems);
-            headerTexts.append(name + u'=' + value);
-            headerCharacters += headerTexts.last().size();
-            headerJson.append(
-                QJsonObject{{u"key"_s, name}, {u"value"_s, header.value.data() == nullptr ? QJsonValue() : value}});
-        }
-        const PlainCell key = cellOf({record.key, true, headers}, *m_decoders.key, problems);
-        const PlainCell value = cellOf({record.value, false, headers, record.key}, *m_decoders.value, problems);
-        problems.removeDuplicates();
-        PlainRow row{u"%1-%2"_s.arg(batch.partition).arg(record.offset),
-                     {idCell(batch.partition), idCell(record.offset), operations::timeCell(record.timestampMs), key,
-                      value, PlainCell{.text = headerTexts.join(u", "), .json = headerJson},
-                      problems.isEmpty() ? operations::nullCell() : PlainCell{problems.join(u' ')}}};
+    /// The search must then pass on every message, and `stop` is called at the limit. Whether a condition holds for an
+    /// original would give that original away bit by bit, so only the masked message is asked.
+    void matchAfterMasking(const Pattern& pattern, qint64 limit, std::function<void()> stop) {
+        for (auto& worker : m_workers)
+            worker.matcher = std::make_unique<MaskedMatcher>(pattern);
+        m_limit = limit;
+        m_stop = std::move(stop);
+    }
+
+    void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& raw) override {
+        auto& [masker, matcher] = m_workers[static_cast<std::size_t>(worker)];
+        const auto record = masker->maskOrWithhold(wire::recordOf(batch, raw));
+        const bool isWithheld = record.mask && !record.mask->withheld.isEmpty();
+        m_withheld += isWithheld ? 1 : 0;
+        if (matcher && (isWithheld || !matcher->matches(record)))
+            return;
+        const PlainRow row = rowOf(record);
         const std::lock_guard lock(m_mutex);
-        m_rows.insert({batch.partition, record.offset}, row);
+        if (isFull())
+            return;
+        m_rows.insert({record.partition, record.offset}, row);
+        if (isFull())
+            m_stop();
     }
     void flush(int /*worker*/) override {}
     void problem(const wire::ScanProblem& problem) override {
@@ -74,8 +75,45 @@ public:
     // Call these after the search has ended.
     [[nodiscard]] QList<PlainRow> rows() const { return m_rows.values(); }
     [[nodiscard]] const QString& firstProblem() const { return m_firstProblem; }
+    [[nodiscard]] qint64 withheld() const { return m_withheld; }
+    [[nodiscard]] bool isFull() const { return m_limit > 0 && m_rows.size() >= m_limit; }
 
 private:
+    struct Worker {
+        std::unique_ptr<masking::Masker> masker;
+        std::unique_ptr<MaskedMatcher> matcher;
+    };
+
+    [[nodiscard]] PlainRow rowOf(const client::Record& record) const {
+        const messages::PartOf keyPart(record, true), valuePart(record, false);
+        QStringList problems;
+        QStringList headerTexts;
+        QJsonArray headerJson;
+        qsizetype headerCharacters = 0;
+        for (const auto& header : record.headers) {
+            if (headerCharacters > kSampleCharactersMax) {
+                problems.append(SampleText::tr("A long text is cut; `samsa search` prints all of it."));
+                break;
+            }
+            const QString name = textOf(header.name.toStdString(), problems);
+            const QString value = textOf(header.value.value_or(QByteArray()).toStdString(), problems);
+            headerTexts.append(name + u'=' + value);
+            headerCharacters += headerTexts.last().size();
+            headerJson.append(QJsonObject{{u"key"_s, name}, {u"value"_s, header.value ? value : QJsonValue()}});
+        }
+        const PlainCell key = record.key ? cellOf(keyPart.part(), *m_decoders.key, problems) : operations::nullCell();
+        const PlainCell value =
+            record.value ? cellOf(valuePart.part(), *m_decoders.value, problems) : operations::nullCell();
+        const auto note = record.mask ? *record.mask : client::MaskNote();
+        if (!note.withheld.isEmpty())
+            problems.append(SampleText::tr("Withheld by masking. %1").arg(note.withheld));
+        problems.removeDuplicates();
+        return {u"%1-%2"_s.arg(record.partition).arg(record.offset),
+                {idCell(record.partition), idCell(record.offset), operations::timeCell(record.timestampMs), key, value,
+                 PlainCell{.text = headerTexts.join(u", "), .json = headerJson},
+                 problems.isEmpty() ? operations::nullCell() : PlainCell{problems.join(u' ')},
+                 operations::listCell(note.fields)}};
+    }
     static QString textOf(std::string_view bytes, QStringList& problems) {
         const auto raw = QByteArray::fromRawData(bytes.data(), static_cast<qsizetype>(bytes.size()));
         const bool isText = serdes::isUtf8(bytes);
@@ -90,8 +128,6 @@ private:
         return text;
     }
     static PlainCell cellOf(const serdes::Part& part, const serdes::Decoder& decoder, QStringList& problems) {
-        if (part.bytes.data() == nullptr)
-            return operations::nullCell();
         std::string json;
         const auto reading = decoder.write(part, json, false, serdes::SchemaSource::Wait::Yes);
         if (reading.hasTree)
@@ -103,6 +139,10 @@ private:
     }
 
     const Decoders m_decoders;
+    std::vector<Worker> m_workers;
+    qint64 m_limit = 0; ///< 0 if the search keeps to the limit itself.
+    std::function<void()> m_stop;
+    std::atomic<qint64> m_withheld{0};
     std::mutex m_mutex; ///< Guards the members below.
     QMap<std::pair<int, qint64>, PlainRow> m_rows;
     QString m_firstProblem;
@@ -167,18 +207,28 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
                             std::make_shared<serdes::Unread>()};
     pattern.setDecoders(decoders);
     auto scan = TRY(wire::TopicScan::open(context.cluster().config));
-    const auto options = TRY(sampleOptions(arguments, *scan));
-    SampleSink sink(decoders);
-    SearchRun search(std::move(scan), std::move(pattern), sink);
+    auto options = TRY(sampleOptions(arguments, *scan));
+    const qint64 limit = options.matchesMax;
+    const auto masks = TRY(masking::masksForReading(context, topic, arguments.flag(masking::kShowOriginals)));
+    const bool isMasked = masks.appliesTo(topic);
+    const bool forAssistant = TRY(context.backend<masking::MaskSource>())->forAssistant;
+    const bool matchesMasked = isMasked && forAssistant && !pattern.source().isEmpty();
+    SampleSink sink(decoders, masks, topic);
+    SearchRun search(std::move(scan), matchesMasked ? *Pattern::make(PatternKind::Text, {}) : pattern, sink);
+    if (matchesMasked)
+        sink.matchAfterMasking(pattern, std::exchange(options.matchesMax, 0), [&search] { search.stop(); });
     const auto end = TRY(runForAtMost(search, topic, options, seconds));
 
     QStringList gaps;
-    if (end == SearchEnd::Enough)
-        gaps.append(SampleText::tr("the search stopped at its limit of %1").arg(options.matchesMax));
+    if (end == SearchEnd::Enough || sink.isFull())
+        gaps.append(SampleText::tr("the search stopped at its limit of %1").arg(limit));
     else if (end != SearchEnd::Finished)
         gaps.append(SampleText::tr("the search stopped after %1 s").arg(seconds));
     if (!sink.firstProblem().isEmpty())
         gaps.append(sink.firstProblem());
+    if (sink.withheld() > 0)
+        gaps.append(SampleText::tr("%n message(s) could not be masked and were withheld", nullptr,
+                                   static_cast<int>(sink.withheld())));
     if (decoders.unread->count() > 0)
         gaps.append(
             SampleText::tr("%n message(s) could not be decoded", nullptr, static_cast<int>(decoders.unread->count())));
@@ -192,6 +242,10 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
                                             {u"headers"_s, SampleText::tr("Headers")},
                                             {u"problem"_s, SampleText::tr("Problem")}},
                                            sink.rows()}};
+    if (isMasked)
+        section.table.columns.append({u"masked"_s, SampleText::tr("Masked")});
+    for (auto& row : section.table.rows)
+        row.cells.resize(section.table.columns.size());
     section.emptyText = SampleText::tr("No message that was searched matches.");
     if (!gaps.isEmpty())
         section.certainty = Certainty::atLeast(gaps.join(u", and "));
@@ -200,6 +254,8 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
                               {SampleText::tr("Messages searched: %1.").arg(format::count(progress.scanned))}};
     if (const QString skipped = toText(search.aside(), progress.matched); !skipped.isEmpty())
         answer.notes.append(skipped);
+    if (matchesMasked)
+        answer.notes.append(SampleText::tr("This topic has masking rules, so the search sees only masked values."));
     return answer;
 }
 
@@ -236,7 +292,9 @@ void declareSearchMessages(operations::Registry& registry) {
                        {.name = u"seconds"_s,
                         .type = Type::Integer,
                         .help = SampleText::tr("Stop after so many seconds."),
-                        .defaultValue = u"20"_s}},
+                        .defaultValue = u"20"_s},
+                       {masking::kShowOriginals, Type::Flag,
+                        SampleText::tr("Show masked fields as they are. The audit log records this.")}},
         .examples = {{u"orders"_s, u"--tail"_s, u"3"_s}, {u"orders"_s, u"--where"_s, u"value.total > 100"_s}},
         .query = sampleMessages,
     });

@@ -1,11 +1,17 @@
 #include "models/workbench/open_cluster.h"
 
+#include "models/audit/record_read.h"
+#include "models/changes/principal.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/route_settings.h"
 #include "models/connections/cluster_lock.h"
+#include "models/masking/saved_masks.h"
 #include "models/operations/shell_text.h"
+#include "models/store/peek.h"
+#include "models/store/state_paths.h"
 #include "models/wire/admin_client.h"
 #include "models/workbench/all_operations.h"
+#include "models/workbench/cluster_rules.h"
 #include "models/workbench/text.h"
 
 namespace models::workbench {
@@ -34,7 +40,7 @@ Error lockedBy(const ConnectionProfile& profile) {
     return {ErrorCode::ReadOnly, {}, why.arg(profile.name, operations::shellQuoted(profile.name)), 0};
 }
 
-class OpenCluster final : public Cluster {
+class OpenCluster final : public Cluster, public std::enable_shared_from_this<OpenCluster> {
 public:
     OpenCluster(ResolvedCluster resolved, std::shared_ptr<UserProfile> profile)
         : m_resolved(std::move(resolved))
@@ -46,6 +52,29 @@ public:
         m_handle = client::ClusterHandle::onDemand(m_info.config);
         provideKafka(*m_backends, m_handle);
         provideServices(*m_backends, m_info.config);
+    }
+
+    /// The back ends must not own the cluster that owns them. If it is gone, the rules are unknown.
+    void provideMasks() {
+        const auto load = [weak = weak_from_this()](bool mayAskCluster, bool needsKey) {
+            const auto self = weak.lock();
+            return self ? self->loadMasks(mayAskCluster, needsKey)
+                        : masking::Masks{.problem = Text::tr("the cluster was closed")};
+        };
+        masking::MaskSource source{.load = [load](bool mayAskCluster) { return load(mayAskCluster, false); },
+                                   .forAssistant = m_profile->isForAssistant()};
+        if (!source.forAssistant)
+            source.recordReveal = [weak = weak_from_this()](const QString& topic, const QString& what) {
+                const auto self = weak.lock();
+                return self ? self->recordReveal(topic, what)
+                            : fail(ErrorCode::Cancelled, {}, Text::tr("the cluster was closed"));
+            };
+        m_backends->provide<masking::MaskSource>([source]() -> Result<std::shared_ptr<masking::MaskSource>> {
+            return std::make_shared<masking::MaskSource>(source);
+        });
+        m_backends->provide<masking::Masks>([load]() -> Result<std::shared_ptr<masking::Masks>> {
+            return std::make_shared<masking::Masks>(load(true, true));
+        });
     }
 
     [[nodiscard]] operations::ClusterInfo info() const override {
@@ -110,6 +139,49 @@ private:
                                   .locked = locked,
                                   .via = m_profile->via(),
                                   .exclusive = m_exclusive});
+    }
+
+    masking::Masks loadMasks(bool mayAskCluster, bool needsKey) {
+        if (!needsKey && store::isKnownEmpty(store::databasePath(), "mask_rule"))
+            return {};
+        const auto database = m_profile->database();
+        if (!database)
+            return {.problem = database.error().toString()};
+        const auto sameCluster = [this, mayAskCluster](const QStringList& keys) -> Result<QStringList> {
+            const auto saved = TRY(m_profile->savedConnections());
+            const auto own = std::ranges::find(saved, m_resolved.connection, &ConnectionProfile::id);
+            const auto& config = m_resolved.info.config;
+            connections::ClusterIdentity identity{own == saved.end() ? m_resolved.localClusterId : own->clusterId,
+                                                  config.servers(), config.properties.value(client::kRouteSetting)};
+            if (mayAskCluster && m_resolved.localClusterId.isEmpty())
+                if (const auto asked = askCluster(identity); !asked && identity.id.isEmpty())
+                    return fail(asked.error().code, {},
+                                Text::tr("the cluster does not say which one it is: %1").arg(asked.error().why));
+            return keysOfCluster(keys, saved, identity);
+        };
+        auto masks = masking::loadMasks(**database, info().key, sameCluster, needsKey);
+        if (mayAskCluster && !masks.rules.isEmpty())
+            rememberClusterId(**database);
+        return masks;
+    }
+
+    /// With the ID saved, a connection's rules also hold when its cluster is reached by an unknown address.
+    void rememberClusterId(store::Database& database) {
+        const auto saved = m_profile->savedConnections().value_or(QList<ConnectionProfile>());
+        const auto own = std::ranges::find(saved, m_resolved.connection, &ConnectionProfile::id);
+        connections::ClusterIdentity identity;
+        if (own != saved.end() && own->clusterId.isEmpty() && askCluster(identity) && !identity.id.isEmpty())
+            connections::storeClusterId(database, own->id, identity.id).waitForFinished();
+    }
+
+    Result<void> recordReveal(const QString& topic, const QString& what) {
+        (void)currentLocks(); // It finds the saved connection under which an address is logged.
+        const auto log = TRY(m_profile->auditLog());
+        const auto cluster = info();
+        TRY(audit::recordRead(*log, cluster.key, cluster.name, audit::kRevealKind, topic, what, m_profile->via(),
+                              changes::principalOf(cluster.config))
+                .result());
+        return {};
     }
 
     /// Adds the cluster's ID and the addresses of all its brokers.
@@ -188,7 +260,10 @@ private:
 } // namespace
 
 std::shared_ptr<Cluster> openCluster(ResolvedCluster resolved, std::shared_ptr<UserProfile> profile) {
-    return std::make_shared<OpenCluster>(std::move(resolved), std::move(profile));
+    auto cluster = std::make_shared<OpenCluster>(std::move(resolved), std::move(profile));
+    if (!cluster->info().key.isEmpty())
+        cluster->provideMasks();
+    return cluster;
 }
 
 } // namespace models::workbench

@@ -97,8 +97,14 @@ changes::ChangeService* Services::changes(const QString& key) {
         return nullptr;
     if (auto* known = m_changes.value(key))
         return known;
-    auto target =
-        targetOf(of, [profile = m_profile](operations::Backends& backends) { provideProfile(backends, profile); });
+    const auto provideMore = [profile = m_profile, provideMasks = maskBackends(key)](operations::Backends& backends) {
+        provideProfile(backends, profile);
+        provideMasks(backends);
+    };
+    // The back ends keep the rules that they have read, so they are replaced when the rules change.
+    auto target = targetOf(of, provideMore, [rules = QPointer(masks(key))] {
+        return rules ? rules->current().rules : QList<masking::Rule>();
+    });
     target.info = [this, info = target.info] {
         auto now = info();
         now.commandOptions = {QStringLiteral("-c"), commandNameOf(now.key)};
@@ -199,6 +205,7 @@ void Services::forget(const QString& key) {
     // They are deleted later, because a page that is being closed may still use them.
     if (auto* changes = m_changes.take(key))
         changes->deleteLater();
+    m_maskLoaders.remove(key); // The rules stay in samsa.db, so that an undo of the removal brings them back.
     if (auto* monitor = m_alerts.value(key)) { // deleted with its session
         webhook(key)->remove();
         monitor->clear();

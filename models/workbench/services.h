@@ -100,6 +100,9 @@ private:
     // services_connections.cpp
     void connectSaved(const models::connections::ConnectionProfile& profile);
     void followConnections();
+    // services_masks.cpp
+    class MaskLoader;
+    std::function<void(operations::Backends&)> maskBackends(const QString& key);
     // services_local.cpp
     void connectLocal(const models::localcluster::LocalCluster& cluster);
     void followLocal();
@@ -111,6 +114,7 @@ private:
     QHash<QString, models::changes::ChangeService*> m_changes;
     models::changes::ChangeService* m_profileChanges = nullptr;
     QHash<QString, models::groups::AlertService*> m_alerts;
+    QHash<QString, std::shared_ptr<MaskLoader>> m_maskLoaders;
     QSet<QString> m_fetching; ///< The keys whose secrets or settings are being read.
 };
 

@@ -29,6 +29,7 @@ public:
     [[nodiscard]] std::optional<Error> doubt() const;
     /// Ends an unlock, and looks again.
     void relock();
+    [[nodiscard]] connections::ClusterIdentity identity() const;
 
 signals:
     void changed();
@@ -36,7 +37,6 @@ signals:
 private:
     void check();
     void apply(connections::Access access);
-    [[nodiscard]] connections::ClusterIdentity identity() const;
 
     session::ClusterSession* m_session;
     connections::ConnectionStore* m_store;

@@ -16,6 +16,7 @@ struct CachedBackends {
     std::shared_ptr<client::ClusterHandle> handle;
     Result<client::ClientConfig> config;
     std::shared_ptr<operations::Backends> backends;
+    QList<masking::Rule> maskingRules = {};
 };
 
 Error notConnected(const session::ClusterSession* session) {
@@ -34,7 +35,8 @@ Result<client::ClientConfig> usableConfig(const session::ClusterSession* session
 
 } // namespace
 
-changes::Target targetOf(session::ClusterSession* session, std::function<void(operations::Backends&)> provideMore) {
+changes::Target targetOf(session::ClusterSession* session, std::function<void(operations::Backends&)> provideMore,
+ std::function<QList<masking::Rule>()> maskingRules) {
     const QPointer<session::ClusterSession> guard(session);
     const auto cached = std::make_shared<CachedBackends>();
     changes::Target target;
@@ -56,12 +58,13 @@ changes::Target targetOf(session::ClusterSession* session, std::function<void(op
                      0};
     };
     target.connected = [guard] { return guard != nullptr && guard->state() == session::SessionState::Connected; };
-    target.backends = [guard, cached, provideMore = std::move(provideMore)] {
+    target.backends = [guard, cached, provideMore = std::move(provideMore), maskingRules = std::move(maskingRules)] {
         const auto handle = guard == nullptr ? nullptr : guard->handle();
         const auto config = usableConfig(guard);
-        if (cached->backends && cached->handle == handle && cached->config == config)
+        const auto rules = maskingRules ? maskingRules() : QList<masking::Rule>();
+        if (cached->backends && cached->handle == handle && cached->config == config && cached->maskingRules == rules)
             return cached->backends;
-        *cached = {handle, config, std::make_shared<operations::Backends>()};
+        *cached = {handle, config, std::make_shared<operations::Backends>(), rules};
         if (handle)
             provideKafka(*cached->backends, handle);
         else

@@ -17,6 +17,7 @@ public:
         : m_options(std::move(options)) {}
 
     [[nodiscard]] const QString& via() const { return m_options.via; }
+    [[nodiscard]] bool isForAssistant() const { return m_options.forAssistant; }
     Result<std::shared_ptr<store::Database>> database();
     /// The log includes what `samsa cluster` has done until now.
     Result<std::shared_ptr<audit::AuditLog>> auditLog();

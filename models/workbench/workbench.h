@@ -66,6 +66,7 @@ public:
         bool interactive = true;
         /// Replaces the user's keychain, for tests.
         std::function<std::unique_ptr<secrets::Keychain>()> keychain = {};
+        bool forAssistant = false; ///< Originals of masked fields can then be neither shown nor searched.
     };
     explicit Workbench(Options options);
     ~Workbench();

@@ -1,0 +1,241 @@
+#include "models/masking/mask_changes.h"
+
+#include "models/masking/saved_masks.h"
+#include "models/masking/text.h"
+#include "models/operations/operation.h"
+#include "models/store/database.h"
+
+namespace models::masking {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const Rule* ruleForSamePlace(const QList<Rule>& rules, const Rule& wanted) {
+    const auto found = std::ranges::find_if(
+        rules, [&wanted](const Rule& rule) { return rule.topic == wanted.topic && rule.field == wanted.field; });
+    return found != rules.end() ? &*found : nullptr;
+}
+
+Result<QList<Rule>> ownRules(const operations::Context& context) {
+    auto* database = TRY(context.backend<store::Database>());
+    const auto saved = TRY(savedRules(*database));
+    QList<Rule> rules;
+    for (const auto& each : saved)
+        if (each.clusterKey == context.cluster().key)
+            rules.append(each.rule);
+    return rules;
+}
+
+/// Checks and respells the rules, and keeps the last one for each place.
+Result<QList<Rule>> normalized(const QList<Rule>& rules) {
+    QList<Rule> checked;
+    for (auto rule = rules.crbegin(); rule != rules.crend(); ++rule)
+        if (const Rule parsed = TRY(parseRule(rule->topic, toText(*rule))); !ruleForSamePlace(checked, parsed))
+            checked.prepend(parsed);
+    return checked;
+}
+
+QList<QStringList> maskCommands(const QString& verb, const QList<Rule>& rules) {
+    QList<QStringList> commands;
+    for (const auto& rule : rules) {
+        if (commands.isEmpty() || commands.last()[2] != rule.topic)
+            commands.append(QStringList{u"mask"_s, verb, rule.topic});
+        commands.last().append(verb == u"add" ? toText(rule) : rule.field);
+    }
+    return commands;
+}
+
+QString placesOf(const QList<Rule>& rules) {
+    return rules.size() == 1 ? Text::tr("%1 in %2").arg(rules[0].field, rules[0].topic)
+                             : Text::tr("%n field(s)", nullptr, static_cast<int>(rules.size()));
+}
+
+Result<operations::Plan> planRules(const operations::Context& context, const QList<Rule>& toAdd,
+                                   const QList<Rule>& toRemove) {
+    const auto own = TRY(ownRules(context));
+    const auto wanted = TRY(normalized(toAdd));
+    const auto unwanted = TRY(normalized(toRemove));
+    operations::Plan plan;
+    QList<Rule> added;
+    QList<Rule> removed;
+    AddMasks undo;
+    QStringList facts;
+    QStringList topics;
+    const auto note = [&](const Rule& rule, const Rule* before, const QString& after) {
+        plan.lines.append({placesOf({rule}), before != nullptr ? toTitle(before->method) : QString(), after});
+        facts << rule.topic << rule.field << (before != nullptr ? toId(before->method) : QString());
+        topics.append(rule.topic);
+        if (before != nullptr)
+            undo.rules.append(*before);
+        else
+            undo.removed.append(rule);
+    };
+    for (const auto& rule : wanted) {
+        if (own.contains(rule))
+            continue;
+        added.append(rule);
+        note(rule, ruleForSamePlace(own, rule), toTitle(rule.method));
+    }
+    for (const auto& rule : unwanted) {
+        const auto* before = ruleForSamePlace(own, rule);
+        if (before == nullptr)
+            return fail(ErrorCode::NotFound, placesOf({rule}),
+                        Text::tr("%1 has no such rule; samsa mask list shows with which connection each rule is saved")
+                            .arg(context.cluster().name));
+        removed.append(*before);
+        note(rule, before, {});
+    }
+    if (plan.lines.isEmpty())
+        return fail(ErrorCode::NothingToDo, placesOf(wanted), Text::tr("it is already masked in this way"));
+
+    topics.removeDuplicates();
+    plan.target = topics.join(u", ");
+    plan.expectation = operations::fingerprint(facts);
+    if (added.isEmpty()) {
+        plan.change = RemoveMasks{removed};
+        plan.title = Text::tr("Stop masking %1").arg(placesOf(removed));
+        plan.action = Text::tr("Stop masking");
+        plan.doneText = Text::tr("Stopped masking %1").arg(placesOf(removed));
+    } else {
+        plan.change = AddMasks{added, removed};
+        plan.title = Text::tr("Mask %1").arg(placesOf(added));
+        plan.action = Text::tr("Mask");
+        plan.doneText = Text::tr("Masked %1").arg(placesOf(added));
+        plan.consequences = {
+            Text::tr("Lists, exports, copies to other clusters, commands and assistants get masked values."),
+            Text::tr("Messages in which the field cannot be found for certain are withheld."),
+            Text::tr("Dead letter topics and keys that repeat the value need rules of their own.")};
+    }
+    plan.consequences.append(Text::tr("The rules are kept on this computer. The cluster is not changed."));
+    if (!undo.rules.isEmpty()) {
+        plan.safety = operations::Safety::Disruptive;
+        plan.warnings.append(removed.isEmpty() ? Text::tr("This replaces a rule, and the new method may show more.")
+                                               : Text::tr("Originals will be visible, also to assistants."));
+    }
+    plan.undo = undo.rules.isEmpty() ? operations::Change(RemoveMasks{undo.removed}) : operations::Change(undo);
+    plan.undoText = Text::tr("Undo restores the rules as they are now.");
+    return plan;
+}
+
+Result<QString> applyRules(const operations::Context& context, const QList<Rule>& added, const QList<Rule>& removed) {
+    auto* database = TRY(context.backend<store::Database>());
+    TRY(saveRules(*database, context.cluster().key, added, removed));
+    return QString();
+}
+
+Result<operations::Verified> verifyRules(const operations::Context& context, const QList<Rule>& added,
+                                         const QList<Rule>& removed) {
+    const auto own = TRY(ownRules(context));
+    return operations::Verified{
+        Text::tr("%n rule(s)", nullptr, static_cast<int>(own.size())),
+        std::ranges::all_of(added, [&own](const Rule& rule) { return own.contains(rule); }) &&
+            std::ranges::none_of(removed, [&own](const Rule& rule) { return ruleForSamePlace(own, rule) != nullptr; })};
+}
+
+Result<QList<Rule>> rulesOfArguments(const operations::Arguments& arguments) {
+    QList<Rule> rules;
+    for (const auto& field : arguments.texts(u"field"_s))
+        rules.append(TRY(parseRule(arguments.text(u"topic"_s), field)));
+    return rules;
+}
+
+} // namespace
+
+operations::ChangeType AddMasks::type() {
+    return {.kinds = {{u"AddMasks"_s, Text::tr("Add masking rules")}}, .needs = {.savedSettings = true}};
+}
+
+Result<AddMasks> AddMasks::fromJson(const QJsonObject& json) {
+    AddMasks read{TRY(rulesFromJson(json[u"rules"].toArray()))};
+    read.removed = TRY(rulesFromJson(json[u"removed"].toArray()));
+    return read;
+}
+
+QJsonObject AddMasks::toJson() const {
+    return {{u"kind"_s, u"AddMasks"_s}, {u"rules"_s, masking::toJson(rules)}, {u"removed"_s, masking::toJson(removed)}};
+}
+
+QList<QStringList> AddMasks::commands() const {
+    return maskCommands(u"add"_s, rules) + maskCommands(u"remove"_s, removed);
+}
+
+Result<operations::Plan> AddMasks::plan(operations::Context& context) const {
+    return planRules(context, rules, removed);
+}
+
+Result<QString> AddMasks::apply(const client::ApprovedPlan&, operations::Context& context) const {
+    return applyRules(context, rules, removed);
+}
+
+Result<operations::Verified> AddMasks::verify(const operations::Plan&, operations::Context& context) const {
+    return verifyRules(context, rules, removed);
+}
+
+operations::ChangeType RemoveMasks::type() {
+    return {.kinds = {{u"RemoveMasks"_s, Text::tr("Remove masking rules")}}, .needs = {.savedSettings = true}};
+}
+
+Result<RemoveMasks> RemoveMasks::fromJson(const QJsonObject& json) {
+    return RemoveMasks{TRY(rulesFromJson(json[u"rules"].toArray()))};
+}
+
+QJsonObject RemoveMasks::toJson() const {
+    return {{u"kind"_s, u"RemoveMasks"_s}, {u"rules"_s, masking::toJson(rules)}};
+}
+
+QList<QStringList> RemoveMasks::commands() const {
+    return maskCommands(u"remove"_s, rules);
+}
+
+Result<operations::Plan> RemoveMasks::plan(operations::Context& context) const {
+    return planRules(context, {}, rules);
+}
+
+Result<QString> RemoveMasks::apply(const client::ApprovedPlan&, operations::Context& context) const {
+    return applyRules(context, {}, rules);
+}
+
+Result<operations::Verified> RemoveMasks::verify(const operations::Plan&, operations::Context& context) const {
+    return verifyRules(context, {}, rules);
+}
+
+void declareMaskChanges(operations::Registry& registry) {
+    using operations::Arguments;
+    using operations::Change;
+    using operations::Parameter;
+    const Parameter topic{.name = u"topic"_s,
+                          .help = Text::tr("The topic. A * matches any text."),
+                          .positional = true,
+                          .required = true,
+                          .completion = Parameter::Names::Topics};
+    const auto fields = [](const QString& help) {
+        return Parameter{.name = u"field"_s, .help = help, .positional = true, .required = true, .repeated = true};
+    };
+    registry.addChange<AddMasks>();
+    registry.addChange<RemoveMasks>();
+    // Assistants cannot add rules either, because a new rule can replace a stricter one.
+    registry.add({.id = u"mask add"_s,
+                  .title = Text::tr("Mask fields of a topic's messages"),
+                  .description = Text::tr("The rules are kept on this computer, so a locked cluster can get them too."),
+                  .parameters = {topic, fields(Text::tr("A field such as value.customer.email. Append =last4, =hide or "
+                                                        "=remove if it should not get a pseudonym."))},
+                  .needs = {.savedSettings = true},
+                  .examples = {{u"orders"_s, u"value.email"_s, u"value.iban=last4"_s},
+                               {u"shop.*"_s, u"headers.authorization=remove"_s}},
+                  .change = [](const Arguments& arguments, operations::Context&) -> Result<Change> {
+                      return Change(AddMasks{TRY(rulesOfArguments(arguments))});
+                  },
+                  .forAssistants = false});
+    registry.add({.id = u"mask remove"_s,
+                  .title = Text::tr("Stop masking fields"),
+                  .parameters = {topic, fields(Text::tr("The field of a rule, as `samsa mask list` shows it."))},
+                  .needs = {.savedSettings = true},
+                  .examples = {{u"orders"_s, u"value.email"_s}},
+                  .change = [](const Arguments& arguments, operations::Context&) -> Result<Change> {
+                      return Change(RemoveMasks{TRY(rulesOfArguments(arguments))});
+                  },
+                  .forAssistants = false});
+}
+
+} // namespace models::masking

@@ -1,0 +1,121 @@
+#include "models/masking/masks.h"
+
+#include "models/masking/rule_path.h"
+#include "models/masking/text.h"
+
+#include <QJsonObject>
+
+namespace models::masking {
+
+using namespace Qt::StringLiterals;
+
+QString toId(Method method) {
+    switch (method) {
+    case Method::Remove:
+        return u"remove"_s;
+    case Method::Hide:
+        return u"hide"_s;
+    case Method::LastFour:
+        return u"last4"_s;
+    case Method::Pseudonym:
+        break;
+    }
+    return u"pseudonym"_s;
+}
+
+QString toTitle(Method method) {
+    switch (method) {
+    case Method::Remove:
+        return Text::tr("Remove");
+    case Method::Hide:
+        return Text::tr("Hide");
+    case Method::LastFour:
+        return Text::tr("Keep last 4");
+    case Method::Pseudonym:
+        break;
+    }
+    return Text::tr("Pseudonym");
+}
+
+Result<Rule> parseRule(const QString& topic, const QString& text) {
+    const auto isTopicCharacter = [](QChar c) {
+        return (c.unicode() < 128 && c.isLetterOrNumber()) || QStringView(u"._-*").contains(c);
+    };
+    if (topic.isEmpty() || !std::ranges::all_of(topic, isTopicCharacter))
+        return fail(ErrorCode::Invalid, topic, Text::tr("give the name of a topic, in which * matches any text"));
+    Rule rule{topic, text.trimmed()};
+    // A quoted name may contain an equals sign.
+    if (const auto equals = rule.field.lastIndexOf(u'='); equals > rule.field.lastIndexOf(u']')) {
+        const QString id = rule.field.sliced(equals + 1).trimmed();
+        const auto* method = std::ranges::find(kMethods, id, toId);
+        if (method == std::end(kMethods))
+            return fail(ErrorCode::Invalid, text, Text::tr("the method must be pseudonym, last4, hide or remove"));
+        rule.method = *method;
+        rule.field = rule.field.first(equals).trimmed();
+    }
+    rule.field = toText(TRY(parsePath(rule.field)));
+    return rule;
+}
+
+QString toText(const Rule& rule) {
+    return rule.method == Method::Pseudonym ? rule.field : rule.field + u'=' + toId(rule.method);
+}
+
+QJsonArray toJson(const QList<Rule>& rules) {
+    QJsonArray json;
+    for (const auto& rule : rules)
+        json.append(QJsonObject{{u"topic"_s, rule.topic}, {u"field"_s, rule.field}, {u"method"_s, toId(rule.method)}});
+    return json;
+}
+
+Result<QList<Rule>> rulesFromJson(const QJsonArray& json) {
+    QList<Rule> rules;
+    for (const QJsonValue each : json)
+        rules.append(
+            TRY(parseRule(each[u"topic"].toString(), each[u"field"].toString() + u'=' + each[u"method"].toString())));
+    return rules;
+}
+
+QString fieldOf(const QStringList& path) {
+    using Part = RulePath::Part;
+    const QString part = path.value(0);
+    RulePath made{part == u"key" ? Part::Key : part == u"headers" ? Part::Headers : Part::Value};
+    for (const auto& name : path.mid(1)) {
+        const PathStep step{name.toStdString()};
+        made.steps.push_back(step.isIndex() && made.part != Part::Headers ? PathStep{.any = true} : step);
+    }
+    return toText(made);
+}
+
+bool covers(const QString& field, const QStringList& path) {
+    const auto rule = parsePath(field);
+    if (!rule || toText(RulePath{rule->part}) != path.value(0))
+        return false;
+    auto step = rule->steps.begin();
+    for (qsizetype i = 1; i < path.size() && step != rule->steps.end(); ++i) {
+        const PathStep place{path[i].toStdString()};
+        if (step->any || step->name == place.name)
+            ++step;
+        else if (!place.isIndex() || step->isIndex()) // A name is also looked for in each element of an array.
+            return false;
+    }
+    return step == rule->steps.end();
+}
+
+QList<Rule> Masks::rulesFor(const QString& topic) const {
+    QList<Rule> found;
+    for (const auto& rule : rules) {
+        if (!matchesTopic(rule.topic, topic))
+            continue;
+        found.removeIf([&rule](const Rule& earlier) { return earlier.field == rule.field; });
+        found.append(rule);
+    }
+    return found;
+}
+
+bool Masks::appliesTo(const QString& topic) const {
+    return !problem.isEmpty() ||
+           std::ranges::any_of(rules, [&topic](const Rule& rule) { return matchesTopic(rule.topic, topic); });
+}
+
+} // namespace models::masking

@@ -1,0 +1,167 @@
+#include "models/masking/substitutes.h"
+
+#include "models/serdes/json_text.h"
+#include "models/serdes/number_parse.h"
+#include "models/serdes/number_text.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace models::masking {
+namespace {
+
+constexpr std::size_t kKeptCharacters = 4;
+constexpr std::size_t kRepeatedSizeMin = 5; ///< A shorter text turns up in headers by chance.
+constexpr std::size_t kRepeatedTextsMax = 256;
+
+void appendLastFour(std::string_view original, std::string& to) {
+    const auto startsCharacter = [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; };
+    const auto count = static_cast<std::size_t>(std::ranges::count_if(original, startsCharacter));
+    if (count <= kKeptCharacters) { // Keeping four would keep everything.
+        to.append(count, '*');
+        return;
+    }
+    std::size_t at = original.size();
+    for (std::size_t kept = 0; kept < kKeptCharacters;)
+        kept += startsCharacter(original[--at]) ? 1 : 0;
+    to.append(count - kKeptCharacters, '*').append(original.substr(at));
+}
+
+} // namespace
+
+bool mayHoldFields(std::string_view text) {
+    const auto first = text.find_first_not_of(" \t\r\n");
+    return first != std::string_view::npos && (text[first] == '{' || text[first] == '[' || text[first] == '<');
+}
+
+void Substitutes::beginMessage(bool remembersTexts) {
+    std::ranges::fill(m_applied, 0);
+    m_remembersTexts = remembersTexts;
+    m_textCount = 0;
+}
+
+void Substitutes::remember(std::string_view original, std::string_view substitute) {
+    if (!m_remembersTexts || original.size() < kRepeatedSizeMin || m_textCount == kRepeatedTextsMax)
+        return;
+    if (m_textCount == m_texts.size())
+        m_texts.emplace_back();
+    m_texts[m_textCount].first = original;
+    m_texts[m_textCount++].second = substitute.empty() ? kHiddenText : substitute;
+}
+
+std::optional<std::string> Substitutes::withoutOriginals(std::string_view bytes) const {
+    std::vector<const std::pair<std::string, std::string>*> found;
+    for (std::size_t i = 0; i < m_textCount; ++i)
+        if (bytes.contains(m_texts[i].first))
+            found.push_back(&m_texts[i]);
+    if (found.empty())
+        return std::nullopt;
+    // A name may be part of an email address, so the longest text goes first.
+    std::ranges::stable_sort(found, std::greater(), [](const auto* each) { return each->first.size(); });
+    std::string made;
+    while (!bytes.empty()) {
+        const auto text = std::ranges::find_if(found, [bytes](const auto* each) { return bytes.starts_with(each->first); });
+        made += text != found.end() ? std::string_view((*text)->second) : bytes.substr(0, 1);
+        bytes.remove_prefix(text != found.end() ? (*text)->first.size() : 1);
+    }
+    return made;
+}
+
+std::string_view Substitutes::text(Method method, std::string_view original) {
+    m_result.clear();
+    if (method == Method::Pseudonym)
+        m_pseudonyms.text(original, m_result);
+    else if (method == Method::LastFour)
+        appendLastFour(original, m_result);
+    else if (method == Method::Hide)
+        m_result = kHiddenText;
+    remember(original, m_result);
+    return m_result;
+}
+
+std::string_view Substitutes::uuid(Method method, std::string_view original) {
+    if (method == Method::Pseudonym)
+        return text(method, original);
+    m_result = "00000000-0000-0000-0000-000000000000";
+    if (method == Method::LastFour && isUuid(original))
+        m_result.replace(m_result.size() - kKeptCharacters, kKeptCharacters,
+                         original.substr(original.size() - kKeptCharacters));
+    remember(original, m_result);
+    return m_result;
+}
+
+std::string_view Substitutes::number(Method method, std::string_view original) {
+    m_result.clear();
+    const auto digits = original.substr(original.starts_with('-') ? 1 : 0);
+    const bool isNumber = !digits.empty() && digits[0] >= '0' && digits[0] <= '9';
+    if (isNumber && method == Method::Pseudonym) {
+        m_pseudonyms.number(original, m_result);
+    } else if (method == Method::LastFour && digits.size() > kKeptCharacters &&
+               digits.find_first_not_of("0123456789") == std::string_view::npos) {
+        m_result = digits.substr(digits.size() - kKeptCharacters);
+        m_result.erase(0, m_result.find_first_not_of('0'));
+    }
+    if (m_result.empty())
+        m_result = "0";
+    remember(original, m_result);
+    return m_result;
+}
+
+std::int64_t Substitutes::integer(Method method, std::int64_t original) {
+    std::int64_t made = 0;
+    if (method == Method::Pseudonym)
+        made = m_pseudonyms.integer(original);
+    else if (method == Method::LastFour && original / 10'000 != 0)
+        made = std::abs(original % 10'000);
+    if (m_remembersTexts)
+        remember(std::to_string(original), std::to_string(made));
+    return made;
+}
+
+double Substitutes::real(Method method, double original, bool single) {
+    std::string digits;
+    serdes::appendReal(digits, original, single);
+    const double made = serdes::realOf(number(method, digits)).value_or(0);
+    return std::abs(made) <= (single ? std::numeric_limits<float>::max() : std::numeric_limits<double>::max()) ? made : 0;
+}
+
+std::string_view Substitutes::decimal(Method method, std::string_view unscaled, std::int64_t scale) {
+    std::string digits;
+    std::optional<std::string> made;
+    if (serdes::appendDecimal(digits, unscaled, scale))
+        made = serdes::decimalBytes(number(method, digits), static_cast<int>(scale));
+    m_result = made.value_or(std::string(1, '\0'));
+    return m_result;
+}
+
+std::string_view Substitutes::bytes(Method method, std::string_view original, bool keepSize) {
+    const auto isControl = [](char c) { return static_cast<unsigned char>(c) < ' '; };
+    if (!keepSize && std::ranges::none_of(original, isControl) && serdes::isUtf8(original))
+        return text(method, original);
+    m_result.clear();
+    if (method == Method::Pseudonym)
+        m_pseudonyms.bytes(original, m_result);
+    else if (keepSize)
+        m_result.assign(original.size(), '\0');
+    remember(original, m_result);
+    return m_result;
+}
+
+std::int64_t Substitutes::moment(Method method, Moment kind, std::int64_t units, int digits) {
+    if (method != Method::Pseudonym)
+        return 0;
+    if (kind == Moment::Date)
+        return m_pseudonyms.day(units);
+    const auto perSecond = serdes::powerOfTen(digits);
+    const auto fraction = (units % perSecond + perSecond) % perSecond;
+    const auto seconds = units / perSecond - (units % perSecond < 0 ? 1 : 0);
+    std::int64_t made = kind == Moment::Instant ? m_pseudonyms.instant(seconds) : m_pseudonyms.secondOfDay(seconds);
+    return __builtin_mul_overflow(made, perSecond, &made) || __builtin_add_overflow(made, fraction, &made) ? 0 : made;
+}
+
+std::string_view Substitutes::symbol(Method method, const std::vector<std::string_view>& symbols,
+                                     std::string_view original) {
+    return method == Method::Pseudonym ? m_pseudonyms.symbol(symbols, original) : symbols.front();
+}
+
+} // namespace models::masking

@@ -1,0 +1,64 @@
+#pragma once
+// Inside models/masking: what each method makes of each kind of value. All formats use it, so they agree. It also notes
+// what was masked in the current message. One thread.
+
+#include "models/masking/pseudonyms.h"
+#include "models/masking/rule_tree.h"
+
+namespace models::masking {
+
+inline constexpr std::string_view kHiddenText = "********";
+
+/// A returned view is valid until the next call. For Method::Remove, the functions return the empty value that a
+/// required field gets.
+class Substitutes {
+public:
+    Substitutes(const QByteArray& secret, std::size_t rules)
+        : m_pseudonyms(secret)
+        , m_applied(rules, 0) {}
+
+    /// With `remembersTexts`, withoutOriginals() works for this message.
+    void beginMessage(bool remembersTexts);
+    /// Notes that the message has the group or the single value of `node`.
+    void metGroup(const RuleNode& node) { mark(node.endingRules); }
+    void metScalar(const RuleNode& node) { mark(node.scalarRules); }
+    /// For each rule, whether the current message had its field.
+    [[nodiscard]] const std::vector<char>& applied() const { return m_applied; }
+
+    std::string_view text(Method method, std::string_view original);
+    std::string_view uuid(Method method, std::string_view original);
+    /// `original` is a number as JSON writes it. Anything else, such as NaN, becomes 0.
+    std::string_view number(Method method, std::string_view original);
+    std::int64_t integer(Method method, std::int64_t original);
+    double real(Method method, double original, bool single);
+    /// Both are big-endian two's complement numbers, times ten to the power of `scale`.
+    std::string_view decimal(Method method, std::string_view unscaled, std::int64_t scale);
+    std::string_view bytes(Method method, std::string_view original, bool keepSize);
+    enum class Moment { Date, TimeOfDay, Instant };
+    /// A second has ten to the power of `digits` units.
+    std::int64_t moment(Method method, Moment kind, std::int64_t units, int digits);
+    /// `symbols` is not empty, and its first one is the constant.
+    std::string_view symbol(Method method, const std::vector<std::string_view>& symbols, std::string_view original);
+
+    /// Replaces the texts of this message that were masked, wherever `bytes` repeat them. Empty if there are none.
+    [[nodiscard]] std::optional<std::string> withoutOriginals(std::string_view bytes) const;
+
+private:
+    void mark(const std::vector<int>& rules) {
+        for (const int rule : rules)
+            m_applied[static_cast<std::size_t>(rule)] = 1;
+    }
+    void remember(std::string_view original, std::string_view substitute);
+
+    Pseudonyms m_pseudonyms;
+    std::vector<char> m_applied;
+    std::string m_result;
+    bool m_remembersTexts = false;
+    std::vector<std::pair<std::string, std::string>> m_texts; ///< Its strings are reused from message to message.
+    std::size_t m_textCount = 0;
+};
+
+/// Whether a text or bytes may be a document of its own, whose fields a rule cannot reach.
+bool mayHoldFields(std::string_view text);
+
+} // namespace models::masking

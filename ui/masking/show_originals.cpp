@@ -1,0 +1,65 @@
+#include "ui/masking/show_originals.h"
+
+#include "models/masking/cluster_masks.h"
+#include "ui/widgets/dialog.h"
+#include "ui/widgets/label.h"
+
+#include <QCoreApplication>
+#include <QVBoxLayout>
+
+namespace ui::masking {
+namespace {
+
+class OriginalsDialog : public widgets::Dialog {
+    Q_DECLARE_TR_FUNCTIONS(ShowOriginals)
+public:
+    OriginalsDialog(models::masking::ClusterMasks* masks, const QString& topic, const QString& what, QWidget* near,
+                    const std::function<void()>& show, const std::function<void()>& declined)
+        : Dialog(tr("Show originals?"),
+                 tr("The masked fields of %1 (%2) will be visible. The audit log will record that you saw them.")
+                     .arg(topic, what),
+                 near)
+        , m_problem(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Bad)) {
+        setObjectName(QStringLiteral("showOriginals"));
+        m_problem->setWordWrap(true);
+        m_problem->hide();
+        body()->addWidget(m_problem);
+        addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
+        m_confirm = addChoice(tr("Show originals"), theme::ButtonKind::Primary, [this, masks, topic, what] {
+            m_confirm->setEnabled(false);
+            masks->recordReveal(topic, what, this, [this](const models::Result<void>& recorded) { finish(recorded); });
+        });
+        connect(this, &Dialog::closed, near, [this, show, declined] {
+            if (const auto& next = m_isRecorded ? show : declined)
+                next();
+        });
+        connect(near, &QObject::destroyed, this, &QObject::deleteLater);
+        connect(masks, &QObject::destroyed, this, &QObject::deleteLater);
+    }
+
+private:
+    void finish(const models::Result<void>& recorded) {
+        if (isHidden())
+            return;
+        m_isRecorded = recorded.has_value();
+        if (m_isRecorded)
+            return dismiss();
+        m_problem->setText(
+            tr("The originals stay hidden, because the audit log cannot be written: %1.").arg(recorded.error().why));
+        m_problem->show();
+        m_confirm->setEnabled(true);
+    }
+
+    widgets::PlainLabel* m_problem;
+    QAction* m_confirm = nullptr;
+    bool m_isRecorded = false;
+};
+
+} // namespace
+
+void askToShowOriginals(models::masking::ClusterMasks* masks, const QString& topic, const QString& what, QWidget* near,
+                        const std::function<void()>& show, const std::function<void()>& declined) {
+    (new OriginalsDialog(masks, topic, what, near, show, declined))->open();
+}
+
+} // namespace ui::masking
