@@ -61,7 +61,8 @@ public:
             models::messages::appendJsonLine(lines, m_topic, batch, record);
             appendDecoded(lines, record);
         } else {
-            const auto masked = m_maskers[static_cast<std::size_t>(worker)]->maskOrWithhold(wire::recordOf(batch, record));
+            const auto masked =
+                m_maskers[static_cast<std::size_t>(worker)]->maskOrWithhold(wire::recordOf(batch, record));
             if (masked.mask && !masked.mask->withheld.isEmpty())
                 m_withheld.add(masked.mask->withheld);
             models::messages::appendJsonLine(lines, m_topic, masked);
@@ -253,8 +254,9 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
     if (!decoders)
         return failed(decoders.error());
     pattern->setDecoders(*decoders);
-    const auto masks = request.count ? masking::Masks()
-                                     : masking::masksForReading(totals.cluster->context(), topic, request.showOriginals);
+    const auto masks = request.count
+                           ? masking::Masks()
+                           : masking::masksForReading(totals.cluster->context(), topic, request.showOriginals);
     if (!masks)
         return failed(masks.error());
     auto scan = wire::TopicScan::open(config);

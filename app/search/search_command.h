@@ -29,7 +29,8 @@ struct Request {
     bool showOriginals = false; ///< Masked fields are printed as they are, and the audit log records that.
 };
 
-/// Returns kIncomplete if some messages were not looked at, or were withheld. The matches that were found are printed all the same.
+/// Returns kIncomplete if some messages were not looked at, or were withheld. The matches that were found are printed
+/// all the same.
 int run(const Request& request);
 
 } // namespace app::search

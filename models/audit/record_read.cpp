@@ -18,7 +18,9 @@ QFuture<Result<qint64>> recordRead(AuditLog& log, const QString& clusterKey, con
 }
 
 void declareRecordRead(operations::Registry& registry) {
-    registry.addKinds({{kExportKind, AuditLog::tr("Export messages")}, {kCopyKind, AuditLog::tr("Copy messages")}, {kRevealKind, AuditLog::tr("Show originals")}});
+    registry.addKinds({{kExportKind, AuditLog::tr("Export messages")},
+                       {kCopyKind, AuditLog::tr("Copy messages")},
+                       {kRevealKind, AuditLog::tr("Show originals")}});
 }
 
 } // namespace models::audit

@@ -55,10 +55,10 @@ Result<operations::Answer> suggestMasks(const operations::Arguments& arguments, 
     const QString topic = arguments.text(u"topic"_s);
     const auto masks = TRY(knownMasks(context, true));
     const auto found = TRY(suggestForTopic(context.cluster().config, masks, topic));
-    operations::Section section{u"suggestions"_s, Text::tr("Suggested rules"),
-                                PlainTable{{{u"field"_s, Text::tr("Field")},
-                                            {u"method"_s, Text::tr("Method")},
-                                            {u"reason"_s, Text::tr("Reason")}}}};
+    operations::Section section{
+        u"suggestions"_s, Text::tr("Suggested rules"),
+        PlainTable{
+            {{u"field"_s, Text::tr("Field")}, {u"method"_s, Text::tr("Method")}, {u"reason"_s, Text::tr("Reason")}}}};
     section.emptyText = Text::tr("No unmasked field of the sample looks personal.");
     QStringList command{u"samsa"_s, u"mask"_s, u"add"_s, topic};
     for (const auto& [rule, reason] : found.suggestions) {
@@ -68,8 +68,9 @@ Result<operations::Answer> suggestMasks(const operations::Arguments& arguments, 
     if (found.unreadable > 0)
         section.certainty = Certainty::atLeast(
             Text::tr("%n message(s) could not be decoded", nullptr, static_cast<int>(found.unreadable)));
-    operations::Answer answer{{section},
-                              {Text::tr("Messages sampled: %1. Check the other fields yourself.").arg(format::count(found.sampled))}};
+    operations::Answer answer{
+        {section},
+        {Text::tr("Messages sampled: %1. Check the other fields yourself.").arg(format::count(found.sampled))}};
     if (!found.suggestions.isEmpty())
         answer.notes.append(
             Text::tr("To add them all: %1").arg(operations::shellLine(command + context.cluster().commandOptions)));
@@ -89,16 +90,17 @@ void declareMaskQueries(operations::Registry& registry) {
                   .needs = {.savedSettings = true},
                   .examples = {{}, {u"orders"_s}},
                   .query = listMasks});
-    registry.add({.id = u"mask suggest"_s,
-                  .title = Text::tr("Find fields that look personal"),
-                  .description = Text::tr("It examines the names and values in the newest 2,000 messages, and prints no value."),
-                  .parameters = {{.name = u"topic"_s,
-                                  .help = Text::tr("The topic to sample."),
-                                  .positional = true,
-                                  .required = true,
-                                  .completion = Parameter::Names::Topics}},
-                  .examples = {{u"orders"_s}},
-                  .query = suggestMasks});
+    registry.add(
+        {.id = u"mask suggest"_s,
+         .title = Text::tr("Find fields that look personal"),
+         .description = Text::tr("It examines the names and values in the newest 2,000 messages, and prints no value."),
+         .parameters = {{.name = u"topic"_s,
+                         .help = Text::tr("The topic to sample."),
+                         .positional = true,
+                         .required = true,
+                         .completion = Parameter::Names::Topics}},
+         .examples = {{u"orders"_s}},
+         .query = suggestMasks});
 }
 
 } // namespace models::masking

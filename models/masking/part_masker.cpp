@@ -74,7 +74,8 @@ QString unreadableText(const serdes::Decoder::Outcome& outcome, bool isKey) {
         return (isKey ? Text::tr("The key cannot be decoded. %1") : Text::tr("The value cannot be decoded. %1"))
             .arg(outcome.problem);
     if (outcome.id && outcome.format == Format::Json)
-        return Text::tr("The JSON Schema with the ID %1 is not available from the schema registry.").arg(outcome.id.text());
+        return Text::tr("The JSON Schema with the ID %1 is not available from the schema registry.")
+            .arg(outcome.id.text());
     const QString format = serdes::formatName(outcome.format);
     return (isKey ? Text::tr("Samsa cannot find the masked fields for certain in a key that reads as %1.")
                   : Text::tr("Samsa cannot find the masked fields for certain in a value that reads as %1."))
@@ -159,15 +160,16 @@ Obstacle PartMasker::maskWithSchema(const serdes::Part& part, const Outcome& out
 
     Obstacle obstacle = Obstacle::Damaged;
     if (outcome.format == Format::Avro) {
-        obstacle = maskAvro(static_cast<const serdes::AvroSchema&>(*outcome.schema), framing.payload.bytes, begin, m_rewrite);
+        obstacle =
+            maskAvro(static_cast<const serdes::AvroSchema&>(*outcome.schema), framing.payload.bytes, begin, m_rewrite);
     } else {
         const auto& types = static_cast<const serdes::ProtobufSchema&>(*outcome.schema).all();
         const auto type = types.byName.find(outcome.variant);
         // For a wrapper the decoder reports where its value begins, and other fields might come before that.
         constexpr qsizetype kIndexBytesMax = 2;
-        if (type != types.byName.end() &&
-            (types.messages[static_cast<std::size_t>(type->second)].shape != serdes::ProtobufMessage::Shape::Transparent ||
-             begin <= framing.payload.begin + kIndexBytesMax))
+        if (type != types.byName.end() && (types.messages[static_cast<std::size_t>(type->second)].shape !=
+                                               serdes::ProtobufMessage::Shape::Transparent ||
+                                           begin <= framing.payload.begin + kIndexBytesMax))
             obstacle = maskProtobuf(types, type->second, framing.payload.bytes, begin, m_rewrite);
     }
     if (isPacked) // qCompress puts four bytes before what zlib writes.
@@ -208,7 +210,8 @@ bool PartMasker::maskWhole(const serdes::Part& part, const Outcome& outcome) {
         return false;
     m_substitutes.metScalar(root);
     const bool isText = (outcome.format == Format::Text || outcome.format == Format::Xml) && serdes::isUtf8(part.bytes);
-    m_result = isText ? m_substitutes.text(*root.method, part.bytes) : m_substitutes.bytes(*root.method, part.bytes, false);
+    m_result =
+        isText ? m_substitutes.text(*root.method, part.bytes) : m_substitutes.bytes(*root.method, part.bytes, false);
     return true;
 }
 

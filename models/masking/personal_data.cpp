@@ -38,7 +38,9 @@ bool hasLuhnChecksum(QString text) {
 
 Personal personalByName(const QString& name, const QString& parent) {
     // Each pattern must match the last words of the name, so that "email verified" and "phone model" do not count.
-    const auto ending = [](const char* words) { return QRegularExpression(u"\\b(%1)(e?s)?$"_s.arg(QLatin1String(words))); };
+    const auto ending = [](const char* words) {
+        return QRegularExpression(u"\\b(%1)(e?s)?$"_s.arg(QLatin1String(words)));
+    };
     static const std::pair<Personal, QRegularExpression> kinds[] = {
         {Personal::Email, ending("e? ?mail( ?address)?")},
         {Personal::IpAddress, ending("ip( ?v)?( ?addr(ess)?)?|remote addr(ess)?|forwarded for")},
@@ -46,10 +48,13 @@ Personal personalByName(const QString& name, const QString& parent) {
         {Personal::Card, ending("pan|card ?(number|no)|credit ?card")},
         {Personal::Phone, ending("((tele|cell|mobile )?phone|mobile|fax|msisdn)( ?(number|no))?")},
         {Personal::BirthDate, ending("birth ?(date|day)|date ?of ?birth|dob|born( on| at)?")},
-        {Personal::Secret, ending("password|passwd|secret|cvv|cvc|authorization|cookie|api ?key|(access|refresh) token")},
-        {Personal::Identifier, ending("ssn|(social security|passport|tax|national|licen[cs]e) ?(number|no|id)|passport")},
-        {Personal::Name, ending("(first|last|middle|given|family|full|maiden|sur|fore|nick|user|display|customer|holder|"
-                                "contact|recipient) ?name|card ?holder")},
+        {Personal::Secret,
+         ending("password|passwd|secret|cvv|cvc|authorization|cookie|api ?key|(access|refresh) token")},
+        {Personal::Identifier,
+         ending("ssn|(social security|passport|tax|national|licen[cs]e) ?(number|no|id)|passport")},
+        {Personal::Name,
+         ending("(first|last|middle|given|family|full|maiden|sur|fore|nick|user|display|customer|holder|"
+                "contact|recipient) ?name|card ?holder")},
         {Personal::Address, ending("address( line)?|street( name)?|house ?number|city|(zip|post|postal) ?code|zip")}};
     static const QRegularExpression person =
         ending("customer|user|person|contact|recipient|sender|owner|holder|employee|patient|buyer|payer|payee|member");
@@ -69,15 +74,18 @@ Personal personalInText(const QString& text, bool& isWhole) {
         {Personal::Iban, QRegularExpression(uR"(\b[A-Z]{2}\d\d( ?[A-Z0-9]{4}){2,7}( ?[A-Z0-9]{1,3})?\b)"_s)},
         {Personal::Card, QRegularExpression(uR"((?<![\w.-])[2-6]\d{3}([ -]?\d){10,15}(?![\w-]))"_s)},
         {Personal::IpAddress,
-         QRegularExpression(uR"((?<![\w.])((25[0-5]|2[0-4]\d|1?\d?\d)\.){3}(25[0-5]|2[0-4]\d|1?\d?\d)(?!\.?\w)|)"
-                            uR"((?<![\w:])([0-9a-fA-F]{1,4}(:[0-9a-fA-F]{1,4}){7}|[23f][0-9a-f]{3}(:[0-9a-f]{1,4}){0,5}::[0-9a-f:]*)(?![\w:]))"_s)},
+         QRegularExpression(
+             uR"((?<![\w.])((25[0-5]|2[0-4]\d|1?\d?\d)\.){3}(25[0-5]|2[0-4]\d|1?\d?\d)(?!\.?\w)|)"
+             uR"((?<![\w:])([0-9a-fA-F]{1,4}(:[0-9a-fA-F]{1,4}){7}|[23f][0-9a-f]{3}(:[0-9a-f]{1,4}){0,5}::[0-9a-f:]*)(?![\w:]))"_s)},
         {Personal::Phone,
-         QRegularExpression(uR"((?<![\w:.+-])(\+[1-9]([ ()./-]{0,2}\d){7,14}|\(\d{3}\) ?\d{3}[ -]\d{4}|\d{3}-\d{3}-\d{4}|)"
-                            uR"(0[1-9]\d{1,3}[ /]\d{3,4} ?\d{3,5})(?![\w-]))"_s)}};
+         QRegularExpression(
+             uR"((?<![\w:.+-])(\+[1-9]([ ()./-]{0,2}\d){7,14}|\(\d{3}\) ?\d{3}[ -]\d{4}|\d{3}-\d{3}-\d{4}|)"
+             uR"(0[1-9]\d{1,3}[ /]\d{3,4} ?\d{3,5})(?![\w-]))"_s)}};
     for (const auto& [kind, pattern] : kinds)
         for (auto matches = pattern.globalMatch(text); matches.hasNext();) {
             const QString found = matches.next().captured();
-            if ((kind == Personal::Iban && !hasIbanChecksum(found)) || (kind == Personal::Card && !hasLuhnChecksum(found)))
+            if ((kind == Personal::Iban && !hasIbanChecksum(found)) ||
+                (kind == Personal::Card && !hasLuhnChecksum(found)))
                 continue;
             isWhole = found.size() == text.trimmed().size();
             return kind;

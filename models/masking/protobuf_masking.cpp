@@ -228,8 +228,8 @@ private:
             return stop(Obstacle::UnknownFields);
         appendTag(content.number, serdes::Sized);
         const std::size_t mark = m_to.size();
-        if (!message(inner->second, content.value, content.end,
-                     *m_rules.merged(m_rules.member(&node, "value"), &node), depth + 1))
+        if (!message(inner->second, content.value, content.end, *m_rules.merged(m_rules.member(&node, "value"), &node),
+                     depth + 1))
             return false;
         insertLength(mark);
         return true;

@@ -139,14 +139,18 @@ bool isUuid(std::string_view text) {
 bool isEmail(std::string_view text) {
     const auto at = text.find('@');
     return at != std::string_view::npos && at > 0 && text.find('.', at + 2) < text.size() - 1 &&
-           text.rfind('@') == at && std::ranges::none_of(text, [](char c) {
-               return static_cast<unsigned char>(c) <= ' ' || c == '"' || c == '<' || c == ',' || c == '/';
-           });
+           text.rfind('@') == at &&
+           std::ranges::none_of(
+               text,
+               [](char c) {
+                   return static_cast<unsigned char>(c) <= ' ' || c == '"' || c == '<' || c == ',' || c == '/';
+               });
 }
 
 /// An HMAC for each value would take longer than copying its message, so the HMAC only derives SipHash's key.
 Pseudonyms::Pseudonyms(const QByteArray& secret) {
-    const QByteArray derived = QMessageAuthenticationCode::hash("samsa pseudonyms 1", secret, QCryptographicHash::Sha256);
+    const QByteArray derived =
+        QMessageAuthenticationCode::hash("samsa pseudonyms 1", secret, QCryptographicHash::Sha256);
     std::memcpy(m_key.data(), derived.constData(), sizeof m_key);
 }
 
@@ -364,7 +368,8 @@ void Pseudonyms::characters(std::string_view original, std::size_t kept, bool he
         if (uuid && (i == 14 || i == 19)) // the version and the variant
             continue;
         if (hex && isHexDigit(c)) {
-            m_slots.push_back({begin + i, hexAlphabet, static_cast<unsigned>(isDigit(c) ? c - '0' : (c | 32) - 'a' + 10)});
+            m_slots.push_back(
+                {begin + i, hexAlphabet, static_cast<unsigned>(isDigit(c) ? c - '0' : (c | 32) - 'a' + 10)});
         } else if (isDigit(c) || isLower(c) || isUpper(c)) {
             const auto alphabet = isDigit(c) ? kDigits : isLower(c) ? kLowerCase : kUpperCase;
             m_slots.push_back({begin + i, alphabet, static_cast<unsigned>(c - alphabet[0])});
@@ -389,7 +394,8 @@ void Pseudonyms::characters(std::string_view original, std::size_t kept, bool he
         if (!uuid || hexAlphabet == kLowerHex)
             return fillFromHash(original, to);
         std::string lowered(original); // A UUID is the same in either case.
-        std::ranges::transform(lowered, lowered.begin(), [](char c) { return isUpper(c) ? static_cast<char>(c | 32) : c; });
+        std::ranges::transform(lowered, lowered.begin(),
+                               [](char c) { return isUpper(c) ? static_cast<char>(c | 32) : c; });
         return fillFromHash(lowered, to);
     }
     value = successor(value, count, tweak ^ sipHash(m_key, original.substr(0, kept)));

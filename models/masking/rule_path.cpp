@@ -90,8 +90,9 @@ QString toText(const RulePath& path) {
             text += u"[*]";
         else if (step.isIndex())
             text += u'[' + name + u']';
-        else if (!name.isEmpty() &&
-                 std::ranges::all_of(name, [isHeader](QChar c) { return isNameCharacter(c) || (isHeader && c == u'.'); }))
+        else if (!name.isEmpty() && std::ranges::all_of(name, [isHeader](QChar c) {
+                     return isNameCharacter(c) || (isHeader && c == u'.');
+                 }))
             text += u'.' + name;
         else
             text += u"[\""_s + name.replace(u'\\', u"\\\\"_s).replace(u'"', u"\\\""_s) + u"\"]"_s;

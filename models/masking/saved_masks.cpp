@@ -48,7 +48,8 @@ Result<QList<SavedRule>> savedRules(store::Database& database) {
     const auto rows = TRY(database.run<QList<store::Row>>(read).result());
     QList<SavedRule> rules;
     for (const auto& row : rows)
-        rules.append({row[0].toString(), TRY(parseRule(row[1].toString(), row[2].toString() + u'=' + row[3].toString()))});
+        rules.append(
+            {row[0].toString(), TRY(parseRule(row[1].toString(), row[2].toString() + u'=' + row[3].toString()))});
     return rules;
 }
 

@@ -26,10 +26,11 @@ void noteReferences(const JsonValue& value, const JsonValue& document,
 
 /// Whether a keyword holds for every substitute of the same type, provided that nothing is removed.
 bool isHarmless(const JsonValue& keyword, const RuleNode& node) {
-    static constexpr std::string_view kHarmless[] = {
-        "type",     "properties", "required", "additionalProperties", "title",     "description", "default",
-        "examples", "$id",        "$schema",  "$comment",             "$defs",     "definitions", "$ref",
-        "javaType", "readOnly",   "minItems", "maxItems",             "deprecated"};
+    static constexpr std::string_view kHarmless[] = {"type",        "properties",  "required",  "additionalProperties",
+                                                     "title",       "description", "default",   "examples",
+                                                     "$id",         "$schema",     "$comment",  "$defs",
+                                                     "definitions", "$ref",        "javaType",  "readOnly",
+                                                     "minItems",    "maxItems",    "deprecated"};
     static constexpr std::string_view kKeptFormats[] = {"email", "uuid", "date", "date-time", "ipv4"};
     if (keyword.name == "format")
         return node.scalarMethod.value_or(Method::Pseudonym) == Method::Pseudonym &&
@@ -74,7 +75,8 @@ bool SchemaGuide::asksOnlyForTypes(const Place& place, RuleTree& rules, RuleNode
                     return false;
         if (const auto* required = schema->find("required"))
             for (const auto& name : required->children)
-                if (const auto* child = rules.member(node, name.text); child != nullptr && child->method == Method::Remove)
+                if (const auto* child = rules.member(node, name.text);
+                    child != nullptr && child->method == Method::Remove)
                     return false;
     }
     if (keyword(place, "items") == nullptr && keyword(place, "minItems") == nullptr)
@@ -131,7 +133,8 @@ SchemaGuide::Place SchemaGuide::element(const Place& place, std::size_t index) c
     Place inner;
     for (const auto* schema : place) {
         const auto* items = schema->find("items");
-        const auto* tuple = items != nullptr && items->kind == JsonValue::Kind::Array ? items : schema->find("prefixItems");
+        const auto* tuple =
+            items != nullptr && items->kind == JsonValue::Kind::Array ? items : schema->find("prefixItems");
         expand(tuple != nullptr && index < tuple->children.size() ? &tuple->children[index] : items, inner);
     }
     return inner;
@@ -154,7 +157,8 @@ bool SchemaGuide::requiresMember(const Place& place, std::string_view name) {
 bool SchemaGuide::allowsType(const Place& place, std::string_view type) {
     return std::ranges::any_of(place, [type](const JsonValue* schema) {
         const auto* types = schema->find("type");
-        return types != nullptr && (types->text == type || std::ranges::count(types->children, type, &JsonValue::text) > 0);
+        return types != nullptr &&
+               (types->text == type || std::ranges::count(types->children, type, &JsonValue::text) > 0);
     });
 }
 
@@ -164,7 +168,8 @@ SchemaGuide::Place SchemaGuide::choices(const Place& place) {
         if (const auto* constant = schema->find("const"))
             values.push_back(constant);
         if (const auto* list = schema->find("enum"))
-            std::ranges::transform(list->children, std::back_inserter(values), [](const JsonValue& each) { return &each; });
+            std::ranges::transform(list->children, std::back_inserter(values),
+                                   [](const JsonValue& each) { return &each; });
     }
     return values;
 }

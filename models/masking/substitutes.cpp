@@ -60,7 +60,8 @@ std::optional<std::string> Substitutes::withoutOriginals(std::string_view bytes)
     std::ranges::stable_sort(found, std::greater(), [](const auto* each) { return each->first.size(); });
     std::string made;
     while (!bytes.empty()) {
-        const auto text = std::ranges::find_if(found, [bytes](const auto* each) { return bytes.starts_with(each->first); });
+        const auto text =
+            std::ranges::find_if(found, [bytes](const auto* each) { return bytes.starts_with(each->first); });
         made += text != found.end() ? std::string_view((*text)->second) : bytes.substr(0, 1);
         bytes.remove_prefix(text != found.end() ? (*text)->first.size() : 1);
     }
@@ -122,7 +123,8 @@ double Substitutes::real(Method method, double original, bool single) {
     std::string digits;
     serdes::appendReal(digits, original, single);
     const double made = serdes::realOf(number(method, digits)).value_or(0);
-    return std::abs(made) <= (single ? std::numeric_limits<float>::max() : std::numeric_limits<double>::max()) ? made : 0;
+    return std::abs(made) <= (single ? std::numeric_limits<float>::max() : std::numeric_limits<double>::max()) ? made
+                                                                                                               : 0;
 }
 
 std::string_view Substitutes::decimal(Method method, std::string_view unscaled, std::int64_t scale) {

@@ -41,12 +41,15 @@ public:
         ++m_messages;
         m_keyText.clear();
         m_repeatedField.clear();
-        const auto view = [](const QByteArray& bytes) { return std::string_view(bytes.constData(), static_cast<std::size_t>(bytes.size())); };
+        const auto view = [](const QByteArray& bytes) {
+            return std::string_view(bytes.constData(), static_cast<std::size_t>(bytes.size()));
+        };
         std::vector<serdes::HeaderView> headers;
         headers.reserve(static_cast<std::size_t>(record.headers.size()));
         for (const auto& header : record.headers) {
             headers.push_back({view(header.name), header.value ? view(*header.value) : std::string_view()});
-            if (const QString name = QString::fromUtf8(header.name); serdes::isUtf8(headers.back().value) && !isData(name))
+            if (const QString name = QString::fromUtf8(header.name);
+                serdes::isUtf8(headers.back().value) && !isData(name))
                 scalar({u"headers"_s, name}, headers.back().value);
         }
         if (record.key)
@@ -63,7 +66,8 @@ public:
             if (const auto suggestion = field->isMasked ? std::nullopt : suggestionFor(field.key(), *field))
                 found.insert(field.key(), *suggestion);
         for (auto repeat = m_keyRepeats.cbegin(); repeat != m_keyRepeats.cend(); ++repeat)
-            if ((m_fields.value(repeat.key()).isMasked || found.contains(repeat.key())) && !m_fields.value(u"key"_s).isMasked)
+            if ((m_fields.value(repeat.key()).isMasked || found.contains(repeat.key())) &&
+                !m_fields.value(u"key"_s).isMasked)
                 found.insert(u"key"_s, {{m_topic, u"key"_s},
                                         Text::tr("It repeats %1 in %2 of %3 sampled messages.")
                                             .arg(repeat.key(), format::count(*repeat), format::count(m_messages))});
@@ -126,7 +130,8 @@ private:
             names.removeAll(u"0"_s);
             evidence.path = path;
             evidence.byName = names.size() > 1 ? personalByName(names.last(), names[names.size() - 2]) : Personal::None;
-            evidence.isMasked = std::ranges::any_of(m_rules, [&path](const Rule& rule) { return covers(rule.field, path); });
+            evidence.isMasked =
+                std::ranges::any_of(m_rules, [&path](const Rule& rule) { return covers(rule.field, path); });
         }
         evidence.present += std::exchange(evidence.lastMessage, m_messages) != m_messages ? 1 : 0;
         if (field == u"key")
@@ -146,7 +151,7 @@ private:
 
     [[nodiscard]] std::optional<Suggestion> suggestionFor(const QString& field, const FieldEvidence& evidence) const {
         const auto methodFor = [](Personal kind) {
-            return kind == Personal::Secret ? Method::Remove
+            return kind == Personal::Secret                           ? Method::Remove
                    : kind == Personal::Iban || kind == Personal::Card ? Method::LastFour
                                                                       : Method::Pseudonym;
         };
@@ -168,7 +173,8 @@ private:
         if (evidence.path[0] == u"headers" && !m_rules.isEmpty() &&
             (endsWith(u"exception-message") || endsWith(u"errors.exception.message") || endsWith(u"errors.message") ||
              endsWith(u"stacktrace") || endsWith(u"dead-letter-reason") || endsWith(u"dead-letter-cause")))
-            return Suggestion{{m_topic, field, Method::Hide}, Text::tr("An error text may quote parts of the failed message.")};
+            return Suggestion{{m_topic, field, Method::Hide},
+                              Text::tr("An error text may quote parts of the failed message.")};
         return std::nullopt;
     }
 
@@ -176,7 +182,7 @@ private:
     const QString m_topic;
     const QList<Rule> m_rules;
     QMap<QString, FieldEvidence> m_fields;
-    QHash<QString, bool> m_isData; ///< What isData() said of each name.
+    QHash<QString, bool> m_isData;      ///< What isData() said of each name.
     QMap<QString, qint64> m_keyRepeats; ///< By the field of the value that equals the key.
     qsizetype m_messages = 0;
     std::string m_keyText;   ///< Of the current message.

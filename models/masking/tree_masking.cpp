@@ -21,11 +21,16 @@ std::string_view literalPrefix(std::string_view pattern) {
 
 std::string constantOfFormat(std::string_view format) {
     static constexpr std::pair<std::string_view, std::string_view> kConstants[] = {
-        {"email", "hidden@example.com"}, {"idn-email", "hidden@example.com"},
-        {"date", "1970-01-01"},          {"date-time", "1970-01-01T00:00:00Z"},
-        {"time", "00:00:00Z"},           {"ipv4", "0.0.0.0"},
-        {"ipv6", "::"},                  {"hostname", "example.com"},
-        {"uri", "https://example.com/"}, {"uuid", "00000000-0000-0000-0000-000000000000"}};
+        {"email", "hidden@example.com"},
+        {"idn-email", "hidden@example.com"},
+        {"date", "1970-01-01"},
+        {"date-time", "1970-01-01T00:00:00Z"},
+        {"time", "00:00:00Z"},
+        {"ipv4", "0.0.0.0"},
+        {"ipv6", "::"},
+        {"hostname", "example.com"},
+        {"uri", "https://example.com/"},
+        {"uuid", "00000000-0000-0000-0000-000000000000"}};
     for (const auto& [name, constant] : kConstants)
         if (name == format)
             return std::string(constant);
@@ -45,7 +50,8 @@ public:
     bool run(Value& root) {
         RuleNode* node = m_rules.root();
         if (!m_hints.isConnectEnvelope)
-            return value(root, node, {.place = m_hints.guide != nullptr ? m_hints.guide->root() : SchemaGuide::Place()});
+            return value(root, node,
+                         {.place = m_hints.guide != nullptr ? m_hints.guide->root() : SchemaGuide::Place()});
         // The schema stays as it is, and a rule may leave out the step "payload".
         m_substitutes.metGroup(*node);
         for (auto& member : root.children) {
@@ -81,7 +87,8 @@ private:
                 if (connectText(&field, "field") == name)
                     inner.connect = &field;
         if (m_hints.guide != nullptr)
-            inner.place = isObject ? m_hints.guide->member(outer.place, name) : m_hints.guide->element(outer.place, index);
+            inner.place =
+                isObject ? m_hints.guide->member(outer.place, name) : m_hints.guide->element(outer.place, index);
         return inner;
     }
     static std::optional<double> limit(const Schemas& schemas, std::string_view name) {
@@ -93,7 +100,8 @@ private:
         if (node == nullptr)
             return true;
         if (now.isGroup() && node->scalarMethod &&
-            connectText(schemas.connect, "name") == serdes::kVariableScaleDecimal.name && now.find("value") != nullptr) {
+            connectText(schemas.connect, "name") == serdes::kVariableScaleDecimal.name &&
+            now.find("value") != nullptr) {
             m_substitutes.metScalar(*node);
             connectDecimal(*now.find("value"), *node->scalarMethod, connectText(&now, "scale"));
             return true;
@@ -198,10 +206,10 @@ private:
         const double made = serdes::realOf(now.text).value_or(0);
         const double unit = limit(schemas, "multipleOf").value_or(0);
         const double gap = unit > 0 ? unit : SchemaGuide::allowsType(schemas.place, "integer") ? 1 : 0.001;
-        const double low =
-            std::max(limit(schemas, "minimum").value_or(-HUGE_VAL), limit(schemas, "exclusiveMinimum").value_or(-HUGE_VAL) + gap);
-        const double high =
-            std::min(limit(schemas, "maximum").value_or(HUGE_VAL), limit(schemas, "exclusiveMaximum").value_or(HUGE_VAL) - gap);
+        const double low = std::max(limit(schemas, "minimum").value_or(-HUGE_VAL),
+                                    limit(schemas, "exclusiveMinimum").value_or(-HUGE_VAL) + gap);
+        const double high = std::min(limit(schemas, "maximum").value_or(HUGE_VAL),
+                                     limit(schemas, "exclusiveMaximum").value_or(HUGE_VAL) - gap);
         double fitted = made;
         if (made < low || made > high)
             fitted = std::isfinite(high - low) && high > low ? low + std::fmod(std::abs(made), high - low)
@@ -240,7 +248,8 @@ private:
         if (const qsizetype excess = fitted.size() - size("maxLength", 1e9); excess > 0)
             fitted.remove(0, excess); // The end has the domain of an address, or the last four characters.
         // An original that is too short has broken the schema already.
-        now.text = fitted.rightJustified(std::min<qsizetype>(size("minLength", 0), std::ssize(original)), u'*').toStdString();
+        now.text =
+            fitted.rightJustified(std::min<qsizetype>(size("minLength", 0), std::ssize(original)), u'*').toStdString();
     }
     /// "AB-1234" becomes "AA-0000", which most patterns accept.
     static std::string blankOfShape(std::string text, std::size_t kept) {

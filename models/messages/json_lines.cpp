@@ -52,7 +52,8 @@ void appendPosition(std::string& to, std::string_view topic, qint64 partition, q
 
 /// Up to the headers, which `headers` appends, each by giving name and value to its argument.
 template <class Headers>
-void appendLine(std::string& to, std::string_view topic, qint64 partition, qint64 offset, qint64 timestampMs, std::string_view key, std::string_view value, Headers&& headers) {
+void appendLine(std::string& to, std::string_view topic, qint64 partition, qint64 offset, qint64 timestampMs,
+                std::string_view key, std::string_view value, Headers&& headers) {
     appendPosition(to, topic, partition, offset, timestampMs);
     to += ',';
     appendBytes(to, "key", "keyEncoding", key);

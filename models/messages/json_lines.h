@@ -15,7 +15,8 @@ namespace models::messages {
 /// Null stays null. Bytes that are not UTF-8 are written as base64, and a field "keyEncoding", "valueEncoding" or, in a header, "encoding" says "base64".
 /// Control characters are escaped, so that no message can talk to a terminal.
 void appendJsonLine(std::string& to, std::string_view topic, const wire::ScanBatch& batch, const wire::RawRecord& record);
-/// A masked record also gets "masked", a list of fields. A withheld one has "withheld" instead of key, headers and value.
+/// A masked record also gets "masked", a list of fields. A withheld one has "withheld" instead of key, headers and
+/// value.
 void appendJsonLine(std::string& to, std::string_view topic, const client::Record& record);
 
 /// Adds to the line that was appended last: "decodedKey" and "decodedValue", as JSON whatever their format is; where

@@ -15,7 +15,8 @@ QStringList keysOfCluster(const QStringList& keys, const QList<connections::Conn
     QList<connections::ConnectionProfile> candidates;
     for (const auto& key : keys) {
         connections::ConnectionProfile profile;
-        if (const auto known = std::ranges::find(saved, key, &connections::ConnectionProfile::id); known != saved.end()) {
+        if (const auto known = std::ranges::find(saved, key, &connections::ConnectionProfile::id);
+            known != saved.end()) {
             profile = *known;
         } else if (const QString name = localName(key); !name.isEmpty()) {
             const auto local = localcluster::findCluster(name);
@@ -36,8 +37,9 @@ QStringList keysOfCluster(const QStringList& keys, const QList<connections::Conn
         // If both IDs are known, no search waits for the names of an unrelated cluster to be looked up.
         if (profile.clusterId.isEmpty() || cluster.id.isEmpty())
             candidates.append(profile);
-        else if (profile.clusterId == cluster.id || (profile.config.properties.value(client::kRouteSetting) == cluster.route &&
-                                                     std::ranges::any_of(profile.config.servers(), isShared)))
+        else if (profile.clusterId == cluster.id ||
+                 (profile.config.properties.value(client::kRouteSetting) == cluster.route &&
+                  std::ranges::any_of(profile.config.servers(), isShared)))
             found.append(key);
     }
     for (const auto& profile : connections::locksOn(candidates, cluster))

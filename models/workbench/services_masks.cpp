@@ -31,8 +31,9 @@ public:
             const auto [identity, isCertain] = m_cluster;
             lock.unlock();
             if (!isCertain)
-                return fail(ErrorCode::Busy, {},
-                            tr("the rules of other connections may apply, and the cluster has not identified itself yet"));
+                return fail(
+                    ErrorCode::Busy, {},
+                    tr("the rules of other connections may apply, and the cluster has not identified itself yet"));
             return keysOfCluster(keys, TRY(connections::storedProfiles(*m_database)), identity);
         };
         return masking::loadMasks(*m_database, m_key, sameCluster, needsKey);

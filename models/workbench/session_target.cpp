@@ -36,7 +36,7 @@ Result<client::ClientConfig> usableConfig(const session::ClusterSession* session
 } // namespace
 
 changes::Target targetOf(session::ClusterSession* session, std::function<void(operations::Backends&)> provideMore,
- std::function<QList<masking::Rule>()> maskingRules) {
+                         std::function<QList<masking::Rule>()> maskingRules) {
     const QPointer<session::ClusterSession> guard(session);
     const auto cached = std::make_shared<CachedBackends>();
     changes::Target target;

@@ -52,7 +52,10 @@ public:
         if (!options.topic.isEmpty())
             suggest();
         ask([this] { return enteredRule(); }, reloading());
-        (options.topic.isEmpty() ? static_cast<QWidget*>(m_topic) : options.field.isEmpty() ? static_cast<QWidget*>(m_field) : m_method)->setFocus();
+        (options.topic.isEmpty()   ? static_cast<QWidget*>(m_topic)
+         : options.field.isEmpty() ? static_cast<QWidget*>(m_field)
+                                   : m_method)
+            ->setFocus();
     }
 
 private:
@@ -154,7 +157,8 @@ private:
         m_suggested->setRows(suggestionsTable(found->suggestions));
         m_suggested->setEmptyText(found->sampled == 0 ? tr("The topic has no messages.")
                                                       : tr("No unmasked field of the sample looks personal."));
-        QString note = tr("Sampled %n message(s). Check the other fields yourself.", nullptr, static_cast<int>(found->sampled));
+        QString note =
+            tr("Sampled %n message(s). Check the other fields yourself.", nullptr, static_cast<int>(found->sampled));
         if (found->unreadable > 0)
             note += u' ' + tr("%n message(s) could not be decoded.", nullptr, static_cast<int>(found->unreadable));
         m_sampleNote->setText(note);

@@ -1,0 +1,169 @@
+#include "tests/models/masking/masking_rig.h"
+#include "tests/support/test_registry.h"
+
+#include <QDir>
+#include <QTemporaryFile>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using tests::framed;
+using tests::MaskingRig;
+using tests::quotedJson;
+
+class MaskerTest : public QObject {
+    Q_OBJECT
+
+    static models::serdes::SchemaPointer proto(const QByteArray& text) {
+        return models::serdes::parseProtobuf({{}, quotedJson(text)}).value();
+    }
+
+private slots:
+    void json_data() {
+        QTest::addColumn<QString>("rules");
+        QTest::addColumn<QByteArray>("original");
+        QTest::addColumn<QByteArray>("masked");
+        const auto row = [](const char* name, const char* rules, const char* original, const char* masked) {
+            QTest::newRow(name) << QString::fromUtf8(rules) << quotedJson(original) << quotedJson(masked);
+        };
+        row("hide", "value.a=hide", "{ `a` : `x`, `b`:1.50 }", "{ `a` : `********`, `b`:1.50 }");
+        row("last four", "value.a=last4", "{`a`:[`DE0012344417`,`1234`,998877]}", "{`a`:[`********4417`,`****`,8877]}");
+        row("remove the first", "value.a=remove", "{`a`:{`x`:1},`b`:2}", "{`b`:2}");
+        row("remove all", "value.a=remove", "{`a`:1,`a`:2}", "{}");
+        row("a name twice", "value.a=hide", "{`a`:5,`b`:2,`a`:true}", "{`a`:0,`b`:2,`a`:false}");
+        row("an escaped name", "value.a=remove", "{`b`:2,`\\u0061`:`x`}", "{`b`:2}");
+        row("a forgotten [*]", "value.a.b=hide", "{`a`:[{`b`:1},{`c`:1}]}", "{`a`:[{`b`:0},{`c`:1}]}");
+        row("one element", "value.a[1]=remove", "{`a`:[1,2,3]}", "{`a`:[1,3]}");
+        row("one value for a list", "value.a[*]=hide", "{`a`:7}", "{`a`:0}");
+        row("the longer path wins", "value.a.b=last4 value.a=hide", "{`a`:{`b`:12345,`c`:1}}",
+            "{`a`:{`b`:2345,`c`:0}}");
+        row("whole text", "value=hide", "a secret", "********");
+        row("cut off", "value.a=hide", "{`a`:`secret`,`b`:", "withheld");
+        row("two documents", "value.a=hide", "{`b`:1}{`a`:`secret`}", "withheld");
+        row("text", "value.a=hide", "a,secret", "withheld");
+        row("XML", "value.a=hide", "<a>secret</a>", "withheld");
+        row("JSON in a string", "value.a.b=hide", "{`a`:`{\\`b\\`:1}`}", "withheld");
+        row("Connect", "value.a=remove value.d=hide",
+            "{`schema`:{`fields`:[{`field`:`a`,`optional`:true},{`field`:`d`,`type`:`bytes`,`name`:"
+            "`org.apache.kafka.connect.data.Decimal`}]},`payload`:{`a`:`secret`,`d`:`MDk=`}}",
+            "{`schema`:{`fields`:[{`field`:`a`,`optional`:true},{`field`:`d`,`type`:`bytes`,`name`:"
+            "`org.apache.kafka.connect.data.Decimal`}]},`payload`:{`a`:null,`d`:`AA==`}}");
+    }
+    void json() {
+        QFETCH(QString, rules);
+        QFETCH(QByteArray, original);
+        QFETCH(QByteArray, masked);
+        QCOMPARE(MaskingRig(rules).bytes(original), masked);
+    }
+
+    void avroStaysValid() {
+        const auto schema =
+            models::serdes::parseAvro(
+                quotedJson("{`type`:`record`,`name`:`R`,`fields`:[{`name`:`a`,`type`:[`string`,`null`]},{`name`:`b`,`"
+                           "type`:`string`},"
+                           "{`name`:`e`,`type`:{`type`:`enum`,`name`:`E`,`symbols`:[`X`,`Y`]}},{`name`:`d`,`type`:{`"
+                           "type`:`int`,"
+                           "`logicalType`:`date`}},{`name`:`l`,`type`:{`type`:`array`,`items`:`string`}}]}"))
+                .value();
+        // The array is one block that states its size.
+        const QByteArray message = framed(QByteArray::fromHex("00 0261 0262 02 c801 03 08 0278 0279 00"));
+        QCOMPARE(
+            MaskingRig(u"value.a=remove value.b=remove value.e value.d=hide value.l[1]=hide"_s, schema).fields(message),
+            "{`a`:null,`b`:``,`e`:`X`,`d`:`1970-01-01`,`l`:[`x`,`********`]}");
+        QCOMPARE(MaskingRig(u"value.l=remove"_s, schema).fields(message),
+                 "{`a`:`a`,`b`:`b`,`e`:`Y`,`d`:`1970-04-11`,`l`:[]}");
+        QCOMPARE(MaskingRig(u"value.a"_s).bytes(message), "withheld"); // There is no registry.
+        QCOMPARE(MaskingRig(u"value.a"_s, schema).bytes(message.chopped(1)), "withheld");
+    }
+
+    void protobufHidesNothingBehindTheDecoder() {
+        const auto schema = proto("syntax=`proto3`; message M { string user_name=1; map<string,string> m=2; }");
+        MaskingRig rig(u"value.userName=hide value.m=hide"_s, schema);
+        const QByteArray start = framed(QByteArray(1, '\0'));
+        const QByteArray twice = rig.bytes(start + "\x0a\x05"
+                                                   "first"
+                                                   "\x0a\x04"
+                                                   "last");
+        QCOMPARE(twice, start + "\x0a\x08********\x0a\x08********");
+        const QByteArray entry = rig.bytes(start + "\x12\x0f\x0a\x03key\x12\x03old\x12\x03new");
+        QVERIFY(entry.contains("********") && !entry.contains("key") && !entry.contains("old") &&
+                !entry.contains("new"));
+        QCOMPARE(rig.bytes(start + "\x0a\x01x\x1a\x06secret"), "withheld");
+
+        const auto old = proto("syntax=`proto2`; message M { required string a=1; optional string b=2; }");
+        QCOMPARE(MaskingRig(u"value=remove"_s, old).bytes(start + "\x0a\x01x\x12\x01y"),
+                 start + QByteArray("\x0a\0", 2));
+    }
+
+    void aJsonSchemaIsMet() {
+        const auto schema = models::serdes::jsonSchema(quotedJson(
+            "{`type`:`object`,`required`:[`mail`,`note`],`properties`:{`mail`:{`type`:`string`,`format`:`email`},"
+            "`note`:{`type`:[`string`,`null`]},`age`:{`type`:`integer`,`minimum`:18},`tier`:{`$ref`:`#/definitions/t`},"
+            "`id`:{`type`:`string`,`pattern`:`^cust-[0-9]{4}$`},`odd`:{`not`:{`const`:0}}},"
+            "`definitions`:{`t`:{`enum`:[`gold`,`basic`]}}}"));
+        MaskingRig rig(u"value.mail=remove value.note=remove value.age=hide value.tier value.id=hide value.odd=hide"_s,
+                       schema);
+        QCOMPARE(
+            rig.fields(framed(quotedJson("{`mail`:`a@b.test`,`note`:`n`,`age`:40,`tier`:`gold`,`id`:`cust-1234`}"))),
+            "{`mail`:`hidden@example.com`,`note`:null,`age`:18,`tier`:`basic`,`id`:`cust-0000`}");
+        QCOMPARE(rig.fields(framed(quotedJson("{`mail`:`a@b.test`,`note`:`n`,`odd`:1}"))), "withheld");
+    }
+
+    void aCompressedPayloadIsMaskedInside() {
+        QTemporaryFile file(QDir::tempPath() + u"/XXXXXX.avsc"_s);
+        QVERIFY(file.open());
+        file.write(quotedJson("{`type`:`record`,`name`:`R`,`fields`:[{`name`:`a`,`type`:`string`}]}"));
+        file.close();
+        const auto decoder = std::make_shared<models::serdes::Decoder>(
+            models::serdes::Choice{.schemaFile = file.fileName(), .message = {}});
+        models::masking::Masker masker(tests::masksOf(u"value.a=hide"_s), u"orders"_s, decoder, decoder);
+        const QByteArray glue = "\3\5" + QByteArray(16, 'g');
+        const auto masked = masker.mask(tests::withValue(glue + qCompress("\x0csecret").sliced(4)));
+        QVERIFY(masked);
+        QCOMPARE(*masked->value, glue + qCompress("\x10********").sliced(4));
+    }
+
+    void aKeyJoinsWithAFieldInAnyFormat() {
+        MaskingRig rig(u"key value.id"_s);
+        auto record = tests::withValue(quotedJson("{`id`:14291}"));
+        record.key = "14291";
+        const auto masked = rig.masker.mask(record).value();
+        QVERIFY(masked.key != record.key);
+        const QByteArray expected = "{`id`:" + *masked.key + '}';
+        QCOMPARE(masked.value, quotedJson(expected));
+        QCOMPARE(rig.fields(QByteArray::fromHex("81a26964cd37d3")), expected); // MessagePack
+        QCOMPARE(rig.fields(QByteArray::fromHex("a16269641937d3")), expected); // CBOR
+        record.key = QByteArray::fromHex("00000000000037d3");
+        record.value.reset();
+        const auto tombstone = rig.masker.mask(record).value();
+        QCOMPARE(tombstone.key->toHex().toLongLong(nullptr, 16), masked.key->toLongLong());
+        QVERIFY(!tombstone.value);
+        QCOMPARE(rig.masker.hits(), (QList<qint64>{2, 3}));
+    }
+
+    void headersLoseWhatTheyRepeat() {
+        auto record = tests::withValue(quotedJson("{`mail`:`ada@mail.test`}"));
+        record.headers = {{"kafka_dlt-exception-message", "no account for ada@mail.test."},
+                          {"serialized", "\xac\xed ada@mail.test"},
+                          {"trace-id", "45fe"},
+                          {"source", "web"}};
+        const auto masked = MaskingRig(u"value.mail=remove headers.trace-id=remove"_s).masker.mask(record).value();
+        QCOMPARE(masked.headers.size(), 2);
+        QCOMPARE(*masked.headers[0].value, "no account for ********.");
+        QCOMPARE(*masked.headers[1].value, "web");
+        QCOMPARE(masked.mask->fields, (QStringList{u"value.mail"_s, u"headers.trace-id"_s,
+                                                   u"headers.kafka_dlt-exception-message"_s, u"headers.serialized"_s}));
+    }
+
+    void unknownRulesWithholdEverything() {
+        models::masking::Masker masker({.problem = u"the file is damaged"_s}, u"any"_s, nullptr, nullptr);
+        auto record = tests::withValue("secret");
+        record.key = "secret";
+        record.headers = {{"a", "secret"}};
+        const auto withheld = masker.maskOrWithhold(record);
+        QVERIFY(masker.isActive() && !withheld.key && !withheld.value && withheld.headers.isEmpty());
+        QVERIFY(withheld.mask->withheld.contains(u"the file is damaged"));
+    }
+};
+
+SAMSA_TEST(MaskerTest)
+#include "masker_test.moc"

@@ -1,0 +1,110 @@
+// How rules are written, saved, changed and suggested.
+#include "models/masking/saved_masks.h"
+#include "models/masking/suggestions.h"
+#include "tests/models/masking/masking_rig.h"
+#include "tests/support/operation_rig.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace models::masking {
+void registerOperations(operations::Registry& registry);
+}
+
+class MaskRulesTest : public QObject {
+    Q_OBJECT
+
+    static QString respelled(const QString& text) {
+        const auto rule = models::masking::parseRule(u"t"_s, text);
+        return rule ? toText(*rule) : u"refused"_s;
+    }
+    static QString savedIn(const tests::OperationRig& rig) {
+        QStringList texts;
+        for (const auto& rule : models::masking::loadMasks(*rig.database, rig.cluster.key).rules)
+            texts.append(toText(rule));
+        texts.sort();
+        return texts.join(u' ');
+    }
+
+private slots:
+    void rulesHaveOneSpelling() {
+        QCOMPARE(respelled(u" value[\"a\"].*.b = last4"_s), u"value.a[*].b=last4"_s);
+        QCOMPARE(respelled(u"value['a=b']"_s), u"value[\"a=b\"]"_s);
+        QCOMPARE(respelled(u"headers.__connect.errors.topic=pseudonym"_s), u"headers.__connect.errors.topic"_s);
+        for (const char* wrong : {"", "email", "value.", "value[", "value[\"a", "value[a]", "value.a b", "key=blur"})
+            QCOMPARE(respelled(QString::fromUtf8(wrong)), u"refused"_s);
+        QVERIFY(!models::masking::parseRule(u"a b"_s, u"key"_s));
+        const QStringList path{u"value"_s, u"items"_s, u"3"_s, u"note"_s};
+        QCOMPARE(models::masking::fieldOf(path), u"value.items[*].note"_s);
+        QVERIFY(models::masking::covers(u"value.items"_s, path) &&
+                models::masking::covers(u"value.items.note"_s, path));
+        QVERIFY(!models::masking::covers(u"value.items[2]"_s, path) && !models::masking::covers(u"key"_s, path));
+        const models::masking::Masks masks{{{u"shop.*.v*1"_s, u"key"_s}}};
+        QVERIFY(masks.appliesTo(u"shop.orders.v1"_s) && !masks.appliesTo(u"shop.v1"_s));
+    }
+
+    void rulesChangeOnALockedClusterAndCanBeUndone() {
+        tests::OperationRig rig;
+        models::masking::registerOperations(rig.registry);
+        rig.locked = rig.production = true;
+        QVERIFY(rig.run("mask add", {{"topic", "orders"}, {"field", "value.a=remove"}}));
+        QCOMPARE(rig.plan("mask add", {{"topic", "orders"}, {"field", "value.a=remove"}}).error().code,
+                 models::ErrorCode::NothingToDo);
+        const auto replacing =
+            rig.plan("mask add", {{"topic", "orders"}, {"field", "value.a=last4"}, {"field", "key"}});
+        QCOMPARE(replacing->typeToConfirm, u"dev"_s);
+        QVERIFY(rig.apply(*replacing));
+        QCOMPARE(savedIn(rig), u"key value.a=last4"_s);
+        QVERIFY(rig.undo());
+        QCOMPARE(savedIn(rig), u"value.a=remove"_s);
+        QCOMPARE(rig.plan("mask remove", {{"topic", "orders"}, {"field", "key"}}).error().code,
+                 models::ErrorCode::NotFound);
+        QVERIFY(rig.run("mask remove", {{"topic", "orders"}, {"field", "value.a"}}));
+        QCOMPARE(savedIn(rig), QString());
+        QVERIFY(rig.undo());
+        QCOMPARE(savedIn(rig), u"value.a=remove"_s);
+    }
+
+    void connectionsToOneClusterShareRulesAndPseudonyms() {
+        using namespace models::masking;
+        const tests::OperationRig rig;
+        const QByteArray unrelated = loadMasks(*rig.database, u"second"_s).key;
+        QVERIFY(saveRules(*rig.database, u"first"_s, {{u"orders"_s, u"key"_s}}, {}));
+        const auto first = loadMasks(*rig.database, u"first"_s);
+        QVERIFY(first.key.size() == 32 && first.key != unrelated);
+        QVERIFY(loadMasks(*rig.database, u"second"_s, [](const QStringList& keys) { return keys; }, false) == first);
+        QVERIFY(loadMasks(*rig.database, u"second"_s).rules.isEmpty());
+    }
+
+    void suggestsByNameAndByValue() {
+        QList<models::client::Record> sample;
+        for (int i = 0; i < 10; ++i) {
+            sample.append(
+                tests::withValue(tests::quotedJson("{`a`:`ada@mail.test`,`b`:`DE89370400440532013000`,`notIban`:`"
+                                                   "DE89370400440532013001`,`c`:`4111 1111 1111 1111`,"
+                                                   "`d`:`192.0.2.1`,`product`:{`name`:`Desk`},`customer`:{`name`:`N`,`"
+                                                   "dateOfBirth`:`1985-04-12`},`id`:`C-1`,"
+                                                   "`emailVerified`:true,`at`:`2026-11-26T14:05:00+01:00`,`ms`:"
+                                                   "1764165600000,`seen`:{`bob@mail.test`:{`phone`:1}},`note`:`" +
+                                                   QByteArray(i == 0 ? "call +49 30 1234567" : "ring twice") + "`}")));
+            sample.last().key = "C-1";
+            sample.last().headers = {{"kafka_dlt-exception-message", "failed"}};
+        }
+        QStringList rules;
+        QString reasons;
+        for (const auto& [rule, reason] :
+             suggestRules(sample, tests::masksOf(u"value.id value.d"_s), u"orders"_s, nullptr, nullptr)) {
+            rules.append(toText(rule));
+            reasons += reason;
+        }
+        QCOMPARE(rules.join(u' '),
+                 u"headers.kafka_dlt-exception-message=hide key value.a value.b=last4 value.c=last4 "
+                 "value.customer.dateOfBirth value.customer.name value.note=hide value.seen[*].phone"_s);
+        QVERIFY2(reasons.contains(u"It holds a phone number in 1 of 10 sampled messages."), qPrintable(reasons));
+    }
+};
+
+SAMSA_TEST(MaskRulesTest)
+#include "rules_test.moc"
