@@ -50,8 +50,8 @@ private slots:
         models::masking::registerOperations(rig.registry);
         rig.locked = rig.production = true;
         QVERIFY(rig.run("mask add", {{"topic", "orders"}, {"field", "value.a=remove"}}));
-        QCOMPARE(rig.plan("mask add", {{"topic", "orders"}, {"field", "value.a=remove"}}).error().code,
-                 models::ErrorCode::NothingToDo);
+        QVERIFY(rig.plan("mask add", {{"topic", "orders"}, {"field", "value.a=remove"}}).error().code ==
+                models::ErrorCode::NothingToDo);
         const auto replacing =
             rig.plan("mask add", {{"topic", "orders"}, {"field", "value.a=last4"}, {"field", "key"}});
         QCOMPARE(replacing->typeToConfirm, u"dev"_s);
@@ -59,8 +59,8 @@ private slots:
         QCOMPARE(savedIn(rig), u"key value.a=last4"_s);
         QVERIFY(rig.undo());
         QCOMPARE(savedIn(rig), u"value.a=remove"_s);
-        QCOMPARE(rig.plan("mask remove", {{"topic", "orders"}, {"field", "key"}}).error().code,
-                 models::ErrorCode::NotFound);
+        QVERIFY(rig.plan("mask remove", {{"topic", "orders"}, {"field", "key"}}).error().code ==
+                models::ErrorCode::NotFound);
         QVERIFY(rig.run("mask remove", {{"topic", "orders"}, {"field", "value.a"}}));
         QCOMPARE(savedIn(rig), QString());
         QVERIFY(rig.undo());
