@@ -30,6 +30,7 @@ struct SchemaVersion {
     int version = 0;
     int id = 0;
     SchemaDraft schema;
+    QString guid = {}; ///< Empty if the registry does not tell it.
     bool operator==(const SchemaVersion&) const = default;
 };
 

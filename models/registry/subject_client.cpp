@@ -47,6 +47,7 @@ SchemaVersion versionOf(const QJsonObject& object) {
     made.subject = object[u"subject"].toString();
     made.version = object[u"version"].toInt();
     made.id = object[u"id"].toInt();
+    made.guid = object[u"guid"].toString();
     made.schema.type = object[u"schemaType"].toString(u"AVRO"_s).toUpper();
     made.schema.text = object[u"schema"].toString().toUtf8();
     for (const auto& each : object[u"references"].toArray())
@@ -70,6 +71,15 @@ struct SubjectClient::Private {
     /// Sends a request that changes nothing. `what` is a noun phrase for the error.
     Result<QJsonValue> ask(const char* method, const QString& path, const QByteArray& body, const QString& what) {
         return send({path, method, body, false}, what);
+    }
+    /// The subject is a guess, and not every registry looks beyond it.
+    Result<QJsonValue> askWithHint(const QString& path, const QString& subject, const QString& what) {
+        const QString plain = path + u"?deleted=true"_s;
+        if (!subject.isEmpty())
+            if (auto answer = ask("GET", plain + u"&subject="_s + encoded(subject), {}, what);
+                answer || answer.error().code != ErrorCode::NotFound)
+                return answer;
+        return ask("GET", plain, {}, what);
     }
     Result<QJsonValue> change(const char* method, const QString& path, const QByteArray& body, const QString& what) {
         return send({path, method, body, true}, what);
@@ -222,12 +232,37 @@ Result<QStringList> SubjectClient::problems(const QString& subject, const Schema
 }
 
 Result<int> SubjectClient::find(const QString& subject, const SchemaDraft& schema) {
+    const auto found = TRY(lookUp(subject, schema));
+    return found ? found->version : 0;
+}
+
+Result<std::optional<SchemaVersion>> SubjectClient::lookUp(const QString& subject, const SchemaDraft& schema) {
     const auto answer = m_private->ask("POST", u"/subjects/"_s + encoded(subject), jsonOf(schema), subject);
     if (!answer && answer.error().code == ErrorCode::NotFound)
-        return 0;
+        return std::optional<SchemaVersion>();
     if (!answer)
         return std::unexpected(answer.error());
-    return answer->toObject()[u"version"].toInt();
+    return std::optional(versionOf(answer->toObject()));
+}
+
+Result<SchemaVersion> SubjectClient::schemaWithId(const QString& id, bool isGuid, const QString& subjectHint) {
+    const auto answer = TRY(m_private->askWithHint((isGuid ? u"/schemas/guids/"_s : u"/schemas/ids/"_s) + id,
+                                                   isGuid ? QString() : subjectHint, Text::tr("schema %1").arg(id)));
+    auto found = versionOf(answer.toObject());
+    if (isGuid)
+        found.guid = id;
+    else
+        found.id = id.toInt();
+    return found;
+}
+
+Result<QList<SchemaVersion>> SubjectClient::versionsWithId(int id, const QString& subjectHint) {
+    const auto answer =
+        TRY(m_private->askWithHint(u"/schemas/ids/%1/versions"_s.arg(id), subjectHint, Text::tr("schema %1").arg(id)));
+    QList<SchemaVersion> all;
+    for (const auto& each : answer.toArray())
+        all.append(versionOf(each.toObject()));
+    return all;
 }
 
 Result<int> SubjectClient::add(const client::ApprovedPlan&, const QString& subject, const SchemaDraft& schema) {

@@ -8,6 +8,7 @@
 
 #include <chrono>
 #include <memory>
+#include <optional>
 
 namespace models::registry {
 
@@ -41,6 +42,12 @@ public:
     Result<QStringList> problems(const QString& subject, const SchemaDraft& schema);
     /// The version that says the same; 0 = none.
     Result<int> find(const QString& subject, const SchemaDraft& schema);
+    /// The same with its ID, or nothing.
+    Result<std::optional<SchemaVersion>> lookUp(const QString& subject, const SchemaDraft& schema);
+    /// The schema with this ID or GUID, even if it was deleted. `subjectHint` selects the schema context.
+    Result<SchemaVersion> schemaWithId(const QString& id, bool isGuid, const QString& subjectHint);
+    /// The subjects and versions under which an ID is registered, without their schemas.
+    Result<QList<SchemaVersion>> versionsWithId(int id, const QString& subjectHint);
 
     Result<int> add(const client::ApprovedPlan& plan, const QString& subject, const SchemaDraft& schema); ///< its id
     /// `permanent`: of one that is deleted already.

@@ -15,7 +15,6 @@ using client::Partitioner;
 
 constexpr qsizetype kSampledKeysMax = 1000;
 constexpr qsizetype kSampledKeyBytesMax = 16 << 10;
-constexpr qsizetype kKeysToNamePartitioner = 8; ///< fewer keys fit a partitioner by chance too often
 
 void noteSchemaUse(SchemaUse& use, const client::Record& record, bool ofKey) {
     const auto& bytes = ofKey ? record.key : record.value;
@@ -43,21 +42,15 @@ qsizetype misplacedKeys(const KeySample& sample, Partitioner partitioner) {
     });
 }
 
-/// The partitioner that explains nine in ten of the keys. The rest may have been sent by another program.
-std::optional<Partitioner> fittingPartitioner(const KeySample& sample) {
-    if (sample.keys.size() >= kKeysToNamePartitioner)
-        for (const auto partitioner : client::kPartitioners)
-            if (misplacedKeys(sample, partitioner) * 10 <= sample.keys.size())
-                return partitioner;
-    return std::nullopt;
-}
-
 QString partitionerAdvice(const Transfer& transfer, std::optional<Partitioner> fitting) {
     QStringList advice;
     if (fitting && transfer.key)
         advice << Text::tr("That partitioner puts this key in partition %1.")
                       .arg(client::partitionOfKey(*fitting, *transfer.key, transfer.partitionCount));
-    if (fitting)
+    if (fitting && transfer.origin != Transfer::Origin::Form)
+        advice << Text::tr("To follow it, use --partitioner %1, or set partitioner=%2 in the target's client properties.")
+                      .arg(client::toId(*fitting), client::settingOf(*fitting));
+    else if (fitting)
         advice << Text::tr("To follow it, set partitioner=%1 in the target's client properties.")
                       .arg(client::settingOf(*fitting));
     if (transfer.sourceKeys.partitionCount == transfer.partitionCount)
@@ -66,6 +59,11 @@ QString partitionerAdvice(const Transfer& transfer, std::optional<Partitioner> f
 }
 
 } // namespace
+
+bool SchemaUse::mostlyNamesSchemas() const {
+    return withId > withoutId && !hasMoreIds &&
+           std::ranges::any_of(examples, [](const auto& each) { return !each.second.mayBeNumber; });
+}
 
 void MessageSummary::add(const client::Record& record) {
     ++count;
@@ -97,7 +95,7 @@ QList<Finding> checkPartitioner(const Transfer& transfer, const Result<KeySample
     const KeySample& sample = ofTarget ? *targetKeys : transfer.sourceKeys;
     const QString& topic = ofTarget ? transfer.topic : transfer.sourceTopic;
     const qsizetype misplaced = misplacedKeys(sample, *used);
-    const auto fitting = fittingPartitioner(sample);
+    const auto fitting = detectPartitioner(sample).partitioner;
     if (misplaced == 0 || fitting == used)
         return findings;
     if (fitting && transfer.key &&
@@ -121,22 +119,31 @@ QList<Finding> checkPartitioner(const Transfer& transfer, const Result<KeySample
     return findings;
 }
 
-QList<Finding> checkConsumers(const Transfer& transfer) {
-    if (transfer.messages.count == 0) {
-        if (!transfer.isSample)
-            return {};
-        return {{Finding::Level::Warning, Text::tr("Samsa could not read a sample of the messages, so their schemas "
-                                                   "and the partitions of their keys were not checked.")}};
-    }
+TargetSample sampleTarget(const client::ClientConfig& config, const QString& topic, int partitionCount) {
     MessageSummary newest;
-    KeySample keys{transfer.partitionCount};
-    const auto read =
-        sampleNewest(transfer.target, transfer.topic, transfer.partitionCount, [&](const client::Record& record) {
-            newest.add(record);
-            keys.add(record);
-        });
-    return checkSchemas(transfer, read ? Result<MessageSummary>(newest) : std::unexpected(read.error())) +
-           checkPartitioner(transfer, read ? Result<KeySample>(keys) : std::unexpected(read.error()));
+    KeySample keys{partitionCount};
+    const auto read = sampleNewest(config, topic, partitionCount, [&](const client::Record& record) {
+        newest.add(record);
+        keys.add(record);
+    });
+    if (!read)
+        return {std::unexpected(read.error()), std::unexpected(read.error())};
+    return {newest, keys};
+}
+
+QList<Finding> checkConsumers(const Transfer& transfer, const TargetSample& target) {
+    if (transfer.messages.count > 0)
+        return checkSchemas(transfer, target.messages) + checkPartitioner(transfer, target.keys);
+    if (!transfer.isSample)
+        return {};
+    return {{Finding::Level::Warning, Text::tr("Samsa could not read a sample of the messages, so their schemas and the "
+                                               "partitions of their keys were not checked.")}};
+}
+
+QList<Finding> checkConsumers(const Transfer& transfer) {
+    return checkConsumers(transfer, transfer.messages.count == 0
+                                        ? TargetSample()
+                                        : sampleTarget(transfer.target, transfer.topic, transfer.partitionCount));
 }
 
 } // namespace models::replay

@@ -24,6 +24,8 @@ struct SchemaUse {
     qint64 withoutId = 0;                         ///< null and empty ones are not counted
     std::map<serdes::SchemaId, Example> examples; ///< the first message with each ID
     bool hasMoreIds = false;                      ///< than kIdsMax
+    /// Whether most of them name a schema. Other binary data starts like an ID only by chance.
+    [[nodiscard]] bool mostlyNamesSchemas() const;
 };
 
 /// What the checks need to know about some messages. Its size does not depend on their number.
@@ -56,11 +58,23 @@ struct Transfer {
     client::ClientConfig source = {};   ///< this and the rest are set when the messages come from a topic
     QString sourceTopic = {};
     KeySample sourceKeys = {};
+    /// With Check, an ID that means another schema on the target is a blocker. With Copy, IDs are not looked at.
+    SchemaIds schemaIds = SchemaIds::Keep;
 };
 
+/// What the newest messages of the target are like, or why that is unknown.
+struct TargetSample {
+    Result<MessageSummary> messages;
+    Result<KeySample> keys;
+};
+/// It blocks.
+TargetSample sampleTarget(const client::ClientConfig& config, const QString& topic, int partitionCount);
+
 /// Reads the target's newest messages and asks the schema registries, so only workers call it. It returns a warning for
-/// each mismatch, and says which checks it could not make. It never returns a blocker.
+/// each mismatch, and says which checks it could not make. Only `schemaIds` can make it return a blocker.
 QList<Finding> checkConsumers(const Transfer& transfer);
+/// The same for a target that was sampled already.
+QList<Finding> checkConsumers(const Transfer& transfer, const TargetSample& target);
 
 /// The part of checkConsumers that is about schemas. `newest` is what the target holds now, or why that is unknown.
 QList<Finding> checkSchemas(const Transfer& transfer, const Result<MessageSummary>& newest);

@@ -5,8 +5,10 @@
 #include "models/deadletters/dead_letter.h"
 #include "models/messages/comparison.h"
 #include "models/replay/replay_control.h"
+#include "models/replay/rewriter.h"
 #include "models/replay/text.h"
 
+#include <QRegularExpression>
 #include <QSet>
 #include <algorithm>
 
@@ -30,22 +32,74 @@ QList<EditPreview::Change> changesOf(client::Record was, const client::Record& n
     return changes;
 }
 
-void look(EditPreview& editPreview, const client::Record& record, Editor& editor) {
+/// Either is null if it has no rules.
+struct PreviewMaskers {
+    std::unique_ptr<masking::Masker> sent;  ///< For what the replay sends.
+    std::unique_ptr<masking::Masker> shown; ///< For the source's rules, where the replay sends the originals.
+};
+
+Result<PreviewMaskers> previewMaskers(const Order& order) {
+    masking::Masks shown = order.sourceMasks;
+    shown.rules.removeIf([&order](const masking::Rule& rule) {
+        return std::ranges::count(order.decided.rules, rule.field, &masking::Rule::field) > 0;
+    });
+    PreviewMaskers maskers;
+    if (const auto make = TRY(maskersFor(order, appliedMasks(order))))
+        maskers.sent = make();
+    if (const auto make = TRY(maskersFor(order, shown)))
+        maskers.shown = make();
+    return maskers;
+}
+
+QList<EditPreview::Change> shownChanges(const client::Record& was, const client::Record& now, const Editor& editor,
+                                        masking::Masker* masker) {
+    auto changes = changesOf(was, now, editor);
+    if (masker == nullptr)
+        return changes;
+    auto masked = changesOf(masker->maskOrWithhold(was), masker->maskOrWithhold(now), editor);
+    if (masked.size() < changes.size())
+        masked.append({ReplayEditsText::tr("masked fields"), {}, ReplayEditsText::tr("changed")});
+    return masked;
+}
+
+/// The editor's sentence may quote a value, so a masked topic gets the one about the masked message.
+QString shownProblem(const QString& problem, const client::Record& record, Editor& editor, masking::Masker* masker) {
+    if (masker == nullptr)
+        return problem;
+    if (const auto masked = masker->mask(record))
+        if (const auto made = editor.edit(*masked); !made)
+            return made.error();
+    return ReplayEditsText::tr("It cannot be changed like this. The reason is hidden, because it may show a masked field.");
+}
+
+void noteFields(EditPreview& editPreview, const client::Record& record, const Editor& editor) {
+    constexpr qsizetype fieldsMax = 500;
+    const auto comparison = messages::compare(record, record, editor.decoders(), editor.decoders());
+    for (const auto& line : comparison.lines)
+        if (const QString path = generalPath(line.path); editPreview.fields.size() < fieldsMax &&
+            !editPreview.fields.contains(path) && check({Edit::Kind::Remove, path, {}, {}}))
+            editPreview.fields << path;
+}
+
+void look(EditPreview& editPreview, const client::Record& stored, Editor& editor, const PreviewMaskers& maskers) {
     ++editPreview.looked;
-    const auto made = editor.edit(record);
+    const auto record = maskers.sent ? maskers.sent->mask(stored) : stored;
+    const auto made = record ? editor.edit(*record) : std::unexpected(record.error());
     const bool shown = editPreview.examples.size() < EditPreview::kExamplesMax;
-    EditPreview::Example example{record.partition, record.offset, {}, -1, {}, {}};
+    EditPreview::Example example{stored.partition, stored.offset, {}, -1, {}, {}};
+    if (shown && record)
+        noteFields(editPreview, maskers.shown ? maskers.shown->maskOrWithhold(*record) : *record, editor);
     if (!made) {
-        example.problem = made.error();
+        example.problem = record ? shownProblem(made.error(), *record, editor, maskers.shown.get()) : made.error();
         if (editPreview.problemCount++ < EditPreview::kProblemsMax)
             editPreview.problems << ReplayEditsText::tr("Partition %1, offset %2: %3")
-                                        .arg(record.partition)
-                                        .arg(format::count(record.offset), made.error());
+                                        .arg(stored.partition)
+                                        .arg(format::count(stored.offset), example.problem);
     } else {
         example.topic = made->topic;
         example.toPartition = made->partition;
         if (shown)
-            example.changes = changesOf(record, made->record, editor);
+            example.changes = shownChanges(*record, made->record, editor, maskers.shown.get());
     }
     if (shown)
         editPreview.examples.append(example);
@@ -62,7 +116,7 @@ void look(EditPreview& editPreview, const client::Record& record, Editor& editor
     ++editPreview.topics[made->topic];
     auto& highest = editPreview.partitions[made->topic];
     highest = std::max(highest, made->partition);
-    const auto letter = deadletters::deadLetterOf(record.headers);
+    const auto letter = deadletters::deadLetterOf(stored.headers);
     if (letter && letter->source == deadletters::DeadLetter::Source::ShareGroup)
         return; // the plan can look up the members of consumer groups only
     if (letter && !letter->group.isEmpty() && !editPreview.groups.contains(letter->group))
@@ -71,8 +125,17 @@ void look(EditPreview& editPreview, const client::Record& record, Editor& editor
 
 } // namespace
 
-Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range>& ranges, Editor& editor,
+QString generalPath(QString path) {
+    static const QRegularExpression index(QStringLiteral("\\[\\d+\\]"));
+    static const QRegularExpression quoted(QStringLiteral("\\[[\"']([\\w-]+)[\"']\\]"));
+    return path.replace(index, QStringLiteral("[*]")).replace(quoted, QStringLiteral(".\\1"));
+}
+
+Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range>& ranges, const Order& order,
                                  qint64 messagesMax, const ReplayControl* control) {
+    const auto opened = TRY(Editor::open(*order.edits, order.source, order.sourceTopic));
+    Editor& editor = *opened;
+    const auto maskers = TRY(previewMaskers(order));
     EditPreview editPreview;
     QMap<int, QList<Range>> left;
     for (const auto& range : joined(ranges))
@@ -94,7 +157,7 @@ Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range
             while (!of->isEmpty() && record.offset >= of->first().until)
                 of->removeFirst();
             if (!of->isEmpty() && record.offset >= of->first().first)
-                look(editPreview, record, editor);
+                look(editPreview, record, editor, maskers);
             if (!of->isEmpty() && record.offset + 1 >= of->first().until)
                 of->removeFirst();
             if (of->isEmpty()) {

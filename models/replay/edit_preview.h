@@ -45,11 +45,16 @@ struct EditPreview {
     QStringList unchecked;       ///< sentences about what could not be checked against a JSON Schema
     QStringList missed;          ///< places that none of the messages had
     QMap<QString, qint64> added; ///< places that messages did not have, and have then
+    QStringList fields;          ///< The paths that the examples have, such as "value.items[*].sku".
 };
 
-/// Reads the ranges until `messagesMax` were looked at. Blocking: workers only.
-Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range>& ranges, Editor& editor,
+/// Tries the order's edits on `messagesMax` messages at most. What it returns is masked by the order's rules and by the
+/// source's. It blocks.
+Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range>& ranges, const Order& order,
                                  qint64 messagesMax, const ReplayControl* control = nullptr);
+
+/// A path with [*] for each index, and with dots in place of quoted names.
+QString generalPath(QString path);
 
 /// The first messages of an order, elsewhere: a preview while the edits are written.
 QFuture<Result<EditPreview>> previewOf(const Order& order);

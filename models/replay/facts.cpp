@@ -2,14 +2,16 @@
 
 #include "models/base/format.h"
 #include "models/client/bulk_producer.h"
-#include "models/replay/consumer_check.h"
+#include "models/client/registry_settings.h"
+#include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/resume.h"
 #include "models/replay/sampling.h"
+#include "models/replay/target_topic.h"
 #include "models/replay/text.h"
-#include "models/replay/time_selection.h"
+#include "models/replay/message_selection.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/fetch_reader.h"
 
@@ -17,6 +19,7 @@
 #include <QFileInfo>
 #include <QRandomGenerator>
 #include <algorithm>
+#include <cmath>
 
 namespace models::replay {
 namespace {
@@ -26,60 +29,7 @@ using Level = Finding::Level;
 
 constexpr qint64 kFileSampleMessages = 100'000;
 constexpr qint64 kPreviewedMax = 100'000;
-
-/// Kafka's numbers of what a transactional producer asks.
-bool hasTransactions(const QSet<int>& requests) {
-    for (const int key : {22 /* InitProducerId */, 24 /* AddPartitionsToTxn */, 26 /* EndTxn */, 28 /* TxnOffsetCommit */})
-        if (!requests.contains(key))
-            return false;
-    return true;
-}
-
-QMap<QString, QString> configsOf(wire::AdminClient& cluster, const QString& topic) {
-    QMap<QString, QString> values;
-    const auto entries = cluster.configs({client::ResourceKind::Topic, topic});
-    if (entries)
-        for (const auto& entry : *entries)
-            if (entry.value)
-                values.insert(entry.name, *entry.value);
-    return values;
-}
-
-const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const QString& name) {
-    for (const auto& topic : metadata.topics)
-        if (topic.name == name && !topic.partitions.isEmpty())
-            return &topic;
-    return nullptr;
-}
-
-Result<TargetFacts> targetFacts(const Order& order) {
-    wire::AdminClient cluster(order.target);
-    auto metadata = TRY(cluster.metadata());
-    TargetFacts facts;
-    facts.brokers = static_cast<int>(metadata.brokers.size());
-    facts.clusterId = metadata.clusterId;
-    if (const auto* topic = topicIn(metadata, order.targetTopic)) {
-        facts.exists = true;
-        facts.topicId = topic->topicId;
-        facts.partitions = static_cast<int>(topic->partitions.size());
-        for (const auto& partition : topic->partitions)
-            facts.withoutLeader += partition.leader < 0 ? 1 : 0;
-        facts.configs = configsOf(cluster, order.targetTopic);
-    }
-    if (!order.withoutTransactions && topicIn(metadata, QStringLiteral("__transaction_state")) == nullptr &&
-        !metadata.brokers.isEmpty()) {
-        // Made with the first transaction; with fewer brokers than it is to have replicas it cannot be made.
-        const auto settings =
-            cluster.configs({client::ResourceKind::Broker, QString::number(metadata.brokers.first().id)});
-        if (settings)
-            for (const auto& entry : *settings)
-                if (entry.name == QLatin1String("transaction.state.log.replication.factor") && entry.value)
-                    facts.transactionReplicas = entry.value->toInt();
-    }
-    if (const auto requests = cluster.requests())
-        facts.transactions = hasTransactions(*requests);
-    return facts;
-}
+constexpr qint64 kPreviewedQuicklyMax = 10'000; ///< For a plan that follows a form.
 
 void addToSample(Sample& sample, const client::Record& record) {
     ++sample.messages;
@@ -108,7 +58,13 @@ qint64 Prepared::offsetsLeft() const {
     return total;
 }
 
-qint64 Prepared::bytesGuess() const { return source.sample.messages == 0 ? -1 : offsetsLeft() * source.sample.bytes / source.sample.messages; }
+qint64 Prepared::bytesGuess() const {
+    if (source.sample.messages == 0)
+        return -1;
+    const qint64 messages = messagesLeft.value_or(messagesGuess.value_or(offsetsLeft()));
+    return std::llround(static_cast<double>(messages) * static_cast<double>(source.sample.bytes) /
+                        static_cast<double>(source.sample.messages));
+}
 
 QList<Range> leftOf(const QList<Range>& ranges, const QMap<int, qint64>& positions) {
     QList<Range> left;
@@ -124,15 +80,30 @@ QString newReplayId() { return QStringLiteral("r-%1").arg(QRandomGenerator::syst
 
 namespace {
 
+/// A resumed replay was approved with its IDs, whatever they mean.
+SchemaIds schemaIdsOf(const Prepared& prepared) {
+    const SchemaIds asked = prepared.order.options.schemaIds;
+    return asked == SchemaIds::Check && prepared.earlier ? SchemaIds::Keep : asked;
+}
+
+TargetSample sampleOfTarget(const Prepared& prepared) {
+    if (prepared.newTopic)
+        return {MessageSummary(), KeySample{prepared.target.partitions}};
+    return sampleTarget(prepared.order.target, prepared.order.targetTopic, prepared.target.partitions);
+}
+
 /// Checks the first messages of a file against what the target's consumers expect.
-Result<QList<Finding>> checkFileConsumers(const Prepared& prepared) {
+Result<QList<Finding>> checkFileConsumers(Prepared& prepared) {
     const Order& order = prepared.order;
     const auto& file = prepared.source.file;
-    Transfer transfer{.target = order.target,
+    const auto newest = sampleOfTarget(prepared);
+    decidePartitioner(prepared, {}, newest.keys);
+    Transfer transfer{.target = producerConfig(order),
                       .topic = order.targetTopic,
                       .partitionCount = prepared.target.partitions,
                       .byKey = order.placement == Placement::ByKey || file.placed < file.messages,
-                      .origin = Transfer::Origin::File};
+                      .origin = Transfer::Origin::File,
+                      .schemaIds = schemaIdsOf(prepared)};
     const auto source = TRY(FileSource::open(order.file, file));
     TRY(source->assign({{0, 1}}));
     for (bool more = true; more && transfer.messages.count < kFileSampleMessages;) {
@@ -142,7 +113,8 @@ Result<QList<Finding>> checkFileConsumers(const Prepared& prepared) {
         more = batch.endReached.isEmpty();
     }
     transfer.isSample = transfer.messages.count < file.messages;
-    return checkConsumers(transfer);
+    prepared.hasSchemaIds = transfer.messages.keys.mostlyNamesSchemas() || transfer.messages.values.mostlyNamesSchemas();
+    return checkConsumers(transfer, newest);
 }
 
 /// A file instead of a topic: every line is looked at, so nothing of it is a guess.
@@ -159,9 +131,12 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
         return fail(ErrorCode::Invalid, Text::tr("replay"), Text::tr("a target topic is needed"));
     if (!order.id.isEmpty() && !order.named) { // gone on with as it was begun
         const auto earlier = store.find(order.id);
-        if (earlier && *earlier)
+        if (earlier && *earlier) {
             order.reading = readingOf(**earlier).value_or(order.reading);
+            order.storedOptions = (*earlier)->options;
+        }
     }
+    TRY(restoreOptions(order));
     auto file = TRY(inspectFile(order.file, control, order.reading));
     auto target = TRY(targetFacts(order));
     prepared.target = target;
@@ -176,9 +151,11 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
     }
     if (order.id.isEmpty())
         order.id = newReplayId();
+    planTargetTopic(prepared);
     prepared.findings = judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
     if (!prepared.blocked() && !prepared.done())
         prepared.findings += TRY(checkFileConsumers(prepared));
+    order.planned = true;
     warnOfEarlierRuns(prepared, store);
     return prepared;
 }
@@ -258,56 +235,130 @@ struct TopicSample {
     bool complete = false; ///< the sample has every message
     KeySample keys;
     QMap<QString, MessageSummary> byTarget;
+    QList<Finding> findings; ///< About masking and about copying schemas.
 };
 
-TopicSample sampleTopic(client::RecordReader& reader, const Prepared& prepared, Editor* editor) {
+QList<Finding> planSchemas(Prepared& prepared, SchemaCopier& copier, const Result<void>& noted, bool sawAll) {
+    Order& order = prepared.order;
+    if (client::registryOf(readingConfig(order)).url.isEmpty()) {
+        if (!prepared.hasSchemaIds && !order.decided.hasSourceRegistry)
+            return {{Level::Note, Text::tr("The source has no schema registry, so there are no schemas to copy.")}};
+        return {{Level::Blocker, Text::tr("The messages carry schema IDs, but Samsa knows no schema registry for the "
+                                          "source. Add it to the connection, or name it with --registry.")}};
+    }
+    order.decided.hasSourceRegistry = true;
+    const auto copied =
+        noted ? copier.copy(copier.noted(), !sawAll || order.options.limit > 0) : std::unexpected(noted.error());
+    if (!copied)
+        return {{Level::Blocker,
+                 copied.error().code == ErrorCode::Unsupported ? copied.error().why : copied.error().toString()}};
+    prepared.schemas = *copied;
+    QList<Finding> findings;
+    for (const auto& warning : copied->warnings)
+        findings.append({Level::Warning, warning});
+    if (!sawAll)
+        findings.append({Level::Note, Text::tr("Schemas that are not in the sample are registered when the copy meets them.")});
+    return findings;
+}
+
+/// `ranges` are what is left to send, or the part of it that is known if the order still needs its selection.
+Result<TopicSample> sampleTopic(client::RecordReader& reader, Prepared& prepared, const QList<Range>& ranges) {
     const Order& order = prepared.order;
+    const auto trial = TRY(MaskTrial::open(prepared));
+    const auto rewriter = TRY(Rewriter::open(order));
+    std::optional<SchemaCopier> copier;
+    if (order.options.schemaIds == SchemaIds::Copy)
+        copier.emplace(order, nullptr);
+    Result<void> noted;
+    MessageSummary originals;
     TopicSample found;
     found.keys.partitionCount = prepared.source.partitions;
     if (!order.edits || !order.edits->toOriginal)
         found.byTarget.insert(order.targetTopic, {});
-    const auto send = [&](const client::Record& record, const QString& topic) {
-        addToSample(found.sample, record);
-        found.byTarget[topic.isEmpty() ? order.targetTopic : topic].add(record);
-    };
-    found.complete =
-        sampleBothEnds(reader, leftOf(order.ranges, prepared.positions), [&](const client::Record& record) {
-            found.keys.add(record);
-            if (editor == nullptr)
-                send(record, {});
-            else if (const auto made = editor->edit(record))
-                send(made->record, made->topic);
-        });
+    const bool isCertain = !order.needsSelection || !ranges.isEmpty();
+    const bool sawAll = sampleBothEnds(reader, isCertain ? ranges : order.ranges, [&](const client::Record& record) {
+        found.keys.add(record);
+        originals.add(record);
+        const auto masked = trial->mask(record);
+        const auto made = masked ? rewriter->rewrite(*masked) : std::unexpected(QString());
+        if (!made)
+            return;
+        addToSample(found.sample, made->record);
+        found.byTarget[made->topic.isEmpty() ? order.targetTopic : made->topic].add(made->record);
+        if (copier && noted)
+            noted = copier->note(made->record);
+    });
+    found.complete = sawAll && !order.needsSelection;
+    prepared.hasSchemaIds = originals.keys.mostlyNamesSchemas() || originals.values.mostlyNamesSchemas();
+    found.findings = trial->finish(prepared, isCertain);
+    if (copier)
+        found.findings += planSchemas(prepared, *copier, noted, found.complete);
     return found;
 }
 
-QList<Finding> checkTopicConsumers(const Prepared& prepared, const TopicSample& sampled,
+QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sampled,
                                    const client::ClusterMetadata& sourceMetadata) {
     const Order& order = prepared.order;
     const bool back = order.edits && order.edits->toOriginal;
     const bool sameCluster = prepared.source.clusterId.isEmpty()
                                  ? order.source.bootstrapServers == order.target.bootstrapServers
                                  : prepared.source.clusterId == prepared.target.clusterId;
+    const auto newest = back ? TargetSample() : sampleOfTarget(prepared);
+    if (!back)
+        decidePartitioner(prepared, sampled.keys, newest.keys);
     QList<Finding> all;
     for (auto it = sampled.byTarget.cbegin(); it != sampled.byTarget.cend(); ++it) {
         const auto* original = back ? topicIn(sourceMetadata, it.key()) : nullptr;
-        const Transfer transfer{.target = order.target,
+        const Transfer transfer{.target = producerConfig(order),
                                 .topic = it.key(),
                                 .partitionCount = original != nullptr ? static_cast<int>(original->partitions.size())
                                                   : back              ? 0
                                                                       : prepared.target.partitions,
-                                .byKey = !back && order.placement == Placement::ByKey,
+                                .byKey = !back && order.placement == Placement::ByKey && !order.decided.keepsPartitions,
                                 .messages = it.value(),
                                 .isSample = !sampled.complete,
                                 .origin = sameCluster ? Transfer::Origin::SameCluster : Transfer::Origin::OtherCluster,
-                                .source = order.source,
+                                .source = readingConfig(order),
                                 .sourceTopic = order.sourceTopic,
-                                .sourceKeys = sampled.keys};
-        for (const auto& finding : checkConsumers(transfer))
+                                .sourceKeys = sampled.keys,
+                                .schemaIds = schemaIdsOf(prepared)};
+        for (const auto& finding : back ? checkConsumers(transfer) : checkConsumers(transfer, newest))
             if (!all.contains(finding))
                 all.append(finding);
     }
     return all;
+}
+
+/// Decides the ranges of a new replay. Returns what it found out if it had to read messages for that.
+Result<std::optional<MessageSelection>> chooseMessages(Prepared& prepared, wire::AdminClient& cluster,
+                                                       client::RecordReader& reader, const client::TopicState& topic,
+                                                       ReplayControl& control) {
+    Order& order = prepared.order;
+    const bool hadRanges = !order.ranges.isEmpty();
+    if (hadRanges || !order.planned)
+        TRY(fillRanges(order, cluster, reader, topic));
+    if (!order.planned) {
+        if (!prepared.newTopic)
+            order.ranges = without(order.ranges, order.alreadySent);
+        if (hadRanges && order.options.limit > 0)
+            order.ranges = firstOffsets(order.ranges, order.options.limit);
+        order.needsSelection = !hadRanges && selectsByContent(order);
+    }
+    // A missing target blocks the plan, which then need not read the topic.
+    if (!order.needsSelection || !prepared.target.exists)
+        return std::nullopt;
+    auto selection = TRY(selectMessages(order, control, order.planningOffsetsMax));
+    if (selection.complete) {
+        order.ranges = selection.ranges;
+        order.needsSelection = false;
+        prepared.messagesLeft = selection.messages;
+    } else if (order.until.kind != Bound::Kind::Time && selection.messages > 0 && order.options.limit == 0) {
+        // The first messages say nothing about where a time range ends.
+        prepared.messagesGuess =
+            std::llround(static_cast<double>(order.offsetCount()) * static_cast<double>(selection.messages) /
+                         static_cast<double>(selection.offsetsRead));
+    }
+    return selection;
 }
 
 void widenTimes(Sample& sample, qint64 oldestMs, qint64 newestMs) {
@@ -324,10 +375,12 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     Prepared prepared;
     prepared.order = asked;
     Order& order = prepared.order;
+    TRY(restoreOptions(order));
     if (order.edits && order.edits->isEmpty())
         order.edits.reset();
-    if (order.edits && order.edits->toOriginal) {
-        // How far it is, is kept for the topic that the messages come from: where they go there may be many.
+    const bool back = order.edits && order.edits->toOriginal;
+    if (back) {
+        // The messages may go to many topics, so the position is kept for the one that they come from.
         order.target = order.source;
         order.targetTopic = order.sourceTopic;
     }
@@ -341,75 +394,77 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     auto& source = prepared.source;
     source.partitions = static_cast<int>(topic->partitions.size());
     order.sourceCluster = source.clusterId = metadata.clusterId;
-    bool known = false;
-    const qint64 largest =
-        configsOf(cluster, order.sourceTopic).value(QStringLiteral("max.message.bytes")).toLongLong(&known);
-    source.messageBytesMax = known ? largest : -1;
-    auto target = TRY(targetFacts(order));
-    prepared.target = target;
+    source.configs = configsOf(cluster, order.sourceTopic);
+    source.messageBytesMax = source.configs.value(QStringLiteral("max.message.bytes"), QStringLiteral("-1")).toLongLong();
+    prepared.target = TRY(targetFacts(order));
+    // A clone has the ID of its original, so the ID alone must not turn off the source's masking rules.
+    prepared.withinCluster = source.clusterId == prepared.target.clusterId &&
+                             order.source.bootstrapServers == order.target.bootstrapServers;
 
     auto reader = TRY(wire::openReader(order.source, order.sourceTopic, true, true));
-    auto taken = TRY(
+    const bool resumes = TRY(
         resumeEarlier(prepared, store, source.clusterId.isEmpty() ? order.source.bootstrapServers : source.clusterId));
-    std::optional<TimeSelection> byTime;
-    const bool hasSelection = !taken && !order.ranges.isEmpty();
-    const QString cut = taken || hasSelection ? QString() : whyCutByTransaction(order, cluster, *topic);
-    if (!taken) {
-        const bool hasTimes = order.ranges.isEmpty() && timeRangeOf(order).isLimited();
-        TRY(fillRanges(order, cluster, *reader, *topic));
-        // A missing target blocks the plan, which then need not read the topic.
-        if (hasTimes && target.exists) {
-            byTime = TRY(selectByTime(order, control));
-            order.ranges = byTime->ranges;
-        }
-        prepared.transactional = !order.withoutTransactions && target.transactions.value_or(true);
+    TRY(decideMasks(prepared));
+    planTargetTopic(prepared);
+    const QString cut =
+        resumes || order.planned || !order.ranges.isEmpty() ? QString() : whyCutByTransaction(order, cluster, *topic);
+    std::optional<MessageSelection> selection;
+    if (!resumes) {
+        selection = TRY(chooseMessages(prepared, cluster, *reader, *topic, control));
+        prepared.transactional = !order.withoutTransactions && prepared.target.transactions.value_or(true);
     }
     if (order.id.isEmpty())
         order.id = newReplayId();
-    std::unique_ptr<Editor> editor;
+    const auto known = selection ? selection->ranges : leftOf(order.ranges, prepared.positions);
     if (order.edits) {
-        editor = TRY(Editor::open(*order.edits, order.source, order.sourceTopic));
-        prepared.editPreview = std::make_shared<const EditPreview>(
-            TRY(previewEdits(*reader, leftOf(order.ranges, prepared.positions), *editor, kPreviewedMax, &control)));
+        auto preview = TRY(previewEdits(*reader, known, order,
+                                        order.planningOffsetsMax > 0 ? kPreviewedQuicklyMax : kPreviewedMax, &control));
+        preview.all = preview.all && !order.needsSelection;
+        prepared.editPreview = std::make_shared<const EditPreview>(std::move(preview));
     }
-    // What the target will get decides what it takes, so the sample is of edited messages.
-    const auto sampled = sampleTopic(*reader, prepared, editor.get());
+    // What the target will get decides what it takes, so the sample is of masked and edited messages.
+    const auto sampled = TRY(sampleTopic(*reader, prepared, known));
     source.sample = sampled.sample;
     if (prepared.editPreview && prepared.editPreview->all)
         prepared.messagesLeft = prepared.editPreview->looked;
     else if (sampled.complete)
-        prepared.messagesLeft = sampled.sample.messages;
-    bool allTimesSeen = sampled.complete;
+        prepared.messagesLeft = prepared.masking.sampled;
+    bool allTimesSeen = sampled.complete || !order.options.keepTimestamps || prepared.newTopic;
     if (const auto& editPreview = prepared.editPreview) {
-        widenTimes(source.sample, editPreview->oldestMs, editPreview->newestMs);
+        if (order.options.keepTimestamps)
+            widenTimes(source.sample, editPreview->oldestMs, editPreview->newestMs);
         source.sample.largestBytes = std::max(source.sample.largestBytes, editPreview->largestBytes);
         source.sample.keyless = std::max(source.sample.keyless, editPreview->keyless);
         allTimesSeen = allTimesSeen || editPreview->all;
-    } else if (byTime) {
-        widenTimes(source.sample, byTime->oldestMs, byTime->newestMs);
-        allTimesSeen = true;
+    } else if (selection && order.options.keepTimestamps) {
+        widenTimes(source.sample, selection->oldestMs, selection->newestMs);
+        allTimesSeen = allTimesSeen || selection->complete;
     }
-    if (order.edits && order.edits->toOriginal)
-        prepared.findings = checkOriginals(order, prepared, cluster, metadata);
-    else
-        prepared.findings =
-            judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
-    if (order.edits)
-        prepared.findings = checkEdits(*prepared.editPreview, *order.edits) + prepared.findings;
-    if (!cut.isEmpty())
-        prepared.findings.prepend({prepared.offsetsLeft() == 0 ? Level::Blocker : Level::Warning, cut});
-    if (hasSelection && !order.edits && sampled.complete && source.sample.messages < prepared.offsetsLeft())
-        prepared.findings.prepend(
+    planTargetTopic(prepared); // The sample may have raised the size of the largest message.
+
+    auto& findings = prepared.findings;
+    if (order.chosen && !resumes && !order.edits && sampled.complete && prepared.masking.sampled < prepared.offsetsLeft())
+        findings.append(
             {Level::Warning,
              Text::tr("Of the %2 chosen offsets, only %1 will be sent. The others hold aborted messages or no message.")
-                 .arg(format::count(source.sample.messages), format::count(prepared.offsetsLeft()))});
+                 .arg(format::count(prepared.masking.sampled), format::count(prepared.offsetsLeft()))});
+    if (!cut.isEmpty())
+        findings.append({prepared.offsetsLeft() == 0 ? Level::Blocker : Level::Warning, cut});
+    for (const auto& warning : selection ? selection->warnings : QStringList())
+        findings.append({Level::Warning, warning});
+    findings += sampled.findings;
+    if (order.edits)
+        findings += checkEdits(*prepared.editPreview, *order.edits);
+    findings += back ? checkOriginals(order, prepared, cluster, metadata)
+                     : judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
     if (!allTimesSeen)
-        prepared.findings.append(
+        findings.append(
             {Level::Note, Text::tr("The target's limits on the age of messages were checked on a sample. Timestamps "
                                    "can be in any order, so other messages may be older or newer.")});
     if (!prepared.blocked() && !prepared.done())
-        prepared.findings += checkTopicConsumers(prepared, sampled, metadata);
+        findings += checkTopicConsumers(prepared, sampled, metadata);
     warnOfEarlierRuns(prepared, store);
+    order.planned = true;
     return prepared;
 }
 

@@ -3,9 +3,12 @@
 // is pure.
 
 #include "models/client/kafka_types.h"
+#include "models/masking/suggestions.h"
 #include "models/replay/file_source.h"
 #include "models/replay/order.h"
+#include "models/replay/partitioner_detection.h"
 #include "models/replay/replay_store.h"
+#include "models/replay/schema_copy.h"
 
 #include <QMap>
 #include <optional>
@@ -30,6 +33,7 @@ struct SourceFacts {
     qint64 messageBytesMax = -1; ///< the topic's max.message.bytes; -1 = not known
     Sample sample;
     FileFacts file; ///< of an order with a file; its sample is then of all messages
+    QMap<QString, QString> configs = {}; ///< The topic's settings. Empty if they may not be read.
 };
 
 struct TargetFacts {
@@ -52,6 +56,24 @@ struct Finding {
     bool operator==(const Finding&) const = default;
 };
 
+/// A sampled message in which something is masked.
+struct MaskExample {
+    struct Values {
+        QString before; ///< The original. Show it only after that was audited, and never store it.
+        QString after;  ///< Empty if the field is removed.
+    };
+    int partition = 0;
+    qint64 offset = 0;
+    QMap<QString, Values> fields; ///< By the field of the rule.
+};
+
+struct MaskingFacts {
+    qint64 sampled = 0;
+    QMap<QString, qint64> hits; ///< By the field of each rule: the sampled messages that have it.
+    QList<MaskExample> examples;
+    QList<masking::Suggestion> suggestions;
+};
+
 struct EditPreview;
 
 /// A replay that can be begun or gone on with.
@@ -65,6 +87,13 @@ struct Prepared {
     std::optional<qint64> messagesLeft;  ///< Set if planning read every message that is left.
     QList<Finding> findings;
     std::shared_ptr<const EditPreview> editPreview; ///< what the edits come to (edit_preview.h); null: there are none
+    std::optional<qint64> messagesGuess;            ///< Set if planning filtered only the first messages.
+    bool withinCluster = false;
+    std::optional<client::NewTopic> newTopic; ///< The run creates it, and `target` describes it as it will be.
+    PartitionerDetection detection;
+    SchemaCopyPlan schemas;
+    MaskingFacts masking;
+    bool hasSchemaIds = false; ///< Sampled messages name schemas.
 
     [[nodiscard]] bool done() const {
         return earlier && earlier->state == ReplayState::Done;

@@ -23,13 +23,9 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
         add(Level::Blocker,
             (more == 1 ? Text::tr("%1 more line is not a message.") : Text::tr("%1 more lines are not messages."))
                 .arg(format::count(more)));
-    if (!target.exists && !order.file.isEmpty()) {
-        add(Level::Blocker,
-            Text::tr("The topic %1 does not exist on the target. Create it first.").arg(order.targetTopic));
-    } else if (!target.exists) {
-        add(Level::Blocker, Text::tr("The topic %1 does not exist on the target. Create it first; a partition count of "
-                                     "%n lets each message keep its partition.",
-                                     nullptr, source.partitions)
+    if (!target.exists) {
+        add(Level::Blocker, Text::tr("The topic %1 does not exist on the target. Check its name, or have it created "
+                                     "(--create-topics).")
                                 .arg(order.targetTopic));
     } else {
         int highest = source.file.highestPartition;
@@ -71,7 +67,7 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                                          "to %2: the replay stops at the first one that is larger.")
                                     .arg(format::bytes(*most), format::bytes(source.messageBytesMax)));
     }
-    if (target.configs.value(QStringLiteral("message.timestamp.type")) == QLatin1String("LogAppendTime"))
+    if (order.options.keepTimestamps && target.configs.value(QStringLiteral("message.timestamp.type")) == QLatin1String("LogAppendTime"))
         add(Level::Warning,
             Text::tr("Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).")
                 .arg(order.targetTopic));

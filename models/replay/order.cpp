@@ -67,4 +67,65 @@ QList<Range> joined(QList<Range> ranges) {
     return all;
 }
 
+bool covers(const QList<Range>& ranges, int partition, qint64 offset) {
+    const auto at = std::ranges::partition_point(ranges, [&](const Range& range) {
+        return range.partition != partition ? range.partition < partition : range.until <= offset;
+    });
+    return at != ranges.end() && at->partition == partition && at->first <= offset;
+}
+
+QList<Range> firstOffsets(const QList<Range>& ranges, qint64 count) {
+    QList<Range> first;
+    for (const auto& range : ranges) {
+        if (count <= 0)
+            break;
+        const qint64 size = std::min(count, range.until - range.first);
+        first.append({range.partition, range.first, range.first + size});
+        count -= size;
+    }
+    return first;
+}
+
+QList<Range> without(const QList<Range>& ranges, const QList<Range>& removed) {
+    QList<Range> left;
+    auto next = removed.cbegin();
+    for (auto range : ranges) {
+        while (next != removed.cend() && std::pair(next->partition, next->until) <= std::pair(range.partition, range.first))
+            ++next;
+        for (auto cut = next; cut != removed.cend() && cut->partition == range.partition && cut->first < range.until; ++cut) {
+            left.append({range.partition, range.first, cut->first});
+            range.first = cut->until;
+        }
+        left.append(range);
+    }
+    return joined(left);
+}
+
+Result<QList<Range>> parseOffsets(const QString& text) {
+    static const QRegularExpression separator(QStringLiteral("[,\\s]+"));
+    static const QRegularExpression item(QStringLiteral("^(\\d{1,9}):(\\d{1,18})(?:-(\\d{1,18}))?$"));
+    QList<Range> ranges;
+    for (const auto& word : text.split(separator, Qt::SkipEmptyParts)) {
+        const auto match = item.match(word);
+        const qint64 first = match.capturedView(2).toLongLong();
+        const qint64 last = match.capturedView(3).isEmpty() ? first : match.capturedView(3).toLongLong();
+        if (!match.hasMatch() || last < first)
+            return fail(ErrorCode::Invalid, word.left(100),
+                        Text::tr("write PARTITION:OFFSET or PARTITION:FIRST-LAST, for example 0:5-9,2:17"));
+        ranges.append({match.capturedView(1).toInt(), first, last + 1});
+    }
+    if (ranges.isEmpty())
+        return fail(ErrorCode::Invalid, Text::tr("offsets"), Text::tr("name at least one, for example 0:5-9,2:17"));
+    return joined(ranges);
+}
+
+QString offsetsText(const QList<Range>& ranges, QChar separator) {
+    QStringList items;
+    for (const auto& range : ranges)
+        items << (range.until == range.first + 1
+                      ? QStringLiteral("%1:%2").arg(range.partition).arg(range.first)
+                      : QStringLiteral("%1:%2-%3").arg(range.partition).arg(range.first).arg(range.until - 1));
+    return items.join(separator);
+}
+
 } // namespace models::replay

@@ -2,6 +2,7 @@
 // What is to be copied, where to, and how. Values, any thread.
 
 #include "models/client/client_config.h"
+#include "models/replay/copy_options.h"
 #include "models/replay/import_options.h"
 
 #include <QList>
@@ -34,7 +35,7 @@ Result<Bound> parseBound(const QString& text);
 /// The same back, for the identity of an order and for people.
 QString toText(const Bound& bound);
 
-/// ByKey: as Java's producer chooses, keyless ones anywhere. Keep: partition N to partition N.
+/// ByKey: the partitioner chooses. Keep: partition N goes to partition N.
 enum class Placement { ByKey, Keep };
 
 struct Order {
@@ -49,7 +50,7 @@ struct Order {
     Bound from;
     Bound until;
     QList<Range> ranges;           ///< sorted, disjoint; a selection, or what from and until came to
-    bool chosen = false;           ///< the ranges are a selection: no command says the same
+    bool chosen = false;           ///< The user chose the ranges.
     QString file; ///< not empty: its messages instead of a topic's; `sourceTopic` is its name then, and they are
                   ///< partition 0
     ImportOptions reading;              ///< of the file
@@ -57,6 +58,19 @@ struct Order {
     QString sourceCluster;              ///< its id; empty until it is planned
     qint64 messagesPerSecond = 0;  ///< 0 = no limit
     bool withoutTransactions = false; ///< even where the target has them
+    CopyOptions options;
+    QString storedOptions;      ///< Those of a stored replay. Planning reads them into `options` and `decided`.
+    masking::Masks sourceMasks; ///< The rules and the secret of the source's connection. They are never stored.
+    QList<Range> alreadySent;   ///< What a trial has sent. It is left out, unless the target topic is gone.
+    /// A plan reads about this many offsets at most, and leaves the rest of the selection to the run. With 0, it reads
+    /// whatever it needs.
+    qint64 planningOffsetsMax = 0;
+
+    // The plan sets these.
+    CopyDecisions decided;
+    QString replaces; ///< The ID of an unfinished replay of the same request whose target topic is gone.
+    bool planned = false;        ///< The ranges and decisions are final, even if the ranges are empty.
+    bool needsSelection = false; ///< The times, the filter and the limit have yet to be applied to the ranges.
 
     [[nodiscard]] qint64 offsetCount() const; ///< how many offsets the ranges hold: messages at most
 };
@@ -67,5 +81,15 @@ Result<void> checkReplayName(const QString& name);
 
 /// Sorted, overlapping and touching ones joined, empty ones dropped.
 QList<Range> joined(QList<Range> ranges);
+
+// These take and return joined ranges.
+bool covers(const QList<Range>& ranges, int partition, qint64 offset);
+QList<Range> firstOffsets(const QList<Range>& ranges, qint64 count);
+QList<Range> without(const QList<Range>& ranges, const QList<Range>& removed);
+
+/// Reads "0:5-9,2:17", in which both ends of a range are included. Blanks and line breaks also separate the items.
+Result<QList<Range>> parseOffsets(const QString& text);
+/// The text that parseOffsets reads.
+QString offsetsText(const QList<Range>& ranges, QChar separator = u',');
 
 } // namespace models::replay

@@ -29,6 +29,9 @@ Result<PartitionerDetection> detectPartitioner(const client::ClientConfig& confi
 /// The same for keys that were read already (consumer_check.h). It is pure.
 PartitionerDetection detectPartitioner(const KeySample& sample);
 
+/// Whether there are enough keys to say that none of the known partitioners placed them.
+bool isCustom(const PartitionerDetection& detection);
+
 /// A translated sentence, such as "Matches all 2,000 sampled keys; CRC32 matches 17 %."
 QString describe(const PartitionerDetection& detection);
 

@@ -51,14 +51,26 @@ bool isSimilar(const StoredReplay& earlier, const Order& order) {
 
 } // namespace
 
+QString copyOf(const StoredReplay& replay) {
+    const auto stored = fromStored(replay.options);
+    return stored && !stored->decided.group.isEmpty() ? stored->decided.group : replay.id;
+}
+
 Result<QList<StoredReplay>> interrupted(ReplayStore& store) {
     const auto newest = store.newest(kExaminedMax, true); // messages that were sent back one by one are many, and done
     if (!newest)
         return newest;
+    // The topics of one copy are offered together, including those that it has not reached.
+    QSet<QString> begun, busy;
+    for (const auto& replay : *newest) {
+        if (replay.tally.sent > 0 || replay.state == ReplayState::Running)
+            begun.insert(copyOf(replay));
+        if (isWorkedAt(store, replay.id))
+            busy.insert(copyOf(replay));
+    }
     QList<StoredReplay> found;
     for (const auto& replay : *newest) {
-        const bool begun = replay.tally.sent > 0 || replay.state == ReplayState::Running;
-        if (replay.state == ReplayState::Done || !begun || isWorkedAt(store, replay.id))
+        if (const QString copy = copyOf(replay); !begun.contains(copy) || busy.contains(copy))
             continue;
         const auto whole = TRY(store.find(replay.id));
         if (whole)

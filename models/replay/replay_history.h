@@ -9,6 +9,8 @@ namespace models::replay {
 /// Those that can be gone on with and that nobody works at, newest first: interrupted by a crash (Running), stopped or
 /// failed.
 Result<QList<StoredReplay>> interrupted(ReplayStore& store);
+/// The replays of several topics that were copied together have the same result. For any other, it is its ID.
+QString copyOf(const StoredReplay& replay);
 /// It is not offered any more. What has arrived stays, and stays known.
 Result<void> forget(ReplayStore& store, const QString& id);
 

@@ -7,7 +7,7 @@
 #include "models/replay/replay_command.h"
 #include "models/replay/replay_messages.h"
 #include "models/replay/text.h"
-#include "models/replay/time_selection.h"
+#include "models/replay/message_selection.h"
 
 namespace models::replay {
 namespace {

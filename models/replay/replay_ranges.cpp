@@ -5,7 +5,7 @@
 #include "models/replay/edit_preview.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/text.h"
-#include "models/replay/time_selection.h"
+#include "models/replay/message_selection.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/fetch_reader.h"
 
@@ -16,7 +16,7 @@ namespace models::replay {
 namespace {
 
 constexpr std::chrono::seconds kExtentTimeout{15};
-constexpr qint64 kPreviewedOffsetsMax = 10'000; ///< Of each partition, while the edits are being typed.
+constexpr qint64 kPreviewedOffsetsMax = 50'000; ///< While the edits are being typed.
 
 /// Where reading starts in each partition; `edges` are first offset and end.
 Result<QMap<int, qint64>> startOffsets(wire::AdminClient& cluster, const QString& topic, const Bound& from,
@@ -27,7 +27,7 @@ Result<QMap<int, qint64>> startOffsets(wire::AdminClient& cluster, const QString
         offsets[it.key()] = from.kind == Bound::Kind::Offset ? from.value : it->first;
         queries.append({{topic, it.key()}, client::OffsetAt::Timestamp, from.value});
     }
-    if (from.kind != Bound::Kind::Time)
+    if (from.kind != Bound::Kind::Time || queries.isEmpty())
         return offsets;
     auto answers = TRY(cluster.offsets(queries));
     for (const auto& answer : answers) {
@@ -45,7 +45,13 @@ Result<QMap<int, qint64>> startOffsets(wire::AdminClient& cluster, const QString
 Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::RecordReader& reader,
                         const client::TopicState& topic) {
     QMap<int, std::pair<qint64, qint64>> edges;
+    const auto& wanted = order.options.partitions;
+    if (order.options.allTopics.isEmpty() && !wanted.isEmpty() && wanted.last() >= topic.partitions.size())
+        return fail(ErrorCode::Invalid, order.sourceTopic,
+                    Text::tr("it has no partition %1; its last is %2").arg(wanted.last()).arg(topic.partitions.size() - 1));
     for (const auto& partition : topic.partitions) {
+        if (!wanted.isEmpty() && !wanted.contains(partition.partition))
+            continue;
         auto extent = TRY(reader.extent(partition.partition, kExtentTimeout));
         edges.insert(partition.partition, extent);
     }
@@ -73,7 +79,8 @@ Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::Record
 QString whyCutByTransaction(const Order& order, wire::AdminClient& cluster, const client::TopicState& topic) {
     QList<client::OffsetQuery> queries;
     for (const auto& partition : topic.partitions)
-        queries.append({{order.sourceTopic, partition.partition}, client::OffsetAt::Latest, 0});
+        if (order.options.partitions.isEmpty() || order.options.partitions.contains(partition.partition))
+            queries.append({{order.sourceTopic, partition.partition}, client::OffsetAt::Latest, 0});
     // The ends are asked first, so that messages which arrive in between do not look held back.
     const auto ends = cluster.offsets(queries);
     const auto stableEnds = cluster.offsets(queries, true);
@@ -106,18 +113,20 @@ QFuture<Result<EditPreview>> previewOf(const Order& order) {
     task::start([promise, asked = order] {
         promise->addResult([&]() -> Result<EditPreview> {
             Order wanted = asked;
-            auto editor = TRY(Editor::open(wanted.edits ? *wanted.edits : Edits(), wanted.source, wanted.sourceTopic));
+            if (!wanted.edits)
+                wanted.edits = std::make_shared<const Edits>();
             auto reader = TRY(wire::openReader(wanted.source, wanted.sourceTopic, true, false));
             if (wanted.ranges.isEmpty()) {
                 wire::AdminClient cluster(wanted.source);
                 const auto topic = TRY(reader->topicState(kExtentTimeout));
                 TRY(fillRanges(wanted, cluster, *reader, topic));
-                if (ReplayControl control; timeRangeOf(wanted).isLimited()) {
-                    const auto selection = TRY(selectByTime(wanted, control, kPreviewedOffsetsMax));
-                    wanted.ranges = selection.ranges;
+                if (ReplayControl control; selectsByContent(wanted)) {
+                    wanted.options.limit = EditPreview::kExamplesMax + 1;
+                    wanted.ranges = TRY(selectMessages(wanted, control, kPreviewedOffsetsMax)).ranges;
                 }
             }
-            return previewEdits(*reader, wanted.ranges, *editor, EditPreview::kExamplesMax);
+            wanted.sourceMasks.rules = wanted.options.masks + wanted.sourceMasks.rules;
+            return previewEdits(*reader, wanted.ranges, wanted, EditPreview::kExamplesMax);
         }());
         promise->finish();
     });

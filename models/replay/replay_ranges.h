@@ -11,7 +11,7 @@ class AdminClient;
 namespace models::replay {
 
 /// Sets the offsets that can hold messages between from and until, or checks that the selected ones exist. A time does
-/// not end a range: selectByTime narrows the ranges afterwards.
+/// not end a range: selectMessages narrows the ranges afterwards.
 Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::RecordReader& reader,
                         const client::TopicState& topic);
 

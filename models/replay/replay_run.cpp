@@ -3,7 +3,7 @@
 #include "models/base/format.h"
 #include "models/client/bulk_producer.h"
 #include "models/client/producer.h"
-#include "models/replay/edits.h"
+#include "models/replay/copy_checks.h"
 #include "models/replay/replay_position.h"
 #include "models/replay/text.h"
 #include "models/replay/topic_source.h"
@@ -30,7 +30,7 @@ constexpr int kAttemptsMax = 5;
 /// A run: everything that one call of run() holds.
 class Run {
 public:
-    Run(Prepared prepared, ReplayStore& store, ReplayControl& control) : m_prepared(std::move(prepared)), m_store(store), m_control(control), m_order(m_prepared.order) {}
+    Run(Prepared prepared, ReplayStore& store, ReplayControl& control, Progress others) : m_prepared(std::move(prepared)), m_store(store), m_control(control), m_order(m_prepared.order), m_others(std::move(others)) {}
 
     Result<Report> operator()(const client::ApprovedPlan& plan) {
         auto outcome = carryOut(plan);
@@ -46,7 +46,6 @@ public:
 private:
     Result<Report> carryOut(const client::ApprovedPlan& plan) {
         m_started = Clock::now();
-        m_control.setRate(m_order.messagesPerSecond);
         m_storedRate = m_order.messagesPerSecond;
         QLockFile lock(m_store.lockPath(m_order.id));
         lock.setStaleLockTime(0); // held as long as its process lives
@@ -71,11 +70,12 @@ private:
             m_tally = m_prepared.earlier->tally;
             TRY(m_store.setState(m_order.id, ReplayState::Running));
             TRY(m_store.setRate(m_order.id, m_order.messagesPerSecond));
+            TRY(m_store.setOptions(m_order));
             m_begun = true;
         }
         m_committed = {m_positions, m_tally};
         m_progress.replayId = m_order.id;
-        m_progress.offsetsTotal = m_order.offsetCount();
+        m_progress.offsetsTotal = m_others.offsetsTotal;
         tell();
 
         TRY(openTarget(plan));
@@ -95,14 +95,12 @@ private:
         }
         m_sentBefore = m_tally.sent;
         m_committed = {m_positions, m_tally};
-        if (m_order.edits) {
-            auto editor = TRY(Editor::open(*m_order.edits, m_order.source, m_order.sourceTopic));
-            m_editor = std::move(editor);
-        }
-
-        auto reader = TRY(m_order.file.isEmpty() ? TopicSource::open(m_order)
-                                                 : FileSource::open(m_order.file, m_prepared.source.file));
-        m_reader = std::move(reader);
+        m_rewriter = TRY(Rewriter::open(m_order));
+        if (m_order.options.schemaIds == SchemaIds::Copy)
+            m_schemas.emplace(m_order, &plan);
+        const auto makeMasker = TRY(maskersFor(m_order, appliedMasks(m_order)));
+        m_reader = TRY(m_order.file.isEmpty() ? TopicSource::open(m_order, makeMasker)
+                                              : FileSource::open(m_order.file, m_prepared.source.file));
         TRY(sendAll(plan));
         return finish(plan);
     }
@@ -117,7 +115,7 @@ private:
         if (m_prepared.transactional)
             options.transactionalId = groupOf(m_order.id);
         m_producer.reset();
-        auto producer = TRY(client::BulkProducer::open(plan, m_order.target, options));
+        auto producer = TRY(client::BulkProducer::open(plan, producerConfig(m_order), options));
         m_producer = std::move(producer);
         if (!m_prepared.transactional)
             return {};
@@ -327,6 +325,10 @@ private:
 
     /// Returns the size of the message as it was sent, after any edits.
     Result<qint64> sendOne(const client::Record& record) {
+        if (record.mask && !record.mask->withheld.isEmpty())
+            return fail(ErrorCode::Corrupt, Text::tr("replay %1").arg(m_order.sourceTopic),
+                        Text::tr("The message at partition %1, offset %2 cannot be masked. %3")
+                            .arg(QString::number(record.partition), QString::number(record.offset), record.mask->withheld));
         if (!m_inTransaction) {
             TRY(m_producer->begin());
             m_inTransaction = true;
@@ -343,23 +345,33 @@ private:
             fullSince = fullSince.value_or(Clock::now());
             return Clock::now() < *fullSince + kCommitTimeout;
         };
-        const int own = m_order.placement == Placement::Keep ? m_reader->placeOf(record) : -1;
-        if (!m_editor) {
-            TRY(m_producer->send(record, own, patient));
+        if (m_rewriter->isIdle() && !m_schemas) {
+            TRY(m_producer->send(record, partitionFor(record), patient));
             return record.sizeBytes();
         }
-        const auto made = m_editor->edit(record);
-        if (!made)
-            return fail(
-                ErrorCode::Invalid, Text::tr("replay %1").arg(m_order.sourceTopic),
-                Text::tr("partition %1, offset %2: %3").arg(record.partition).arg(record.offset).arg(made.error()));
-        int partition = own;
+        auto made = m_rewriter->rewrite(record);
+        if (!made) // The editor's reason may quote values, and this error goes to the audit log.
+            return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(m_order.sourceTopic),
+                        Text::tr("The message at partition %1, offset %2 cannot be changed. A plan for it alone "
+                                 "(--offsets %1:%2 --plan) says why.")
+                            .arg(record.partition)
+                            .arg(record.offset));
+        if (m_schemas)
+            TRY(m_schemas->rewrite(made->record));
+        int partition = partitionFor(made->record);
         if (!made->topic.isEmpty()) {
             const int partitions = TRY(partitionsOf(made->topic));
             partition = made->partition < partitions ? made->partition : -1;
         }
         TRY(m_producer->send(made->record, partition, patient, made->topic));
         return made->record.sizeBytes();
+    }
+
+    /// Returns -1 if the partitioner chooses. Messages without a key keep their order where the target allows it.
+    [[nodiscard]] int partitionFor(const client::Record& record) const {
+        const bool keeps = m_order.placement == Placement::Keep || m_order.decided.keepsPartitions ||
+                           (!record.key && m_prepared.source.partitions == m_prepared.target.partitions);
+        return keeps ? m_reader->placeOf(record) : -1;
     }
 
     /// Of an original topic; asked once.
@@ -445,7 +457,7 @@ private:
         report.sentNow = m_tally.sent - m_sentBefore;
         report.transactional = m_prepared.transactional;
         report.elapsedMs = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - m_started).count();
-        report.notes = m_notes;
+        report.notes = m_notes + (m_schemas ? m_schemas->warnings() : QStringList());
         if (m_aborted)
             report.notes.append(
                 Text::tr("The replay was interrupted. Consumers with isolation.level=read_uncommitted, the default in "
@@ -465,13 +477,16 @@ private:
         }
         // Last of all: whoever starts the same again before this goes on with it and finds nothing left; afterwards it
         // would be a new one.
-        TRY(m_store.setState(m_order.id, report.finished ? ReplayState::Done : ReplayState::Stopped));
+        const bool isDone = report.finished && m_order.decided.group.isEmpty(); // run() ends a group as a whole.
+        TRY(m_store.setState(m_order.id, isDone ? ReplayState::Done : ReplayState::Stopped));
         return report;
     }
 
     void tell() {
         m_progress.tally = m_committed.tally;
-        m_progress.offsetsDone = m_progress.offsetsTotal - offsetsLeft(m_committed.positions);
+        m_progress.tally.sent += m_others.tally.sent;
+        m_progress.tally.bytes += m_others.tally.bytes;
+        m_progress.offsetsDone = m_others.offsetsDone + m_order.offsetCount() - offsetsLeft(m_committed.positions);
         m_progress.elapsedMs = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - m_started).count();
         m_control.tell(m_progress);
     }
@@ -480,12 +495,14 @@ private:
     ReplayStore& m_store;
     ReplayControl& m_control;
     Order& m_order;
+    const Progress m_others;
     bool m_begun = false;
     bool m_idempotent = true;     ///< where that is allowed
     bool m_inTransaction = false; ///< a portion was begun and has not arrived
     bool m_aborted = false;       ///< a transaction with messages may have been aborted, by a crash or a failure
     std::unique_ptr<Source> m_reader;
-    std::unique_ptr<Editor> m_editor; ///< null: messages go unchanged
+    std::unique_ptr<Rewriter> m_rewriter;
+    std::optional<SchemaCopier> m_schemas; ///< Empty if the IDs stay.
     QHash<QString, int> m_partitionsOf;
     QHash<int, QList<Range>> m_rangesOf; ///< by partition, in order: a search may have found very many
     std::unique_ptr<client::BulkProducer> m_producer;
@@ -504,6 +521,9 @@ private:
 
 } // namespace
 
-Result<Report> run(const client::ApprovedPlan& plan, Prepared prepared, ReplayStore& store, ReplayControl& control) { return Run(std::move(prepared), store, control)(plan); }
+Result<Report> runTopic(const client::ApprovedPlan& plan, Prepared prepared, ReplayStore& store, ReplayControl& control,
+                        const Progress& others) {
+    return Run(std::move(prepared), store, control, others)(plan);
+}
 
 } // namespace models::replay

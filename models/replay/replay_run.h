@@ -17,19 +17,25 @@ struct Report {
     qint64 elapsedMs = 0;
     bool transactional = false;
     QStringList notes;     ///< translated: what was out of the ordinary
+    QMap<QString, QList<Range>> ranges; ///< By source topic: all that it was to send.
 };
 
-/// Blocks until it is done, stopped or has failed. Busy: another program works at the same replay. What failed can be gone on with, by the same order.
-Result<Report> run(const client::ApprovedPlan& plan, Prepared prepared, ReplayStore& store, ReplayControl& control);
+/// Creates the topics and schemas that the target lacks, and sends one topic after the other. It blocks until it is
+/// done, stopped or has failed. Busy: another process runs the same replay. The same order continues after a failure.
+Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, ReplayStore& store,
+                   ReplayControl& control);
+/// Sends one topic. `others` has the total of all topics and the progress of those before this one.
+Result<Report> runTopic(const client::ApprovedPlan& plan, Prepared prepared, ReplayStore& store, ReplayControl& control,
+                        const Progress& others);
 
-/// What a replay needs for as long as it lives, shared by its plan, its worker and whoever watches it. `prepared` and `report` are written by the worker before
+/// What a replay needs for as long as it lives, shared by its plan, its worker and whoever watches it. `parts` and `report` are written by the worker before
 /// its answer is delivered, and read after it.
 struct ReplayContext {
     explicit ReplayContext(std::shared_ptr<store::Database> database)
         : store(std::move(database)) {}
     ReplayStore store;
     ReplayControl control;
-    std::optional<Prepared> prepared;
+    QList<Prepared> parts; ///< One for each topic. A plan that is refused because of its findings sets them too.
     std::optional<Report> report;
 };
 

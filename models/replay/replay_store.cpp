@@ -13,7 +13,7 @@ using store::Row;
 
 constexpr const char* kColumns = "id, request, created_ms, updated_ms, state, source_servers, source_topic, "
                                  "target_servers, target_topic, keep_partition, transactional, "
-                                 "sent, bytes, repeated, detail, rate";
+                                 "sent, bytes, repeated, detail, rate, options";
 
 ReplayState stateOf(const QString& text) {
     for (const auto state : {ReplayState::Running, ReplayState::Stopped, ReplayState::Failed, ReplayState::Done})
@@ -38,6 +38,7 @@ StoredReplay replayOf(const Row& row) {
     replay.tally = {row[11].toLongLong(), row[12].toLongLong(), row[13].toLongLong()};
     replay.detail = row[14].toString();
     replay.messagesPerSecond = row[15].toLongLong();
+    replay.options = row[16].toString();
     return replay;
 }
 
@@ -66,6 +67,30 @@ Result<void> wait(QFuture<Result<bool>> future) {
     return done ? Result<void>() : std::unexpected(done.error());
 }
 Result<bool> asBool(const Result<void>& done) { return done ? Result<bool>(true) : std::unexpected(done.error()); }
+
+/// The column takes no null, which is what an empty QString may be bound as.
+QString optionsColumn(const Order& order) {
+    const QString text = toStored(order.options, order.decided);
+    return text.isEmpty() ? QStringLiteral("") : text;
+}
+
+Result<void> insertReplay(Connection& connection, const Order& order, const QString& request, bool transactional,
+                          ReplayState state) {
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    TRY(connection.execute(QByteArray("INSERT INTO replay(") + kColumns + ") VALUES(?,?,?,?,?,?,?,?,?,?,?,0,0,0,'',?,?)",
+                           {order.id, request, now, now, toString(state), order.source.bootstrapServers,
+                            order.sourceTopic, order.target.bootstrapServers, order.targetTopic,
+                            order.placement == Placement::Keep, transactional, order.messagesPerSecond,
+                            optionsColumn(order)}));
+    for (const auto& range : order.ranges)
+        TRY(connection.execute("INSERT INTO replay_range VALUES(?,?,?,?)",
+                               {order.id, range.partition, range.first, range.until}));
+    if (!order.edits)
+        return {};
+    return connection.execute(
+        "INSERT INTO replay_edits VALUES(?,?,?,?)",
+        {order.id, order.sourceCluster, order.edits->toOriginal, QString::fromUtf8(order.edits->toJson())});
+}
 
 } // namespace
 
@@ -124,24 +149,34 @@ Result<QList<StoredReplay>> ReplayStore::sentBack(const QString& sourceCluster, 
 
 Result<void> ReplayStore::begin(const Order& order, const QString& request, bool transactional) {
     return wait(m_database->run<bool>([=](Connection& connection) {
+        return asBool(connection.transaction(
+            [&](Connection& c) { return insertReplay(c, order, request, transactional, ReplayState::Running); }));
+    }));
+}
+
+Result<void> ReplayStore::addStopped(const QList<std::pair<Order, bool>>& orders) {
+    return wait(m_database->run<bool>([=](Connection& connection) {
         return asBool(connection.transaction([&](Connection& c) -> Result<void> {
-            const qint64 now = QDateTime::currentMSecsSinceEpoch();
-            auto done = c.execute(QByteArray("INSERT INTO replay(") + kColumns +
-                                      ") VALUES(?,?,?,?,'running',?,?,?,?,?,?,0,0,0,'',?)",
-                                  {order.id, request, now, now, order.source.bootstrapServers, order.sourceTopic,
-                                   order.target.bootstrapServers, order.targetTopic, order.placement == Placement::Keep,
-                                   transactional, order.messagesPerSecond});
-            for (const auto& range : order.ranges) {
-                if (!done)
-                    return done;
-                done = c.execute("INSERT INTO replay_range VALUES(?,?,?,?)", {order.id, range.partition, range.first, range.until});
-            }
-            if (done && order.edits)
-                done = c.execute(
-                    "INSERT INTO replay_edits VALUES(?,?,?,?)",
-                    {order.id, order.sourceCluster, order.edits->toOriginal, QString::fromUtf8(order.edits->toJson())});
-            return done;
+            for (const auto& [order, transactional] : orders)
+                TRY(insertReplay(c, order, order.request, transactional, ReplayState::Stopped));
+            return {};
         }));
+    }));
+}
+
+Result<void> ReplayStore::setDone(const QStringList& ids) {
+    return wait(m_database->run<bool>([=](Connection& connection) {
+        return asBool(connection.transaction([&](Connection& c) -> Result<void> {
+            for (const auto& id : ids)
+                TRY(c.execute("UPDATE replay SET state = 'done' WHERE id = ?", {id}));
+            return {};
+        }));
+    }));
+}
+
+Result<void> ReplayStore::setOptions(const Order& order) {
+    return wait(m_database->run<bool>([id = order.id, text = optionsColumn(order)](Connection& connection) {
+        return asBool(connection.execute("UPDATE replay SET options = ? WHERE id = ?", {text, id}));
     }));
 }
 

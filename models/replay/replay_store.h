@@ -39,6 +39,7 @@ struct StoredReplay {
         0; ///< The last rate limit. It is 0 for none, and -1 if an earlier version did not record it.
     Tally tally;
     QString detail; ///< why it failed
+    QString options; ///< See fromStored() in copy_options.h.
     QList<Range> ranges;
     QMap<int, qint64> positions;
     std::shared_ptr<const Edits> edits; ///< null: messages go unchanged
@@ -57,9 +58,15 @@ public:
     Result<QList<StoredReplay>> sentBack(const QString& sourceCluster, const QString& topic);
 
     Result<void> begin(const Order& order, const QString& request, bool transactional);
+    /// Stores orders, each with whether it is transactional, as replays that have not started: all of them or none.
+    Result<void> addStopped(const QList<std::pair<Order, bool>>& orders);
+    /// Marks all of them as done, or none.
+    Result<void> setDone(const QStringList& ids);
+    Result<void> setOptions(const Order& order);
     Result<void> checkpoint(const QString& id, const QMap<int, qint64>& positions, const Tally& tally);
     Result<void> setRate(const QString& id, qint64 messagesPerSecond);
     Result<void> setState(const QString& id, ReplayState state, const QString& detail = {});
+    [[nodiscard]] store::Database& database() const { return *m_database; }
     /// Beside the database; held by who works at it.
     [[nodiscard]] QString lockPath(const QString& id) const;
 

@@ -5,7 +5,7 @@
 #include "models/replay/replay_history.h"
 #include "models/replay/request_text.h"
 #include "models/replay/text.h"
-#include "models/replay/time_selection.h"
+#include "models/replay/message_selection.h"
 
 #include <QCryptographicHash>
 
@@ -32,6 +32,8 @@ QString requestOf(const Order& order, const QString& sourceCluster, const QStrin
         parts.append(QStringLiteral("%1 %2").arg(order.reading.valuesOnly).arg(order.reading.keyField));
     if (order.reading.lines)
         parts.append(QStringLiteral("lines"));
+    if (const QString options = order.options.identity(); !options.isEmpty())
+        parts.append(options);
     const QString digest =
         QString::fromLatin1(QCryptographicHash::hash(parts.join(u'\n').toUtf8(), QCryptographicHash::Sha256).toHex());
     if (!order.file.isEmpty())
@@ -52,6 +54,26 @@ QString whyOther(const Order& order, const StoredReplay& earlier) {
 
 } // namespace
 
+Result<void> restoreOptions(Order& order) {
+    if (order.storedOptions.isEmpty())
+        return {};
+    auto [options, decided] = TRY(fromStored(std::exchange(order.storedOptions, {})));
+    // The stored offsets have taken the place of these, but the plan's command still names them.
+    options.partitions = order.options.partitions;
+    options.filter = order.options.filter;
+    options.limit = order.options.limit;
+    options.createTopic = order.options.createTopic;
+    if (decided.rules.isEmpty()) {
+        options.key = order.options.key;
+        options.value = order.options.value;
+    }
+    if (options.registry.isEmpty())
+        options.registry = order.options.registry;
+    order.options = options;
+    order.decided = decided;
+    return {};
+}
+
 Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString& sourceIdentity) {
     Order& order = prepared.order;
     if (order.request.isEmpty())
@@ -69,6 +91,11 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
     if (prepared.earlier && order.id.isEmpty() && order.from.agoMs >= 0 &&
         order.from.value > prepared.earlier->createdMs)
         prepared.earlier.reset();
+    // What it sent is gone with its topic, so a copy that may create the topic starts over.
+    if (prepared.earlier && order.id.isEmpty() && !prepared.target.exists && order.options.createTopic) {
+        order.replaces = prepared.earlier->id;
+        prepared.earlier.reset();
+    }
     if (!prepared.earlier)
         return false;
     const bool same =
@@ -83,6 +110,9 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
     order.id = prepared.earlier->id;
     order.request = prepared.earlier->request;
     order.edits = prepared.earlier->edits;
+    order.storedOptions = prepared.earlier->options;
+    TRY(restoreOptions(order));
+    order.needsSelection = false;
     order.ranges = prepared.earlier->ranges;
     order.placement = prepared.earlier->keepPartition ? Placement::Keep : Placement::ByKey;
     prepared.positions = prepared.earlier->positions;
@@ -113,7 +143,7 @@ void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
                 {Finding::Level::Note, Text::tr("It continues without a rate limit. The earlier version of Samsa that "
                                                 "began it did not record whether it had one.")});
     }
-    if (prepared.earlier)
+    if (prepared.earlier || prepared.newTopic)
         return;
     const auto before = sentBefore(store, prepared.order);
     if (before && *before && prepared.order.edits && prepared.order.edits->toOriginal)
@@ -144,6 +174,8 @@ Order orderToResume(const StoredReplay& replay) {
     order.messagesPerSecond = std::max<qint64>(0, replay.messagesPerSecond);
     order.ranges = ofFile ? QList<Range>() : replay.ranges;
     order.edits = replay.edits;
+    order.storedOptions = replay.options;
+    order.planned = !ofFile;
     order.chosen = true;
     return order;
 }

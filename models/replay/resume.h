@@ -5,6 +5,9 @@
 
 namespace models::replay {
 
+/// Reads `order.storedOptions`, if there are any, into its options and decisions.
+Result<void> restoreOptions(Order& order);
+
 /// Looks for an unfinished replay with the same ID or request, and makes `prepared` continue it. Returns false if the
 /// replay is a new one. `sourceIdentity` is the source cluster's ID or the file's fingerprint.
 Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString& sourceIdentity);

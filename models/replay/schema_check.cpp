@@ -106,12 +106,6 @@ bool draftsDiffer(const registry::SchemaDraft& a, const registry::SchemaDraft& b
            QJsonDocument::fromJson('[' + a.text + ']') != QJsonDocument::fromJson('[' + b.text + ']');
 }
 
-/// Whether most of a topic's keys or values name a schema. Other binary data starts like an ID only by chance.
-bool mostlyNamesSchemas(const SchemaUse& use) {
-    return use.withId > use.withoutId && !use.hasMoreIds &&
-           std::ranges::any_of(use.examples, [](const auto& each) { return !each.second.mayBeNumber; });
-}
-
 class SchemaCheck {
 public:
     SchemaCheck(const Transfer& transfer, const Result<MessageSummary>& newest)
@@ -125,12 +119,18 @@ public:
             const auto& use = ofKey ? m_transfer.messages.keys : m_transfer.messages.values;
             if (use.withoutId > 0)
                 checkPlain(ofKey);
-            if (use.withId > 0)
+            if (use.withId > 0 && m_transfer.schemaIds != SchemaIds::Copy)
                 checkIds(use, ofKey);
         }
         if (m_transfer.isSample && m_usesSchemas)
             note(Text::tr("Schemas were checked on a sample of %1 of the messages. Others may have other schema IDs.")
                      .arg(format::count(m_transfer.messages.count)));
+        if (m_isRefused)
+            add({Finding::Level::Blocker,
+                 m_transfer.origin == Transfer::Origin::File
+                     ? Text::tr("To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).")
+                     : Text::tr("Copy the schemas and rewrite the IDs (--copy-schemas), or keep the IDs as they are "
+                                "(--keep-schema-ids).")});
         return m_findings;
     }
 
@@ -141,6 +141,12 @@ private:
     }
     void note(const QString& text) { add({Finding::Level::Note, text}); }
     void warn(const QString& text) { add({Finding::Level::Warning, text}); }
+    /// Reports an ID that means another schema on the target.
+    void reportForeignId(const QString& text) {
+        const bool refuses = m_transfer.schemaIds == SchemaIds::Check && !sharesRegistry();
+        m_isRefused = m_isRefused || refuses;
+        add({refuses ? Finding::Level::Blocker : Finding::Level::Warning, text});
+    }
 
     /// Whether the IDs were written with the registry that the target's consumers use.
     [[nodiscard]] bool sharesRegistry() const {
@@ -163,7 +169,7 @@ private:
             warn(Text::tr("%1 has a schema (%2, subject %3).")
                      .arg(topic, languageName((*latest)->schema.type), m_target.subject(ofKey)) +
                  u' ' + effect);
-        } else if (present != nullptr && mostlyNamesSchemas(*present)) {
+        } else if (present != nullptr && present->mostlyNamesSchemas()) {
             warn(Text::tr("The newest messages in %1 were written with a schema.").arg(topic) + u' ' + effect);
         } else if (!latest) {
             note(Text::tr("Samsa could not check whether %1 has a schema: %2").arg(topic, latest.error().why));
@@ -210,7 +216,10 @@ private:
             warn((missing.size() == 1 ? Text::tr("Schema ID %1 was not found in the target's registry.")
                                       : Text::tr("Schema IDs %1 were not found in the target's registry."))
                      .arg(missing.join(QStringLiteral(", "))) +
-                 u' ' + Text::tr("IDs are sent unchanged, so its consumers cannot decode these messages."));
+                 u' ' + Text::tr("IDs are sent unchanged, so its consumers cannot decode these messages.") +
+                 (m_transfer.origin == Transfer::Origin::OtherCluster
+                      ? u' ' + Text::tr("To avoid that, copy the schemas too (--copy-schemas).")
+                      : QString()));
         if (use.hasMoreIds && certain)
             note(Text::tr("Only the first %1 schema IDs were checked.").arg(SchemaUse::kIdsMax));
     }
@@ -218,18 +227,24 @@ private:
     /// The target's registry has a schema with this ID. This checks that it is the right one.
     void checkMeaning(const SchemaId& id, const SchemaUse::Example& example, bool ofKey, const serdes::Schema& there,
                       const std::optional<registry::SchemaVersion>& latest) {
+        if (example.mayBeNumber && m_source.isNamed() && !m_source.read(example.record, ofKey))
+            return; // It is a number.
         const auto here = !sharesRegistry() && m_source.isNamed() ? m_source.find(id, ofKey) : serdes::Lookup();
         if (here.schema && !isSameSchema(id, example.record, ofKey, *here.schema, there))
             return;
         if (!m_target.read(example.record, ofKey)) {
             if (!example.mayBeNumber)
-                warn(Text::tr("Schema ID %1 is %2 in the target's registry, and a message with this ID does not fit "
+                reportForeignId(Text::tr("Schema ID %1 is %2 in the target's registry, and a message with this ID does not fit "
                               "that schema. Its consumers cannot decode such messages.")
                          .arg(id.text(), schemaTitle(there)));
         } else if (latest && !belongsToSubject(id, ofKey, there, *latest)) {
-            warn(Text::tr("Schema ID %1 is %2 in the target's registry, which is not a version of the subject %3. Its "
+            const QString text = Text::tr("Schema ID %1 is %2 in the target's registry, which is not a version of the subject %3. Its "
                           "consumers may misread these messages.")
-                     .arg(id.text(), schemaTitle(there), m_target.subject(ofKey)));
+                     .arg(id.text(), schemaTitle(there), m_target.subject(ofKey));
+            if (here.schema || example.mayBeNumber) // It is the source's schema, or perhaps no ID at all.
+                warn(text);
+            else
+                reportForeignId(text);
         } else if (!here.schema && !sharesRegistry() && id.kind != SchemaId::Kind::Guid) {
             note(Text::tr("The target's consumers will read schema ID %1 as %2. Samsa could not compare that with the "
                           "registry that the messages were written with.")
@@ -242,7 +257,7 @@ private:
                       const serdes::Schema& there) {
         const QString effect = Text::tr("IDs are sent unchanged, so its consumers will misread these messages.");
         if (here.name() != there.name()) {
-            warn(Text::tr("Schema ID %1 is %2 in the source's registry, but %3 in the target's.")
+            reportForeignId(Text::tr("Schema ID %1 is %2 in the source's registry, but %3 in the target's.")
                      .arg(id.text(), schemaTitle(here), schemaTitle(there)) +
                  u' ' + effect);
             return false;
@@ -252,7 +267,7 @@ private:
         const bool hasTexts = sourceText && targetText;
         if (here.kind() != there.kind() || (hasTexts && draftsDiffer(*sourceText, *targetText)) ||
             m_source.read(record, ofKey) != m_target.read(record, ofKey)) {
-            warn(Text::tr("Schema ID %1 (%2) has a different definition in the target's registry than in the "
+            reportForeignId(Text::tr("Schema ID %1 (%2) has a different definition in the target's registry than in the "
                           "source's. IDs are sent unchanged, so its consumers may misread these messages.")
                      .arg(id.text(), schemaTitle(here)));
             return false;
@@ -281,6 +296,7 @@ private:
     TopicRegistry m_source;
     QList<Finding> m_findings;
     bool m_usesSchemas = false;
+    bool m_isRefused = false;
 };
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "models/wire/record_copy.h"
 #include "models/wire/topic_scan.h"
 
+#include <array>
 #include <pthread.h>
 
 namespace models::replay {
@@ -13,9 +14,10 @@ class TopicSource::ReadAhead final : private wire::ScanSink {
 public:
     enum class State { Reading, Finished, Broken };
 
-    ReadAhead(std::unique_ptr<wire::TopicScan> scan, const QString& topic, const QList<wire::ScanRange>& ranges)
-        : m_scan(std::move(scan))
-        , m_thread([this, topic, ranges] {
+    ReadAhead(const TopicSource& owner, std::unique_ptr<wire::TopicScan> scan, const QList<wire::ScanRange>& ranges)
+        : m_owner(owner)
+        , m_scan(std::move(scan))
+        , m_thread([this, topic = owner.m_topic, ranges] {
             pthread_setname_np(pthread_self(), "replay-read");
             const auto end =
                 m_scan->run(topic, ranges, {.readCommitted = true, .checkCrc = true, .patience = kScanTimeout}, *this);
@@ -50,7 +52,7 @@ private:
     static constexpr std::chrono::seconds kScanTimeout{5};
     static constexpr std::size_t kQueuedBytesMax = 8 << 20;
 
-    Result<void> take(int, const wire::ScanBatch& batch) override {
+    Result<void> take(int worker, const wire::ScanBatch& batch) override {
         QList<client::Record> records;
         wire::RecordCursor cursor(batch);
         bool whole = true;
@@ -60,6 +62,7 @@ private:
         }
         if (cursor.broken() || !whole)
             finish(State::Broken);
+        m_owner.mask(records, m_maskers.at(static_cast<std::size_t>(worker))); // Meanwhile the replay's thread sends.
         const std::size_t bytes =
             batch.records.size() + sizeof(client::Record) * static_cast<std::size_t>(records.size());
         std::unique_lock lock(m_mutex);
@@ -82,7 +85,9 @@ private:
         m_changed.notify_all();
     }
 
+    const TopicSource& m_owner;
     const std::unique_ptr<wire::TopicScan> m_scan;
+    std::array<std::unique_ptr<masking::Masker>, wire::TopicScan::kWorkersMax> m_maskers; ///< By the scan's worker.
     std::condition_variable m_changed;
     std::mutex m_mutex;                                                ///< guards the three below
     std::deque<std::pair<QList<client::Record>, std::size_t>> m_queue; ///< batches with their sizes
@@ -91,17 +96,34 @@ private:
     std::thread m_thread;
 };
 
-TopicSource::TopicSource(const Order& order)
+TopicSource::TopicSource(const Order& order, MakeMasker makeMasker)
     : m_config(order.source)
-    , m_topic(order.sourceTopic) {
+    , m_topic(order.sourceTopic)
+    , m_ranges(order.ranges)
+    , m_makeMasker(std::move(makeMasker)) {
     for (const auto& range : order.ranges)
         m_ends[range.partition] = std::max(m_ends.value(range.partition), range.until);
 }
 
 TopicSource::~TopicSource() = default;
 
-Result<std::unique_ptr<Source>> TopicSource::open(const Order& order) {
-    return std::unique_ptr<Source>(new TopicSource(order));
+Result<std::unique_ptr<Source>> TopicSource::open(const Order& order, const MakeMasker& makeMasker) {
+    return std::unique_ptr<Source>(new TopicSource(order, makeMasker));
+}
+
+void TopicSource::mask(QList<client::Record>& records, std::unique_ptr<masking::Masker>& masker) const {
+    if (!m_makeMasker)
+        return;
+    if (!masker)
+        masker = m_makeMasker();
+    for (auto& record : records) {
+        if (covers(m_ranges, record.partition, record.offset)) {
+            record = masker->maskOrWithhold(record);
+        } else {
+            record.key = record.value = std::nullopt;
+            record.headers.clear();
+        }
+    }
 }
 
 Result<void> TopicSource::assign(const QList<Start>& starts) {
@@ -113,7 +135,7 @@ Result<void> TopicSource::assign(const QList<Start>& starts) {
                 ranges.append({start.partition, start.offset, m_ends.value(start.partition)});
                 m_next.insert(start.partition, start.offset);
             }
-            m_scan = std::make_unique<ReadAhead>(std::move(scan), m_topic, ranges);
+            m_scan = std::make_unique<ReadAhead>(*this, std::move(scan), ranges);
             return {};
         }
     }
@@ -124,8 +146,12 @@ Result<void> TopicSource::assign(const QList<Start>& starts) {
 }
 
 Result<Source::Batch> TopicSource::poll(int recordsMax, qint64 bytesMax, std::chrono::milliseconds timeout) {
-    if (!m_scan)
-        return m_reader->poll(recordsMax, bytesMax, timeout);
+    if (!m_scan) {
+        auto read = m_reader->poll(recordsMax, bytesMax, timeout);
+        if (read)
+            mask(read->records, m_masker);
+        return read;
+    }
     Batch batch;
     const auto state = m_scan->next(batch.records, recordsMax, timeout);
     if (!batch.records.isEmpty())

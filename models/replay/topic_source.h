@@ -5,24 +5,31 @@
 // and a replay must not miss a message. So at the scan's first problem, or the first seek, a strict reader takes over
 // right after the last message that was handed out.
 
-#include "models/replay/order.h"
+#include "models/replay/rewriter.h"
 #include "models/replay/source.h"
 
 namespace models::replay {
 
 class TopicSource : public Source {
 public:
-    static Result<std::unique_ptr<Source>> open(const Order& order);
+    /// With `makeMasker`, no original leaves the source: a message is masked or withheld (Record::mask), and one
+    /// outside the order's ranges has no content.
+    static Result<std::unique_ptr<Source>> open(const Order& order, const MakeMasker& makeMasker = {});
     ~TopicSource() override;
     Result<void> assign(const QList<Start>& starts) override;
     Result<Batch> poll(int recordsMax, qint64 bytesMax, std::chrono::milliseconds timeout) override;
 
 private:
     class ReadAhead;
-    explicit TopicSource(const Order& order);
+    TopicSource(const Order& order, MakeMasker makeMasker);
+    /// `masker` is the calling thread's, and is made by the first call.
+    void mask(QList<client::Record>& records, std::unique_ptr<masking::Masker>& masker) const;
 
     const client::ClientConfig m_config;
     const QString m_topic;
+    const QList<Range> m_ranges;
+    const MakeMasker m_makeMasker;
+    std::unique_ptr<masking::Masker> m_masker; ///< For what the strict reader returns.
     QHash<int, qint64> m_ends; ///< by partition
     QHash<int, qint64> m_next; ///< of the scan: after what was handed out
     std::unique_ptr<ReadAhead> m_scan;

@@ -1,0 +1,171 @@
+#include "models/replay/copy_checks.h"
+
+#include "models/base/format.h"
+#include "models/messages/comparison.h"
+#include "models/replay/edit_preview.h"
+#include "models/replay/text.h"
+
+#include <QCryptographicHash>
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace models::replay {
+namespace {
+
+constexpr qsizetype kMaskExamplesMax = 10;
+constexpr qsizetype kMaskFailuresShown = 3;
+constexpr qint64 kSuggestionBytesMax = 16 << 20;
+
+bool isAtOrBelow(const QString& path, const QString& field) {
+    return path.startsWith(field) &&
+           (path.size() == field.size() || path[field.size()] == u'.' || path[field.size()] == u'[');
+}
+
+/// Whether the partitioner agrees with every key, however few there are.
+bool explainsAll(const PartitionerDetection& detection, client::Partitioner partitioner) {
+    return detection.partitionCount < 2 || detection.matches.value(partitioner) == detection.keys;
+}
+
+} // namespace
+
+Result<void> decideMasks(Prepared& prepared) {
+    Order& order = prepared.order;
+    const auto& source = order.sourceMasks;
+    QList<masking::Rule> rules = order.options.masks;
+    // The last rule for a field counts, so an order cannot weaken a rule of the source.
+    if (!prepared.withinCluster)
+        rules += source.rulesFor(order.sourceTopic);
+    rules += order.decided.rules;
+    if (!source.problem.isEmpty() && (!prepared.withinCluster || !rules.isEmpty()))
+        return fail(ErrorCode::Storage, Text::tr("read the source's masking rules"), source.problem);
+    order.decided.rules.clear();
+    for (const auto& rule : std::as_const(rules)) {
+        const auto same = std::ranges::find(order.decided.rules, rule.field, &masking::Rule::field);
+        if (same != order.decided.rules.end())
+            same->method = rule.method;
+        else
+            order.decided.rules.append({u"*"_s, rule.field, rule.method});
+    }
+    if (std::ranges::count(order.decided.rules, masking::Method::Pseudonym, &masking::Rule::method) == 0)
+        return {};
+    const QString digest =
+        QString::fromLatin1(QCryptographicHash::hash(source.key, QCryptographicHash::Sha256).toHex().left(16));
+    if (prepared.earlier && !order.decided.keyDigest.isEmpty() && order.decided.keyDigest != digest)
+        return fail(ErrorCode::Refused, Text::tr("replay %1").arg(order.id),
+                    Text::tr("it began with another connection to the source, which gives other pseudonyms. Continue "
+                             "it with that connection, or forget it in Running tasks"));
+    order.decided.keyDigest = digest;
+    return {};
+}
+
+bool masksKeys(const Order& order) {
+    return std::ranges::any_of(order.decided.rules,
+                               [](const masking::Rule& rule) { return isAtOrBelow(rule.field, u"key"_s); });
+}
+
+Result<std::unique_ptr<MaskTrial>> MaskTrial::open(const Prepared& prepared) {
+    auto trial = std::make_unique<MaskTrial>();
+    trial->m_masks = appliedMasks(prepared.order);
+    trial->m_suggests = !prepared.withinCluster && !prepared.earlier;
+    if (const auto make = TRY(maskersFor(prepared.order, trial->m_masks)))
+        trial->m_masker = make();
+    if (trial->m_masker || trial->m_suggests)
+        trial->m_decoders = TRY(sourceDecoders(prepared.order));
+    return trial;
+}
+
+std::optional<client::Record> MaskTrial::mask(const client::Record& record) {
+    ++m_facts.sampled;
+    if (m_suggests && m_originalBytes < kSuggestionBytesMax) {
+        m_originals.append(record);
+        m_originalBytes += record.sizeBytes();
+    }
+    if (!m_masker)
+        return record;
+    auto masked = m_masker->mask(record);
+    if (!masked) {
+        if (m_failures.size() < kMaskFailuresShown)
+            m_failures << Text::tr("The message at partition %1, offset %2 cannot be masked. %3")
+                              .arg(QString::number(record.partition), QString::number(record.offset), masked.error());
+        return std::nullopt;
+    }
+    if (masked->mask && m_facts.examples.size() < kMaskExamplesMax)
+        addExample(record, *masked);
+    return std::move(*masked);
+}
+
+void MaskTrial::addExample(const client::Record& original, const client::Record& masked) {
+    MaskExample example{original.partition, original.offset, {}};
+    const auto comparison = messages::compare(original, masked, m_decoders, m_decoders);
+    for (const auto& rule : std::as_const(m_masks.rules))
+        for (const auto& line : comparison.lines)
+            if (!line.group && line.state != messages::ComparedLine::State::Same &&
+                isAtOrBelow(generalPath(line.path), generalPath(rule.field))) {
+                example.fields.insert(rule.field, {line.left, line.right});
+                break;
+            }
+    m_facts.examples.append(example);
+}
+
+QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
+    using Level = Finding::Level;
+    const Order& order = prepared.order;
+    QList<Finding> findings;
+    for (const auto& failure : std::as_const(m_failures))
+        findings.append({isCertain ? Level::Blocker : Level::Warning, failure});
+    if (m_masker) {
+        const auto rules = m_masks.rulesFor(order.sourceTopic);
+        const auto hits = m_masker->hits();
+        for (qsizetype i = 0; i < rules.size(); ++i)
+            m_facts.hits.insert(rules[i].field, hits.value(i));
+    }
+    if (m_suggests)
+        m_facts.suggestions =
+            masking::suggestRules(m_originals, m_masks, order.sourceTopic, m_decoders.key, m_decoders.value);
+    for (const auto& rule : order.decided.rules)
+        if (isAtOrBelow(rule.field, u"key"_s) && rule.method != masking::Method::Pseudonym)
+            findings.append({Level::Warning, Text::tr("Masking %1 this way can make different keys equal. A compacted "
+                                                      "topic then keeps only one of them. A pseudonym avoids that.")
+                                                 .arg(rule.field)});
+    if (masksKeys(order) && order.placement == Placement::Keep)
+        findings.append({Level::Warning, Text::tr("The keys are masked but keep their partitions, so they will not be "
+                                                  "where a producer would put them.")});
+    if (prepared.withinCluster && !(order.edits && order.edits->toOriginal)) {
+        const auto covered = order.sourceMasks.rulesFor(order.targetTopic) + order.decided.rules;
+        for (const auto& rule : order.sourceMasks.rulesFor(order.sourceTopic))
+            if (std::ranges::count(covered, rule.field, &masking::Rule::field) == 0)
+                findings.append({Level::Warning, Text::tr("%1 is masked in %2 but not in %3, which gets the originals.")
+                                                     .arg(rule.field, order.sourceTopic, order.targetTopic)});
+    }
+    prepared.masking = m_facts;
+    return findings;
+}
+
+void decidePartitioner(Prepared& prepared, const KeySample& sourceKeys, const Result<KeySample>& targetKeys) {
+    Order& order = prepared.order;
+    const auto ofSource = detectPartitioner(sourceKeys);
+    const auto ofTarget = targetKeys ? detectPartitioner(*targetKeys) : PartitionerDetection();
+    // A few keys cannot show a partitioner, but they can contradict the source's.
+    const bool followsSource = !ofTarget.partitioner && (ofTarget.keys == 0 || !ofSource.partitioner ||
+                                                         explainsAll(ofTarget, *ofSource.partitioner));
+    prepared.detection = followsSource && !isCustom(ofTarget) && ofSource.keys > 0 ? ofSource : ofTarget;
+    if (prepared.detection.partitionCount == 0)
+        prepared.detection.partitionCount = prepared.target.partitions;
+    if (prepared.earlier || order.planned)
+        return;
+    if (order.options.partitioner) {
+        order.decided.partitioner = order.options.partitioner;
+    } else if (!order.target.properties.contains(u"partitioner"_s) && order.placement == Placement::ByKey) {
+        order.decided.partitioner = prepared.detection.partitioner;
+        const bool isCopy = prepared.newTopic || order.options.schemaIds == SchemaIds::Copy;
+        order.decided.keepsPartitions = isCopy && isCustom(ofSource) && !ofTarget.partitioner && !masksKeys(order) &&
+                                        prepared.source.partitions == prepared.target.partitions;
+    }
+}
+
+client::ClientConfig producerConfig(const Order& order) {
+    return order.decided.partitioner ? client::withPartitioner(order.target, *order.decided.partitioner) : order.target;
+}
+
+} // namespace models::replay

@@ -1,0 +1,69 @@
+#pragma once
+// What a replay does beyond sending a range of messages unchanged. Values; any thread.
+
+#include "models/client/partitioner.h"
+#include "models/masking/masks.h"
+#include "models/serdes/decoder.h"
+
+namespace models::replay {
+
+struct MessageFilter {
+    enum class Kind { Text, Regex, Condition } kind = Kind::Condition;
+    QString text = {}; ///< If it is empty, every message matches.
+    bool operator==(const MessageFilter&) const = default;
+};
+
+/// What happens to the schema IDs in the messages.
+enum class SchemaIds {
+    Check, ///< They stay, and the plan is refused if one means another schema on the target.
+    Keep,  ///< They stay in any case.
+    Copy,  ///< Their schemas are registered on the target, and they are replaced by the IDs there.
+};
+
+/// What the user asked for. The defaults are a plain replay.
+struct CopyOptions {
+    // These three are turned into offsets before a replay is stored, so samsa.db never holds the text of a filter.
+    QList<int> partitions = {}; ///< Sorted. If it is empty, all partitions are read.
+    MessageFilter filter = {};
+    qint64 limit = 0; ///< The most messages to send, or 0 for all.
+
+    bool createTopic = false; ///< A missing target topic is created like the source.
+    SchemaIds schemaIds = SchemaIds::Check;
+    std::optional<client::Partitioner> partitioner = {}; ///< If it is empty, the replay follows the topic's keys.
+    QList<masking::Rule> masks = {};                     ///< They apply in addition to the source's rules.
+    bool keepTimestamps = true;
+    bool keepHeaders = true;             ///< Headers that name a schema are kept in any case.
+    serdes::Choice key = {}, value = {}; ///< How the filter and the masks read the messages.
+    QString registry = {};               ///< The source's schema registry, if its connection names none.
+    QStringList allTopics = {};          ///< All source topics, if several are copied together.
+
+    /// The options that make one request differ from another. It is empty for a plain replay.
+    [[nodiscard]] QString identity() const;
+    bool operator==(const CopyOptions&) const = default;
+};
+
+/// What the plan decided. A resumed replay keeps it, whatever the clusters say by then.
+struct CopyDecisions {
+    std::optional<client::Partitioner> partitioner = {}; ///< If it is empty, the target's client properties decide.
+    bool keepsPartitions = false;    ///< No known partitioner explains the keys, so each message keeps its partition.
+    QList<masking::Rule> rules = {}; ///< Every rule that is applied, with one rule for each field.
+    QString keyDigest = {};          ///< Identifies the secret of the pseudonyms without revealing it.
+    bool hasSourceRegistry = false;
+    QStringList newSubjects = {}; ///< The target's subjects that this copy creates.
+    QString group = {};           ///< Replays of several topics that were started together share it.
+    bool operator==(const CopyDecisions&) const = default;
+};
+
+struct StoredOptions {
+    CopyOptions options;
+    CopyDecisions decided;
+};
+/// The text of the column replay.options.
+QString toStored(const CopyOptions& options, const CopyDecisions& decided);
+/// An empty text gives the defaults. Corrupt if any part is unreadable, because a lost rule would expose a field.
+Result<StoredOptions> fromStored(const QString& text);
+
+/// The filter's text with an ellipsis in place of each literal, which may be the original of a masked field.
+QString withoutLiterals(const MessageFilter& filter);
+
+} // namespace models::replay

@@ -1,0 +1,73 @@
+#include "models/replay/rewriter.h"
+
+#include "models/client/registry_settings.h"
+#include "models/registry/registry.h"
+
+#include <QDateTime>
+
+namespace models::replay {
+namespace {
+
+/// Without these headers, consumers could not decode the message.
+bool namesSchema(const client::Header& header) {
+    return header.name == "__key_schema_id" || header.name == "__value_schema_id" ||
+           header.name.startsWith("apicurio.") ||
+           (header.name == "content-type" && header.value && header.value->startsWith("avro/binary+"));
+}
+
+} // namespace
+
+client::ClientConfig readingConfig(const Order& order) {
+    auto config = order.source;
+    if (!order.options.registry.isEmpty() && client::registryOf(config).url.isEmpty())
+        config.set(QStringLiteral("schema.registry.url"), order.options.registry);
+    return config;
+}
+
+Result<messages::Decoders> sourceDecoders(const Order& order) {
+    const auto& options = order.options;
+    for (const auto* choice : {&options.key, &options.value})
+        if (!choice->schemaFile.isEmpty())
+            if (const auto read = serdes::readSchemaFile(choice->schemaFile, choice->message); !read)
+                return fail(ErrorCode::Invalid, choice->schemaFile, read.error().why);
+    const auto schemas = registry::Registry::of(readingConfig(order));
+    return messages::Decoders{std::make_shared<serdes::Decoder>(options.key, schemas, order.sourceTopic),
+                              std::make_shared<serdes::Decoder>(options.value, schemas, order.sourceTopic)};
+}
+
+Result<MakeMasker> maskersFor(const Order& order, const masking::Masks& masks) {
+    if (!masks.appliesTo(order.sourceTopic))
+        return MakeMasker();
+    const auto decoders = TRY(sourceDecoders(order));
+    return MakeMasker([masks, decoders, topic = order.sourceTopic] {
+        return std::make_unique<masking::Masker>(masks, topic, decoders.key, decoders.value);
+    });
+}
+
+masking::Masks appliedMasks(const Order& order) {
+    return {.rules = order.decided.rules, .key = order.sourceMasks.key};
+}
+
+Result<std::unique_ptr<Rewriter>> Rewriter::open(const Order& order) {
+    auto rewriter = std::make_unique<Rewriter>();
+    if (order.edits)
+        rewriter->m_editor = TRY(Editor::open(*order.edits, order.source, order.sourceTopic));
+    rewriter->m_keepTimestamps = order.options.keepTimestamps;
+    rewriter->m_keepHeaders = order.options.keepHeaders;
+    return rewriter;
+}
+
+std::expected<Editor::EditedRecord, QString> Rewriter::rewrite(const client::Record& record) {
+    auto made = m_editor ? m_editor->edit(record) : Editor::EditedRecord{record, {}, -1};
+    if (!made)
+        return made;
+    // What an edit has set stays.
+    if (!m_keepTimestamps && (made->record.timestampMs == record.timestampMs || !made->topic.isEmpty()))
+        made->record.timestampMs = QDateTime::currentMSecsSinceEpoch();
+    if (!m_keepHeaders)
+        made->record.headers.removeIf(
+            [&record](const client::Header& header) { return !namesSchema(header) && record.headers.contains(header); });
+    return made;
+}
+
+} // namespace models::replay

@@ -1,0 +1,122 @@
+#include "models/replay/target_topic.h"
+
+#include "models/replay/text.h"
+#include "models/wire/admin_client.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace models::replay {
+namespace {
+
+constexpr int kNewTopicReplicasMax = 3;
+constexpr std::chrono::seconds kNewTopicWaitMax{30};
+
+/// Kafka's numbers of what a transactional producer asks.
+bool hasTransactions(const QSet<int>& requests) {
+    for (const int key : {22 /* InitProducerId */, 24 /* AddPartitionsToTxn */, 26 /* EndTxn */, 28 /* TxnOffsetCommit */})
+        if (!requests.contains(key))
+            return false;
+    return true;
+}
+
+} // namespace
+
+QMap<QString, QString> configsOf(wire::AdminClient& cluster, const QString& topic) {
+    QMap<QString, QString> values;
+    const auto entries = cluster.configs({client::ResourceKind::Topic, topic});
+    if (entries)
+        for (const auto& entry : *entries)
+            if (entry.value)
+                values.insert(entry.name, *entry.value);
+    return values;
+}
+
+const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const QString& name) {
+    for (const auto& topic : metadata.topics)
+        if (topic.name == name && !topic.partitions.isEmpty())
+            return &topic;
+    return nullptr;
+}
+
+Result<TargetFacts> targetFacts(const Order& order) {
+    wire::AdminClient cluster(order.target);
+    auto metadata = TRY(cluster.metadata());
+    TargetFacts facts;
+    facts.brokers = static_cast<int>(metadata.brokers.size());
+    facts.clusterId = metadata.clusterId;
+    if (const auto* topic = topicIn(metadata, order.targetTopic)) {
+        facts.exists = true;
+        facts.topicId = topic->topicId;
+        facts.partitions = static_cast<int>(topic->partitions.size());
+        for (const auto& partition : topic->partitions)
+            facts.withoutLeader += partition.leader < 0 ? 1 : 0;
+        facts.configs = configsOf(cluster, order.targetTopic);
+    }
+    if (!order.withoutTransactions && topicIn(metadata, QStringLiteral("__transaction_state")) == nullptr &&
+        !metadata.brokers.isEmpty()) {
+        // Made with the first transaction; with fewer brokers than it is to have replicas it cannot be made.
+        const auto settings =
+            cluster.configs({client::ResourceKind::Broker, QString::number(metadata.brokers.first().id)});
+        if (settings)
+            for (const auto& entry : *settings)
+                if (entry.name == QLatin1String("transaction.state.log.replication.factor") && entry.value)
+                    facts.transactionReplicas = entry.value->toInt();
+    }
+    if (const auto requests = cluster.requests())
+        facts.transactions = hasTransactions(*requests);
+    return facts;
+}
+
+client::NewTopic topicLike(const Order& order, const SourceFacts& source, int targetBrokers) {
+    client::NewTopic topic{order.targetTopic, std::max({1, source.partitions, source.file.highestPartition + 1}),
+                           std::clamp(targetBrokers, 1, kNewTopicReplicasMax), {}};
+    QStringList names{u"cleanup.policy"_s, u"max.message.bytes"_s, u"retention.ms"_s};
+    if (source.configs.value(u"cleanup.policy"_s).contains("compact"_L1))
+        names << u"delete.retention.ms"_s << u"min.compaction.lag.ms"_s;
+    for (const auto& name : std::as_const(names))
+        if (source.configs.contains(name))
+            topic.configs.insert(name, source.configs.value(name));
+    // Retention counts from a message's timestamp, so the source's would delete old messages as they arrive.
+    if (order.options.keepTimestamps) {
+        topic.configs.insert(u"retention.ms"_s, u"-1"_s);
+        topic.configs.insert(u"message.timestamp.type"_s, u"CreateTime"_s);
+    }
+    if (!topic.configs.contains(u"cleanup.policy"_s))
+        topic.configs.insert(u"cleanup.policy"_s, u"delete"_s);
+    constexpr qint64 defaultBytesMax = 1'048'588, batchOverhead = 1024;
+    if (const qint64 needed = source.sample.largestBytes + batchOverhead;
+        needed > topic.configs.value(u"max.message.bytes"_s, QString::number(defaultBytesMax)).toLongLong())
+        topic.configs.insert(u"max.message.bytes"_s, QString::number(needed));
+    return topic;
+}
+
+void planTargetTopic(Prepared& prepared) {
+    auto& target = prepared.target;
+    if ((target.exists && !prepared.newTopic) || !prepared.order.options.createTopic || prepared.earlier)
+        return;
+    prepared.newTopic = topicLike(prepared.order, prepared.source, target.brokers);
+    target.exists = true;
+    target.partitions = prepared.newTopic->partitions;
+    for (const auto& [name, value] : prepared.newTopic->configs.asKeyValueRange())
+        target.configs.insert(name, value);
+}
+
+Result<void> createTargetTopic(const client::ApprovedPlan& approved, Prepared& prepared, ReplayControl& control) {
+    wire::AdminClient cluster(prepared.order.target);
+    TRY(cluster.createTopic(approved, *prepared.newTopic));
+    const QString what = Text::tr("create topic %1").arg(prepared.order.targetTopic);
+    const auto deadline = std::chrono::steady_clock::now() + kNewTopicWaitMax;
+    while (std::chrono::steady_clock::now() < deadline) {
+        const auto metadata = TRY(cluster.metadata());
+        const auto* topic = topicIn(metadata, prepared.order.targetTopic);
+        if (topic != nullptr && std::ranges::all_of(topic->partitions, [](const auto& each) { return each.leader >= 0; }))
+            return {};
+        if (!control.waitFor(std::chrono::milliseconds(50)))
+            return fail(ErrorCode::Cancelled, what, Text::tr("it was stopped before anything was sent"));
+    }
+    return fail(ErrorCode::TimedOut, what, Text::tr("the topic was created, but its partitions have no leaders yet"));
+}
+
+} // namespace models::replay
