@@ -25,6 +25,125 @@ void addClusterOptions(CLI::App& cli, models::workbench::ClusterAddress& address
         ->check(CLI::ExistingFile);
 }
 
+/// The options that say how keys and values are decoded.
+void addDecodingOptions(CLI::App& cli, models::workbench::ClusterAddress& address, std::string& schema,
+                        std::string& keySchema, std::string& message) {
+    addText(cli, "--registry", address.registryUrl,
+            "the schema registry of the messages, https://HOST:PORT; its login is read from --config");
+    cli.add_option("--schema", schema, "the schema of the values: an .avsc or .proto file, or a protoc descriptor set")
+        ->check(CLI::ExistingFile);
+    cli.add_option("--key-schema", keySchema, "the schema of the keys")->check(CLI::ExistingFile);
+    cli.add_option("--message", message,
+                   "the Protobuf message in --schema, for example shop.Order (default: the first)");
+}
+
+/// The options that `samsa replay` and `samsa import` share.
+void addSendingOptions(CLI::App& cli, replay::Request& request) {
+    auto& options = request.options;
+    cli.add_flag("--create-topics", options.createTopic, "create the target topic if it is missing");
+    cli.add_flag_callback(
+        "--keep-schema-ids", [&options] { options.schemaIds = models::replay::SchemaIds::Keep; },
+        "send schema IDs unchanged, even if they mean another schema on the target");
+    cli.add_option_function<std::string>(
+           "--partition", [&request](const std::string& text) { request.keepPartition = text == "keep"; },
+           "key: the partitioner chooses by the message's key (default); keep: the partition that the message has")
+        ->check(CLI::IsMember({"keep", "key"}));
+    cli.add_option_function<std::string>(
+           "--partitioner",
+           [&options](const std::string& text) {
+               options.partitioner = models::client::partitionerFromId(QString::fromStdString(text));
+           },
+           "the hash of Java, librdkafka or Sarama (default: the one that the topic's keys show, else murmur2)")
+        ->check(CLI::IsMember({"murmur2", "crc32", "fnv1a"}));
+    cli.add_option("--rate", request.rate, "send at most this many messages per second")->check(CLI::PositiveNumber);
+    cli.add_flag("--without-transactions", request.withoutTransactions,
+                 "do not use transactions: consumers see messages sooner, but a crash may repeat some");
+    cli.add_option("--id", request.id,
+                   "a name for this run; running it again under the same name never sends anything twice");
+    cli.add_flag("--plan,--dry-run", request.planOnly,
+                 "print the plan, with a preview of the first messages, without sending anything");
+    cli.add_flag("-y,--yes", request.yes, "do not ask for confirmation");
+    cli.add_option("--unlock", request.unlock,
+                   "name of the connection, when the target is marked production or read-only in the window");
+    cli.add_flag("-q,--quiet", request.quiet, "no progress on standard error");
+}
+
+void addSelectionOptions(CLI::App& cli, replay::Request& request) {
+    using Kind = models::replay::MessageFilter::Kind;
+    auto& options = request.options;
+    const char* group = "Choose messages";
+    std::vector<CLI::Option*> filters;
+    for (const auto& [name, kind, help] :
+         {std::tuple{"--where", Kind::Condition, "only messages that meet a condition: value.total > 500"},
+          {"--text", Kind::Text, "only messages with this text in the key, value or headers"},
+          {"--regex", Kind::Regex, "only messages that match this regular expression (RE2)"}}) {
+        auto* filter = cli.add_option_function<std::string>(
+            name,
+            [&options, kind = kind](const std::string& text) { options.filter = {kind, QString::fromStdString(text)}; },
+            help);
+        filter->check([](const std::string& text) { return std::string(text.empty() ? "it is empty" : ""); });
+        for (auto* other : filters)
+            filter->excludes(other);
+        filters.push_back(filter);
+    }
+    filters.push_back(
+        cli.add_option("--from", request.from,
+                       "start at this offset, or send only messages from this time on, for example 2026-11-26T14:00"));
+    filters.push_back(
+        cli.add_option("--until", request.until, "stop before this offset, or send only messages before this time"));
+    filters.push_back(cli.add_option_function<std::vector<int>>(
+                             "--from-partitions",
+                             [&options](const std::vector<int>& all) { options.partitions = {all.begin(), all.end()}; },
+                             "read only these partitions, for example 0,1,2")
+                          ->delimiter(',')
+                          ->allow_extra_args(false)
+                          ->check(CLI::NonNegativeNumber));
+    auto* offsets = addText(cli, "--offsets", request.offsets, "exactly these messages, for example 0:5-9,2:17");
+    auto* file =
+        addText(cli, "--offsets-file", request.offsetsFile, "the same from a file, which may have one per line")
+            ->check(CLI::ExistingFile)
+            ->excludes(offsets);
+    for (auto* filter : filters)
+        filter->group(group)->excludes(offsets)->excludes(file);
+    offsets->group(group);
+    file->group(group);
+    cli.add_option("--limit", options.limit, "send at most this many messages of each topic")
+        ->check(CLI::PositiveNumber)
+        ->group(group);
+}
+
+/// `prefix` is "--" for the values and "--key-" for the keys.
+void addEncodingOptions(CLI::App& cli, const std::string& prefix, const std::string& part,
+                        std::optional<models::replay::SchemaChoice>& schema) {
+    const char* group = "Encode with a schema";
+    const auto chosen = [&schema]() -> models::replay::SchemaChoice& { return schema ? *schema : schema.emplace(); };
+    cli.add_option_function<std::string>(
+           prefix + "subject", [chosen](const std::string& text) { chosen().subject = QString::fromStdString(text); },
+           "encode the " + part + " with this subject")
+        ->group(group);
+    cli.add_option_function<int>(
+           prefix + "version", [chosen](const int& number) { chosen().version = number; },
+           "the version of that subject (default: the latest)")
+        ->check(CLI::PositiveNumber)
+        ->group(group);
+    cli.add_option_function<std::string>(
+           prefix + "message", [chosen](const std::string& text) { chosen().message = QString::fromStdString(text); },
+           "the Protobuf message of the " + part + " (default: the topic's, or the first)")
+        ->group(group);
+    std::vector<std::string> framings;
+    framings.reserve(models::serdes::kIdPlacements.size());
+    for (const auto placement : models::serdes::kIdPlacements)
+        framings.push_back(models::serdes::toId(placement).toStdString());
+    cli.add_option_function<std::string>(
+           prefix + "framing",
+           [chosen](const std::string& text) {
+               chosen().placement = models::serdes::idPlacementFromId(QString::fromStdString(text));
+           },
+           "where the schema ID of the " + part + " goes (default: where the topic has it)")
+        ->check(CLI::IsMember(framings))
+        ->group(group);
+}
+
 /// Returns the exit code if the command ends here, with its help or a usage error.
 std::optional<int> parseOrExit(CLI::App& cli, int argc, char** argv) {
     try {
@@ -67,16 +186,11 @@ int runSearch(int argc, char** argv) {
                    "milliseconds since 1970")
         ->check(time);
     cli.add_option("--until", until, "only messages before this time")->check(time);
-    addText(cli, "--registry", request.cluster.registryUrl,
-            "the schema registry of the messages, https://HOST:PORT; its login is read from --config");
-    cli.add_option("--schema", request.schema,
-                   "the schema of the values: an .avsc or .proto file, or a protoc descriptor set")
-        ->check(CLI::ExistingFile);
-    cli.add_option("--key-schema", request.keySchema, "the schema of the keys")->check(CLI::ExistingFile);
-    cli.add_option("--message", request.message,
-                   "the Protobuf message in --schema, for example shop.Order (default: the first)");
+    addDecodingOptions(cli, request.cluster, request.schema, request.keySchema, request.message);
     cli.add_flag("--decode", request.decode,
                  "also print decodedKey and decodedValue: Avro, Protobuf and others as JSON");
+    cli.add_flag("--show-originals", request.showOriginals,
+                 "print masked fields as they are stored; this is recorded in the audit log");
     cli.add_flag("--count", request.count, "print only the number of matches");
     cli.add_option("--limit", request.limit, "stop after this many matches")->check(CLI::PositiveNumber);
     cli.add_option("--bytes-max", request.bytesMax, "stop after reading this much, for example 2GB")
@@ -102,22 +216,25 @@ int runReplay(int argc, char** argv) {
         "-F name the source. After a crash or an interruption, run the same command to continue.",
         "samsa replay"};
     addClusterOptions(cli, request.source);
-    cli.add_option("-t,--topic", request.topic, "the topic to read")->required();
+    cli.add_option("-t,--topic", request.topics, "the topic to read, or a comma-separated list for another cluster")
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->required();
     addText(cli, "--to-cluster", request.target.name,
             "the target: a saved connection or a local cluster (default: the source)")
         ->type_name("NAME");
     addText(cli, "--to", request.target.servers, "the target's brokers, HOST:PORT,... (default: the source's)");
-    cli.add_option("--to-topic", request.targetTopic, "the topic to write to; it must exist");
+    cli.add_option("--to-topic", request.targetTopic,
+                   "the topic to write to (default on another cluster: the same name)");
     addText(cli, "--to-config", request.target.settingsFile,
             "a client.properties file for the target (default: the source's, without --to)")
         ->check(CLI::ExistingFile);
-    std::string partition = "key";
-    cli.add_option("--partition", partition,
-                   "key: by the message's key, as Java's producer does (default); keep: the same partition number")
-        ->check(CLI::IsMember({"keep", "key"}));
-    cli.add_option("--from", request.from,
-                   "start at this offset, or send only messages from this time on, for example 2026-11-26T14:00");
-    cli.add_option("--until", request.until, "stop before this offset, or send only messages before this time");
+    addSelectionOptions(cli, request);
+    addSendingOptions(cli, request);
+    cli.add_flag_callback(
+           "--copy-schemas", [&request] { request.options.schemaIds = models::replay::SchemaIds::Copy; },
+           "register the messages' schemas on the target, and rewrite their IDs")
+        ->excludes("--keep-schema-ids");
     const char* edits =
         "Change each message (paths as in conditions: value.amount, value.lines[*].sku, key, headers.source)";
     cli.add_option("--set", request.set,
@@ -137,31 +254,23 @@ int runReplay(int argc, char** argv) {
     cli.add_flag("--to-original", request.toOriginal,
                  "send dead letters back to the topic and partition they failed in, without their error headers")
         ->group(edits);
-    addText(cli, "--registry", request.source.registryUrl,
-            "the schema registry of the messages, https://HOST:PORT; its login is read from --config")
+    cli.add_option("--mask", request.masks,
+                   "mask a field, besides those that the source's rules mask; the methods are pseudonym (default), "
+                   "last4, hide and remove")
+        ->allow_extra_args(false)
+        ->type_name("FIELD[=METHOD]")
         ->group(edits);
-    cli.add_option("--schema", request.schema,
-                   "the schema of the values: an .avsc or .proto file, or a protoc descriptor set")
-        ->check(CLI::ExistingFile)
+    cli.add_flag_callback(
+           "--drop-timestamps", [&request] { request.options.keepTimestamps = false; },
+           "give each message the time at which it is sent")
         ->group(edits);
-    cli.add_option("--key-schema", request.keySchema, "the schema of the keys")->check(CLI::ExistingFile)->group(edits);
-    cli.add_option("--message", request.message,
-                   "the Protobuf message in --schema, for example shop.Order (default: the first)")
+    cli.add_flag_callback(
+           "--drop-headers", [&request] { request.options.keepHeaders = false; },
+           "leave out all headers except those that name a schema")
         ->group(edits);
-    cli.add_option("--rate", request.rate, "send at most this many messages per second")->check(CLI::PositiveNumber);
-    cli.add_flag("--without-transactions", request.withoutTransactions,
-                 "do not use transactions: consumers see messages sooner, but a crash may repeat some");
-    cli.add_option("--id", request.id,
-                   "a name for this replay; running it again under the same name never sends anything twice");
-    cli.add_flag("--plan,--dry-run", request.planOnly,
-                 "print the plan, with a preview of the first messages, without sending anything");
-    cli.add_flag("-y,--yes", request.yes, "do not ask for confirmation");
-    cli.add_option("--unlock", request.unlock,
-                   "name of the connection, when the target is marked production or read-only in the window");
-    cli.add_flag("-q,--quiet", request.quiet, "no progress on standard error");
+    addDecodingOptions(cli, request.source, request.schema, request.keySchema, request.message);
     if (const auto code = parseOrExit(cli, argc, argv))
         return *code;
-    request.keepPartition = partition == "keep";
     return replay::run(request);
 }
 
@@ -173,34 +282,25 @@ int runImport(int argc, char** argv) {
                  "or zstd. After a crash or an interruption, run the same command to continue.",
                  "samsa import"};
     cli.add_option("FILE", request.file, "the file, or - for standard input")->type_name("TEXT:FILE")->required();
-    cli.add_option("-t,--topic", request.targetTopic, "the topic to write to; it must exist")->required();
+    cli.add_option("-t,--topic", request.targetTopic, "the topic to write to")->required();
     addClusterOptions(cli, request.source);
-    cli.add_option("--key-field", request.keyField,
-                   "for messages without a key, take the key from this field of the value (for example customer.id) or "
-                   "from this column");
-    cli.add_flag("--values", request.valuesOnly,
+    addText(cli, "--key-field", request.reading.keyField,
+            "for messages without a key, take the key from this field of the value (for example customer.id) or "
+            "from this column");
+    cli.add_flag("--values", request.reading.valuesOnly,
                  "treat each JSON value or row as a message value, even if it looks like a whole message");
-    cli.add_flag("--lines", request.lines, "send each line as a message value, whatever the file looks like")
+    cli.add_flag("--lines", request.reading.lines, "send each line as a message value, whatever the file looks like")
         ->excludes("--values");
-    std::string partition = "key";
-    cli.add_option(
-           "--partition", partition,
-           "key: by the message's key, as Java's producer does (default); keep: the partition given in the message")
-        ->check(CLI::IsMember({"keep", "key"}));
-    cli.add_option("--rate", request.rate, "send at most this many messages per second")->check(CLI::PositiveNumber);
-    cli.add_flag("--without-transactions", request.withoutTransactions,
-                 "do not use transactions: consumers see messages sooner, but a crash may repeat some");
-    cli.add_option("--id", request.id,
-                   "a name for this import; running it again under the same name never sends anything twice");
-    cli.add_flag("--dry-run,--plan", request.planOnly,
-                 "read the whole file and print the plan without sending anything");
-    cli.add_flag("-y,--yes", request.yes, "do not ask for confirmation");
-    cli.add_option("--unlock", request.unlock,
-                   "name of the connection, when it is marked production or read-only in the window");
-    cli.add_flag("-q,--quiet", request.quiet, "no progress on standard error");
+    addSendingOptions(cli, request);
+    addText(cli, "--registry", request.source.registryUrl,
+            "the topic's schema registry, https://HOST:PORT; its login is read from --config");
+    cli.add_flag("--encode", request.reading.encode,
+                 "encode JSON values, and keys, with the topic's subjects; messages that name a schema pass unchanged")
+        ->group("Encode with a schema");
+    addEncodingOptions(cli, "--", "values", request.reading.valueSchema);
+    addEncodingOptions(cli, "--key-", "keys", request.reading.keySchema);
     if (const auto code = parseOrExit(cli, argc, argv))
         return *code;
-    request.keepPartition = partition == "keep";
     return replay::run(request);
 }
 

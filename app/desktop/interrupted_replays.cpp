@@ -8,6 +8,7 @@
 #include "models/replay/replay_messages.h"
 #include "models/replay/resume.h"
 #include "ui/changes/plan_view.h"
+#include "ui/replay/replay_task.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/plan_dialog.h"
@@ -26,14 +27,15 @@ bool isFile(const replay::StoredReplay& replay) {
     return replay.sourceServers.startsWith(u'/');
 }
 
-QString progressText(const replay::ReplayControl& control) {
-    const auto progress = control.progress();
-    const QString arrived =
-        InterruptedReplays::tr("%1 message(s) arrived, %2.", nullptr, ui::widgets::many(progress.tally.sent))
-            .arg(format::count(progress.tally.sent), format::bytes(progress.tally.bytes));
-    return progress.waitingFor.isEmpty()
-               ? arrived
-               : arrived + u' ' + InterruptedReplays::tr("Waiting: %1").arg(progress.waitingFor);
+qint64 sentBy(const QList<replay::StoredReplay>& copy) {
+    qint64 sent = 0;
+    for (const auto& replay : copy)
+        sent += replay.tally.sent;
+    return sent;
+}
+
+bool hasState(const QList<replay::StoredReplay>& copy, ReplayState state) {
+    return std::ranges::count(copy, state, &replay::StoredReplay::state) > 0;
 }
 
 } // namespace
@@ -56,69 +58,86 @@ void InterruptedReplays::look() {
         [this](const Found& found) {
             if (!found)
                 return;
-            m_interrupted = *found;
+            m_interrupted.clear();
+            QStringList names;
+            for (const auto& replay : *found) {
+                const QString name = replay::copyOf(replay);
+                if (!names.contains(name)) {
+                    names << name;
+                    m_interrupted.emplace_back();
+                }
+                m_interrupted[names.indexOf(name)].prepend(replay); // In the order in which they were stored.
+            }
             if (!std::exchange(m_notified, true))
                 tell();
         });
 }
 
 void InterruptedReplays::tell() {
-    QList<Stored> crashed = m_interrupted;
-    crashed.removeIf([](const Stored& replay) { return replay.state != ReplayState::Running; });
+    auto crashed = m_interrupted;
+    crashed.removeIf([](const Copy& copy) { return !hasState(copy, ReplayState::Running); });
     if (crashed.isEmpty())
         return;
-    const auto& newest = crashed.first();
-    const QString text = crashed.size() == 1
-                             ? tr("The replay of %1 to %2 was interrupted after %3 message(s).", nullptr,
-                                  ui::widgets::many(newest.tally.sent))
-                                   .arg(newest.sourceTopic, newest.targetTopic, format::count(newest.tally.sent))
-                             : tr("%n replay(s) were interrupted.", nullptr, static_cast<int>(crashed.size()));
+    const auto& newest = crashed.first().first();
+    const qint64 sent = sentBy(crashed.first());
+    const QString text =
+        crashed.size() > 1 ? tr("%n replay(s) were interrupted.", nullptr, static_cast<int>(crashed.size()))
+        : crashed.first().size() > 1
+            ? tr("A copy of several topics was interrupted after %1 message(s).", nullptr, ui::widgets::many(sent))
+                  .arg(format::count(sent))
+            : tr("The replay of %1 to %2 was interrupted after %3 message(s).", nullptr, ui::widgets::many(sent))
+                  .arg(newest.sourceTopic, newest.targetTopic, format::count(sent));
     m_main.notify({text, Tone::Warn, tr("Show"), [this] {
                        if (auto* show = m_main.actions().find(u"view.jobs"_s))
                            show->trigger();
                    }});
 }
 
+QString InterruptedReplays::titleOf(const Copy& copy) const {
+    const auto& first = copy.first();
+    if (first.edits && first.edits->toOriginal)
+        return tr("Send messages of %1 back").arg(first.sourceTopic);
+    if (isFile(first))
+        return tr("Import %1 into %2").arg(first.sourceTopic, first.targetTopic);
+    if (first.sourceServers == first.targetServers)
+        return tr("Replay %1 to %2").arg(first.sourceTopic, first.targetTopic);
+    const auto nameOf = [this](const QString& servers) {
+        const QString key = keyOf(servers);
+        const auto* profile = m_services.connections ? m_services.connections->find(key) : nullptr;
+        return profile != nullptr ? profile->name : key.isEmpty() ? servers : Services::localName(key);
+    };
+    if (copy.size() > 1)
+        return tr("Copy %n topic(s) on %1 to %2", nullptr, static_cast<int>(copy.size()))
+            .arg(nameOf(first.sourceServers), nameOf(first.targetServers));
+    return tr("Replay %1 on %2 to %3 on %4")
+        .arg(first.sourceTopic, nameOf(first.sourceServers), first.targetTopic, nameOf(first.targetServers));
+}
+
 QList<ui::shell::Task> InterruptedReplays::tasks() const {
     auto* self = const_cast<InterruptedReplays*>(this); // what is chosen later changes it
     QList<ui::shell::Task> all;
-    for (const auto& running : m_running) {
-        const auto& control = running.progress->control;
-        ui::shell::Task task{running.title,
-                             control.paused() ? tr("paused") : tr("running"),
-                             Tone::Info,
-                             [progress = running.progress] { return progressText(progress->control); },
-                             {}};
-        task.choices.append({control.paused() ? tr("Continue") : tr("Pause"), [progress = running.progress] {
-                                 progress->control.setPaused(!progress->control.paused());
-                             }});
-        task.choices.append({tr("Stop"), [progress = running.progress] { progress->control.stop(); }});
-        all.append(task);
-    }
-    for (const auto& replay : m_interrupted) {
+    for (const auto& copy : m_interrupted) {
+        const auto& replay = copy.first();
+        const bool crashed = hasState(copy, ReplayState::Running), failed = hasState(copy, ReplayState::Failed);
         ui::shell::Task task;
-        const bool back = replay.edits && replay.edits->toOriginal;
-        task.title = back ? tr("Send messages of %1 back").arg(replay.sourceTopic)
-                          : tr("Replay %1 to %2").arg(replay.sourceTopic, replay.targetTopic);
-        task.state = replay.state == ReplayState::Stopped  ? tr("stopped")
-                     : replay.state == ReplayState::Failed ? tr("failed")
-                                                           : tr("interrupted");
-        task.tone = replay.state == ReplayState::Stopped ? Tone::Neutral : Tone::Warn;
+        task.title = titleOf(copy);
+        task.state = crashed ? tr("interrupted") : failed ? tr("failed") : tr("stopped");
+        task.tone = crashed || failed ? Tone::Warn : Tone::Neutral;
         const bool gone = replay.sourceServers.startsWith(u"/proc/"_s); // standard input
         const bool known = !gone && !keyOf(replay.targetServers).isEmpty() &&
                            (isFile(replay) || !keyOf(replay.sourceServers).isEmpty());
-        QString detail = tr("%1 message(s) arrived as of %2.", nullptr, ui::widgets::many(replay.tally.sent))
-                             .arg(format::count(replay.tally.sent), format::dateTime(replay.updatedMs));
+        QString detail = tr("%1 message(s) arrived as of %2.", nullptr, ui::widgets::many(sentBy(copy)))
+                             .arg(format::count(sentBy(copy)),
+                                  format::dateTime(std::ranges::max_element(copy, {}, &Stored::updatedMs)->updatedMs));
         if (!known)
             detail += u' ' + tr("To continue, run its command again.");
         task.detail = [detail] { return detail; };
         if (known) {
-            task.choices.append({tr("Continue…"), [self, replay] { self->proceed(replay, false); }});
-            if (!isFile(replay) ||
-                replay::readingOf(replay)) // else it is imported anew on the page that asks how to read it
-                task.choices.append({tr("Start over…"), [self, replay] { self->proceed(replay, true); }});
+            task.choices.append({tr("Continue…"), [self, copy] { self->proceed(copy, false); }});
+            if (!isFile(replay) || replay::readingOf(replay)) // Otherwise only the Import page can say how to read it.
+                task.choices.append({tr("Start over…"), [self, copy] { self->proceed(copy, true); }});
         }
-        task.choices.append({tr("Forget"), [self, id = replay.id] { self->forget(id); }});
+        task.choices.append({tr("Forget"), [self, copy] { self->forget(copy); }});
         all.append(task);
     }
     return all;
@@ -146,79 +165,118 @@ QString InterruptedReplays::keyOf(const QString& servers) const {
     return keys.size() == 1 ? keys.first() : QString();
 }
 
-void InterruptedReplays::proceed(const Stored& replay, bool anew) {
-    QStringList keys{keyOf(replay.targetServers)};
-    if (!isFile(replay))
-        keys.append(keyOf(replay.sourceServers));
+void InterruptedReplays::proceed(const Copy& copy, bool startOver) {
+    delete m_waiting;
+    QStringList keys{keyOf(copy.first().targetServers)};
+    if (!isFile(copy.first()))
+        keys.append(keyOf(copy.first().sourceServers));
     for (const auto& key : keys) {
-        auto* session = m_services.session(key);
-        if (!session || session->state() == session::SessionState::Connected)
+        const auto* session = m_services.session(key);
+        if (session == nullptr)
+            return;
+        if (session->state() == session::SessionState::Connected)
             continue;
-        m_services.connectTo(key);
-        m_main.notify({tr("%1 is not connected. Try again when it is.").arg(session->name()), Tone::Warn});
+        const auto local = m_services.local.cluster(Services::localName(key));
+        if (!local || local->up) {
+            m_main.notify({tr("Connecting to %1…").arg(session->name()), Tone::Info});
+            return waitFor(key, copy, startOver);
+        }
+        localcluster::StartOptions options;
+        options.name = local->name;
+        const auto started = [this, key, copy, startOver, name = local->name](const localcluster::Outcome& problem) {
+            if (problem)
+                m_main.notify({tr("Could not start the local cluster %1: %2").arg(name, *problem), Tone::Bad});
+            else
+                waitFor(key, copy, startOver);
+        };
+        m_main.notify({tr("%1 is stopped.").arg(local->name), Tone::Warn, tr("Start"), [this, options, started] {
+                           m_services.local.start(
+                               options, [self = QPointer(this), started](const localcluster::Outcome& problem) {
+                                   if (self)
+                                       started(problem);
+                               });
+                       }});
         return;
     }
-    auto* service = m_services.changes(keys.first());
-    auto* source = m_services.session(keys.last());
-    if (!service || !source)
+    plan(copy, startOver);
+}
+
+void InterruptedReplays::waitFor(const QString& key, const Copy& copy, bool startOver) {
+    auto* session = m_services.session(key);
+    if (session == nullptr)
         return;
-    replay::Order order = replay::orderToResume(replay);
-    if (anew) // Without an ID of its own, the same request would continue the old replay.
-        order.id = replay::newReplayId();
-    order.target = m_services.session(keys.first())->config().client;
-    operations::ClusterInfo sourceCluster;
-    if (!isFile(replay)) {
-        order.source = source->config().client;
-        if (const auto* sourceService = m_services.changes(keys.last()))
-            sourceCluster = sourceService->target().info();
+    delete m_waiting;
+    m_waiting = new QObject(this);
+    const auto follow = [this, session, copy, startOver] {
+        if (session->state() == session::SessionState::Connected) {
+            std::exchange(m_waiting, nullptr)->deleteLater();
+            proceed(copy, startOver);
+        } else if (session->state() == session::SessionState::Failed && !session->config().local) {
+            std::exchange(m_waiting, nullptr)->deleteLater();
+            m_main.notify({ui::shell::failureSentence(session->stateError()), Tone::Bad});
+        }
+    };
+    connect(session, &session::ClusterSession::stateChanged, m_waiting, [this, follow, waiting = m_waiting.data()] {
+        if (waiting == m_waiting)
+            follow();
+    });
+    m_services.connectTo(key);
+    if (m_waiting)
+        follow();
+}
+
+void InterruptedReplays::plan(const Copy& copy, bool startOver) {
+    auto* service = m_services.changes(keyOf(copy.first().targetServers));
+    const auto* source = isFile(copy.first()) ? nullptr : m_services.changes(keyOf(copy.first().sourceServers));
+    replay::ReplayMessages change{{}, std::make_shared<replay::ReplayContext>(m_services.database)};
+    if (source != nullptr) {
+        change.source = source->target().info();
+        change.sourceBackends = source->target().backends();
     }
-    auto progress = std::make_shared<replay::ReplayContext>(m_services.database);
-    service->plan(models::replay::ReplayMessages{order, progress, sourceCluster}, this,
-                  [this, service = QPointer(service), progress,
-                   old = anew ? replay.id : QString()](const Result<models::operations::Plan>& plan) {
-                      if (!plan) {
-                          m_main.notify({ui::shell::failureSentence(plan.error()), Tone::Bad});
-                          return;
-                      }
+    for (const auto& stored : copy) {
+        replay::Order order = replay::orderToResume(stored);
+        if (startOver) // Without an ID of its own, the same request would continue the old replay.
+            order.id = replay::newReplayId();
+        order.source = change.source.config;
+        order.target = service->target().info().config;
+        change.further.append(order);
+    }
+    change.order = change.further.takeFirst();
+    service->plan(change, this,
+                  [this, service = QPointer(service), copy, startOver](const Result<operations::Plan>& plan) {
+                      if (!plan)
+                          return m_main.notify({ui::shell::failureSentence(plan.error()), Tone::Bad});
                       if (!service)
                           return;
                       auto shown = *plan;
-                      shown.action = old.isEmpty() ? tr("Continue") : tr("Start over");
+                      shown.action = startOver ? tr("Start over") : tr("Continue");
                       auto* dialog = ui::changes::openPlan(shown, service, m_main, &m_main);
                       connect(dialog, &ui::widgets::PlanDialog::approved, this,
-                              [this, service, plan = *plan, progress, old, dialog] {
+                              [this, service, plan = *plan, copy, startOver, dialog] {
                                   dialog->dismiss();
-                                  if (!old.isEmpty())
-                                      forget(old);
-                                  if (service)
-                                      begin(service, plan, progress);
+                                  if (!service)
+                                      return;
+                                  if (startOver)
+                                      forget(copy);
+                                  m_interrupted.removeIf(
+                                      [&copy](const Copy& each) { return each.first().id == copy.first().id; });
+                                  ui::replay::startReplayTask(service, plan, m_main, [self = QPointer(this)] {
+                                      if (self)
+                                          self->look();
+                                  });
                               });
                   });
 }
 
-void InterruptedReplays::begin(changes::ChangeService* service, const models::operations::Plan& plan,
-                               std::shared_ptr<replay::ReplayContext> progress) {
-    m_running.append({plan.title, progress});
-    m_main.notify({tr("Started: %1. See Running tasks for progress.").arg(plan.title), Tone::Info});
-    service->apply(plan, this, [this, plan, progress](const Result<changes::Applied>& outcome) {
-        m_running.removeIf([&progress](const Running& running) { return running.progress == progress; });
-        if (outcome)
-            m_main.notify({tr("%1: %2").arg(progress->report && progress->report->finished ? plan.doneText : plan.title,
-                                            outcome->verified),
-                           Tone::Good});
-        else
-            m_main.notify({tr("%1 Nothing is lost: you can continue from Running tasks.")
-                               .arg(ui::shell::whatFailed(outcome.error())),
-                           Tone::Bad});
-        look();
-    });
-}
-
-void InterruptedReplays::forget(const QString& id) {
-    using Done = Result<void>;
+void InterruptedReplays::forget(const Copy& copy) {
     task::run(
-        this, [store = replay::ReplayStore(m_services.database), id]() mutable { return replay::forget(store, id); },
-        [this](const Done& done) {
+        this,
+        [store = replay::ReplayStore(m_services.database), copy]() mutable -> Result<void> {
+            for (const auto& stored : copy)
+                TRY(replay::forget(store, stored.id));
+            return {};
+        },
+        [this](const Result<void>& done) {
             if (!done)
                 m_main.notify({ui::shell::failureSentence(done.error()), Tone::Bad});
             look();

@@ -1,6 +1,7 @@
 #pragma once
-// Replays that a crash, an error or the user has interrupted: told when the window opens, listed among the running
-// tasks, gone on with, begun anew or forgotten. Interface thread; made by Window, which it must not outlive.
+// Replays that a crash, an error or the user has interrupted. They are announced when the window opens and listed among
+// the running tasks, where they can be continued, started over or forgotten. The window makes this object on the
+// interface thread and outlives it.
 
 #include "models/replay/replay_run.h"
 #include "models/workbench/services.h"
@@ -15,24 +16,23 @@ public:
 
 private:
     using Stored = models::replay::StoredReplay;
-    struct Running {
-        QString title;
-        std::shared_ptr<models::replay::ReplayContext> progress;
-    };
-    void look(); ///< at what is interrupted now
+    using Copy = QList<Stored>; ///< One replay, or one for each topic of a copy of several.
+    void look();
     void tell();
     [[nodiscard]] QList<ui::shell::Task> tasks() const;
-    void proceed(const Stored& replay, bool anew);
-    void begin(models::changes::ChangeService* service, const models::operations::Plan& plan,
-               std::shared_ptr<models::replay::ReplayContext> progress);
-    void forget(const QString& id);
+    [[nodiscard]] QString titleOf(const Copy& copy) const;
+    /// Plans it once its clusters are connected. It offers to start one that is stopped.
+    void proceed(const Copy& copy, bool startOver);
+    void waitFor(const QString& key, const Copy& copy, bool startOver);
+    void plan(const Copy& copy, bool startOver);
+    void forget(const Copy& copy);
     /// The only cluster that has one of these addresses; empty = there is none, or more than one.
     [[nodiscard]] QString keyOf(const QString& servers) const;
 
     models::workbench::Services& m_services;
     ui::shell::MainWindow& m_main;
-    QList<Stored> m_interrupted;
-    QList<Running> m_running;
+    QList<Copy> m_interrupted;
+    QPointer<QObject> m_waiting; ///< Waits for a cluster to connect.
     bool m_notified = false;
 };
 

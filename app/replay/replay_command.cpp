@@ -10,7 +10,9 @@
 #include "models/replay/edits.h"
 #include "models/replay/replay_messages.h"
 
+#include <QFile>
 #include <QFileInfo>
+#include <QStringDecoder>
 #include <algorithm>
 #include <cstdio>
 #include <future>
@@ -33,7 +35,36 @@ int failed(const Error& error) {
     return common::exitCodeOf(error);
 }
 
-Result<std::shared_ptr<const models::replay::Edits>> editsOf(const Request& request) {
+Result<models::replay::CopyOptions> optionsOf(const Request& request) {
+    auto options = request.options;
+    std::ranges::sort(options.partitions);
+    options.partitions.erase(std::unique(options.partitions.begin(), options.partitions.end()),
+                             options.partitions.end());
+    for (const auto& text : request.masks)
+        options.masks.append(TRY(masking::parseRule(u"*"_s, QString::fromStdString(text))));
+    const auto file = [](const std::string& path) {
+        return path.empty() ? QString() : QFileInfo(QString::fromStdString(path)).absoluteFilePath();
+    };
+    options.key.schemaFile = file(request.keySchema);
+    options.value.schemaFile = file(request.schema);
+    options.value.message = QString::fromStdString(request.message);
+    options.registry = request.source.registryUrl;
+    return options;
+}
+
+Result<QList<models::replay::Range>> chosenRanges(const Request& request) {
+    if (request.offsetsFile.isEmpty())
+        return models::replay::parseOffsets(request.offsets);
+    QFile file(request.offsetsFile);
+    if (!file.open(QIODevice::ReadOnly))
+        return fail(ErrorCode::Invalid, request.offsetsFile, file.errorString());
+    const QByteArray bytes = file.readAll();
+    QStringDecoder decoder(QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8));
+    return models::replay::parseOffsets(decoder.decode(bytes));
+}
+
+Result<std::shared_ptr<const models::replay::Edits>> editsOf(const Request& request,
+                                                             const models::replay::CopyOptions& options) {
     using models::replay::Edit;
     auto edits = std::make_shared<models::replay::Edits>();
     for (const auto& text : request.set) {
@@ -48,27 +79,31 @@ Result<std::shared_ptr<const models::replay::Edits>> editsOf(const Request& requ
     for (const auto& edit : edits->list)
         TRY(models::replay::check(edit));
     edits->toOriginal = request.toOriginal;
-    const auto file = [](const std::string& path) {
-        return path.empty() ? QString() : QFileInfo(QString::fromStdString(path)).absoluteFilePath();
-    };
-    edits->key.schemaFile = file(request.keySchema);
-    edits->value.schemaFile = file(request.schema);
-    edits->value.message = QString::fromStdString(request.message);
+    edits->key = options.key;
+    edits->value = options.value;
     return edits->isEmpty() ? nullptr : edits;
 }
 
 /// Leaves the clusters out.
 Result<models::replay::Order> orderOf(const Request& request) {
     models::replay::Order order;
-    order.edits = TRY(editsOf(request));
+    order.options = TRY(optionsOf(request));
+    order.edits = TRY(editsOf(request, order.options));
     if (request.toOriginal && (!request.target.isEmpty() || !request.targetTopic.empty() || request.keepPartition))
         return fail(ErrorCode::Invalid, u"--to-original"_qs,
                     u"each message has its own destination: omit --to, --to-cluster, --to-topic, --to-config and "
                     "--partition"_qs);
-    if (!request.toOriginal && request.targetTopic.empty())
+    order.chosen = !request.offsets.isNull() || !request.offsetsFile.isEmpty();
+    if (request.topics.size() > 1 && (request.target.isEmpty() || !request.targetTopic.empty() || order.chosen))
+        return fail(ErrorCode::Invalid, u"--topic"_s,
+                    u"several topics go to the topics of the same names on another cluster: give --to-cluster or --to, "
+                    "and omit --to-topic and --offsets"_s);
+    if (!request.toOriginal && request.targetTopic.empty() && request.target.isEmpty())
         return fail(ErrorCode::Invalid, u"--to-topic"_qs,
                     u"specify the topic to write to, or send dead letters back with --to-original"_qs);
-    order.sourceTopic = QString::fromStdString(request.topic);
+    if (order.chosen)
+        order.ranges = TRY(chosenRanges(request));
+    order.sourceTopic = request.topics.empty() ? QString() : QString::fromStdString(request.topics.front());
     order.targetTopic = QString::fromStdString(request.targetTopic);
     order.placement = request.keepPartition ? models::replay::Placement::Keep : models::replay::Placement::ByKey;
     auto from = TRY(models::replay::parseBound(QString::fromStdString(request.from)));
@@ -76,7 +111,7 @@ Result<models::replay::Order> orderOf(const Request& request) {
     order.from = from;
     order.until = until;
     order.file = QString::fromStdString(request.file);
-    order.reading = {QString::fromStdString(request.keyField), request.valuesOnly, request.lines};
+    order.reading = request.reading;
     order.messagesPerSecond = request.rate;
     order.withoutTransactions = request.withoutTransactions;
     if (!request.id.empty()) {
@@ -92,7 +127,7 @@ QString progressLine(const models::replay::Progress& progress) {
     QString line = u"%1 arrived, %2, %3, %4 of the range"_qs.arg(format::count(progress.tally.sent), format::bytes(progress.tally.bytes), format::rate(progress.perSecond),
         format::percent(progress.offsetsTotal > 0 ? static_cast<double>(progress.offsetsDone) / static_cast<double>(progress.offsetsTotal) : 1));
     if (progress.phase == Phase::Starting)
-        line = u"starting"_qs;
+        line = progress.waitingFor.isEmpty() ? u"starting"_s : progress.waitingFor;
     if (progress.phase == Phase::Waiting)
         line += u"; waiting: "_qs + progress.waitingFor;
     return line;
@@ -192,15 +227,17 @@ public:
         m_context = std::make_shared<models::replay::ReplayContext>(database);
 
         const auto pipeline = TRY(m_target->pipeline());
+        const auto change = TRY(changeOf(order));
         const auto plan = TRY([&] {
             const ProgressLines lines(m_request, m_context->control, ProgressLines::Stage::Planning);
-            return pipeline.plan(models::replay::ReplayMessages{
-                order, m_context, m_request.file.empty() ? m_source->info() : operations::ClusterInfo()});
+            return pipeline.plan(change);
         }());
-        if (const auto& prepared = m_context->prepared; prepared && prepared->done()) {
+        if (std::ranges::all_of(m_context->parts, &models::replay::Prepared::done)) {
+            qint64 sent = 0;
+            for (const auto& part : std::as_const(m_context->parts))
+                sent += part.earlier->tally.sent;
             printLines(u"%1 is done: %2 %3 arrived, and nothing is sent again"_qs.arg(
-                prepared->order.id, format::count(prepared->earlier->tally.sent),
-                prepared->earlier->tally.sent == 1 ? u"message"_qs : u"messages"_qs));
+                order.id, format::count(sent), sent == 1 ? u"message"_qs : u"messages"_qs));
             return kOk;
         }
         printPlan(plan);
@@ -214,6 +251,36 @@ public:
     }
 
 private:
+    Result<models::replay::ReplayMessages> changeOf(const models::replay::Order& order) {
+        models::replay::ReplayMessages change{order, m_context};
+        if (!m_request.file.empty())
+            return change;
+        (void)m_source->lock(); // It finds out whether the source is production.
+        change.source = m_source->info();
+        change.sourceBackends = std::make_shared<operations::Backends>();
+        change.sourceBackends->provide<masking::Masks>(
+            [source = m_source]() -> Result<std::shared_ptr<masking::Masks>> {
+                return std::make_shared<masking::Masks>(*TRY(source->backend<masking::Masks>()));
+            });
+        // A plain replay never creates a topic unasked, because its name may be mistyped.
+        auto& options = change.order.options;
+        const bool isCopy = options.schemaIds == models::replay::SchemaIds::Copy || !options.masks.isEmpty() ||
+                            m_request.targetTopic.empty();
+        const auto target = m_target->info();
+        const bool isAcross = target.key != change.source.key;
+        options.createTopic = options.createTopic || (isCopy && isAcross && target.local);
+        if (m_request.targetTopic.empty() && !m_request.toOriginal) {
+            if (!isAcross)
+                return fail(ErrorCode::Invalid, u"--to-topic"_s,
+                            u"within one cluster, specify the topic to write to"_s);
+            QStringList topics;
+            for (const auto& topic : m_request.topics)
+                topics << QString::fromStdString(topic);
+            change.spreadOver(topics);
+        }
+        return change;
+    }
+
     int send(const operations::Plan& plan, const QString& unlock) {
         const auto applied = [&] {
             // A second signal ends the program at once, which loses nothing either.
@@ -249,7 +316,7 @@ int run(Request request) {
             return kFailure;
         }
         request.file = input.path.toStdString();
-        request.topic = "standard input";
+        request.topics = {"standard input"};
     }
     Replay replay(std::move(request));
     const auto ended = replay.run();

@@ -2,6 +2,8 @@
 // `samsa replay` and `samsa import`: copies a range of messages, or those of a file, with its plan first and its
 // progress on standard error. After a crash, the same command resumes where it stopped.
 
+#include "models/replay/copy_options.h"
+#include "models/replay/import_options.h"
 #include "models/workbench/workbench.h"
 
 #include <string>
@@ -14,7 +16,11 @@ namespace app::replay {
 struct Request {
     models::workbench::ClusterAddress source;
     models::workbench::ClusterAddress target; ///< Empty if it is the source.
-    std::string topic, targetTopic;
+    std::vector<std::string> topics;
+    std::string targetTopic;
+    models::replay::CopyOptions options; ///< Its masks and the way to read messages come from the fields below.
+    std::vector<std::string> masks;      ///< "value.iban=last4"
+    QString offsets, offsetsFile;
     bool keepPartition = false;
     std::string from, until; ///< offsets or times
     long long rate = 0;
@@ -24,9 +30,7 @@ struct Request {
     bool yes = false;
     bool quiet = false;
     std::string file; ///< The file to import into `targetTopic` of `source`; "-" is standard input.
-    std::string keyField;
-    bool valuesOnly = false; ///< of the file
-    bool lines = false;      ///< of the file
+    models::replay::ImportOptions reading; ///< of the file
     std::string unlock; ///< name of the production connection that may be written to
     std::vector<std::string> set, remove;                                   ///< "value.amount=12.5", "headers.source"
     std::vector<std::tuple<std::string, std::string, std::string>> replace; ///< place, text, what it becomes

@@ -18,8 +18,7 @@ constexpr qsizetype kMaskFailuresShown = 3;
 constexpr qint64 kSuggestionBytesMax = 16 << 20;
 
 bool isAtOrBelow(const QString& path, const QString& field) {
-    return path.startsWith(field) &&
-           (path.size() == field.size() || path[field.size()] == u'.' || path[field.size()] == u'[');
+    return path.startsWith(field) && (path.size() == field.size() || QStringView(u".[ ").contains(path[field.size()]));
 }
 
 /// Whether the partitioner agrees with every key, however few there are.

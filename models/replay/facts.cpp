@@ -102,7 +102,9 @@ Result<QList<Finding>> checkFileConsumers(Prepared& prepared) {
                       .topic = order.targetTopic,
                       .partitionCount = prepared.target.partitions,
                       .byKey = order.placement == Placement::ByKey || file.placed < file.messages,
-                      .origin = Transfer::Origin::File,
+                      // What Samsa encodes has the target's own IDs.
+                      .origin =
+                          file.encoder && file.alreadyEncoded == 0 ? Transfer::Origin::Form : Transfer::Origin::File,
                       .schemaIds = schemaIdsOf(prepared)};
     const auto source = TRY(FileSource::open(order.file, file));
     TRY(source->assign({{0, 1}}));
@@ -137,7 +139,7 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
         }
     }
     TRY(restoreOptions(order));
-    auto file = TRY(inspectFile(order.file, control, order.reading));
+    auto file = TRY(inspectFile(order.file, control, order.reading, {order.target, order.targetTopic}));
     auto target = TRY(targetFacts(order));
     prepared.target = target;
     auto& source = prepared.source;

@@ -28,22 +28,74 @@ QStringList asTargetOptions(const QStringList& options) {
     return words;
 }
 
+QStringList selectionWords(const Order& order, Literals literals) {
+    const CopyOptions& options = order.options;
+    QStringList words;
+    if (order.chosen && options.allTopics.isEmpty()) {
+        if (order.ranges.size() > kInlineRangesMax)
+            words << u"--offsets-file"_s << kOffsetsFileName;
+        else
+            words << u"--offsets"_s << offsetsText(order.ranges);
+    }
+    if (order.from.kind != Bound::Kind::Edge)
+        words << u"--from"_s << toText(order.from);
+    if (order.until.kind != Bound::Kind::Edge)
+        words << u"--until"_s << toText(order.until);
+    if (!options.partitions.isEmpty()) {
+        QStringList numbers;
+        for (const int partition : options.partitions)
+            numbers << QString::number(partition);
+        words << u"--from-partitions"_s << numbers.join(u',');
+    }
+    if (!options.filter.text.isEmpty())
+        words << (options.filter.kind == MessageFilter::Kind::Text    ? u"--text"_s
+                  : options.filter.kind == MessageFilter::Kind::Regex ? u"--regex"_s
+                                                                      : u"--where"_s)
+              << (literals == Literals::Shown ? options.filter.text : shownFilter(order));
+    if (options.limit > 0)
+        words << u"--limit"_s << QString::number(options.limit);
+    return words;
+}
+
+/// The edits, the masks, and how both read the messages.
+QStringList changeWords(const Order& order, Literals literals) {
+    const CopyOptions& options = order.options;
+    Edits edits = order.edits ? *order.edits : Edits();
+    if (literals == Literals::Hidden)
+        for (auto& edit : edits.list)
+            edit.text = edit.with = u"…"_s;
+    if (edits.list.isEmpty() &&
+        (!options.masks.isEmpty() || !order.decided.rules.isEmpty() || !options.filter.text.isEmpty())) {
+        edits.key = options.key;
+        edits.value = options.value;
+    }
+    QStringList words = toOptions(edits);
+    for (const auto& rule : options.masks)
+        words << u"--mask"_s << masking::toText(rule);
+    if (!options.keepTimestamps)
+        words << u"--drop-timestamps"_s;
+    if (!options.keepHeaders)
+        words << u"--drop-headers"_s;
+    return words;
+}
+
 } // namespace
 
-QStringList replayWords(const Order& order) {
-    if (order.chosen && order.file.isEmpty())
-        return {};
+QString shownFilter(const Order& order) {
+    const bool isMasked =
+        !order.options.masks.isEmpty() || !order.sourceMasks.rules.isEmpty() || !order.sourceMasks.problem.isEmpty();
+    return isMasked ? withoutLiterals(order.options.filter) : order.options.filter.text;
+}
+
+QStringList replayWords(const Order& order, Literals literals) {
+    const CopyOptions& options = order.options;
     QStringList words;
     if (order.file.isEmpty()) {
-        words << u"replay"_s << u"-t"_s << order.sourceTopic;
-        if (!order.edits || !order.edits->toOriginal)
+        words << u"replay"_s << u"-t"_s
+              << (options.allTopics.isEmpty() ? order.sourceTopic : options.allTopics.join(u','));
+        if (options.allTopics.isEmpty() && (!order.edits || !order.edits->toOriginal))
             words << u"--to-topic"_s << order.targetTopic;
-        if (order.edits)
-            words += toOptions(*order.edits);
-        if (order.from.kind != Bound::Kind::Edge)
-            words << u"--from"_s << toText(order.from);
-        if (order.until.kind != Bound::Kind::Edge)
-            words << u"--until"_s << toText(order.until);
+        words += changeWords(order, literals) + selectionWords(order, literals);
     } else {
         words << u"import"_s << (order.file.startsWith(u"/proc/self/") ? u"-"_s : order.file) << u"-t"_s
               << order.targetTopic;
@@ -51,7 +103,14 @@ QStringList replayWords(const Order& order) {
             words << u"--key-field"_s << order.reading.keyField;
         if (order.reading.lines || order.reading.valuesOnly)
             words << (order.reading.lines ? u"--lines"_s : u"--values"_s);
+        words += encodingOptions(order.reading);
     }
+    if (options.createTopic)
+        words << u"--create-topics"_s;
+    if (options.schemaIds != SchemaIds::Check)
+        words << (options.schemaIds == SchemaIds::Copy ? u"--copy-schemas"_s : u"--keep-schema-ids"_s);
+    if (options.partitioner)
+        words << u"--partitioner"_s << client::toId(*options.partitioner);
     if (order.placement == Placement::Keep)
         words << u"--partition"_s << u"keep"_s;
     if (order.messagesPerSecond > 0)
@@ -59,15 +118,13 @@ QStringList replayWords(const Order& order) {
     if (order.withoutTransactions)
         words << u"--without-transactions"_s;
     if (order.named)
-        words << u"--id"_s << order.id;
+        words << u"--id"_s << (options.allTopics.isEmpty() ? order.id : order.id.section(u'.', 0, -2));
     return words;
 }
 
-QString replayCommand(const Order& order, const operations::ClusterInfo& source,
-                      const operations::ClusterInfo& target) {
-    QStringList words = replayWords(order);
-    if (words.isEmpty())
-        return {};
+QString replayCommand(const Order& order, const operations::ClusterInfo& source, const operations::ClusterInfo& target,
+                      Literals literals) {
+    QStringList words = replayWords(order, literals);
     if (!order.file.isEmpty() || source.key == target.key || (order.edits && order.edits->toOriginal))
         words += clusterOptions(target, u"client.properties"_s);
     else

@@ -6,10 +6,22 @@
 
 namespace models::replay {
 
-/// The words after "samsa", without the clusters. Empty for selected messages, which no command can name.
-QStringList replayWords(const Order& order);
+enum class Literals {
+    Shown,  ///< The command does exactly what the order says.
+    Hidden, ///< An ellipsis replaces the values of edits, and those of the filter if anything is masked.
+};
 
-/// The whole command, or nothing if there is none.
-QString replayCommand(const Order& order, const operations::ClusterInfo& source, const operations::ClusterInfo& target);
+/// A command names a longer selection by this file, which holds offsetsText().
+inline constexpr qsizetype kInlineRangesMax = 100;
+inline constexpr QLatin1StringView kOffsetsFileName("offsets.txt");
+
+/// The order's filter as plans and the audit log show it.
+QString shownFilter(const Order& order);
+
+/// The words after "samsa", without the clusters. For a copy of several topics, any of its orders gives all of it.
+QStringList replayWords(const Order& order, Literals literals);
+/// The whole command.
+QString replayCommand(const Order& order, const operations::ClusterInfo& source, const operations::ClusterInfo& target,
+                      Literals literals);
 
 } // namespace models::replay

@@ -33,8 +33,26 @@ Result<ReplayMessages> ReplayMessages::fromJson(const QJsonObject& json) {
 }
 
 QList<QStringList> ReplayMessages::commands() const {
-    const QStringList words = replayWords(order);
-    return words.isEmpty() ? QList<QStringList>() : QList<QStringList>{words};
+    return {replayWords(order, Literals::Hidden)};
+}
+
+void ReplayMessages::spreadOver(const QStringList& topics) {
+    const Order pattern = order;
+    QStringList sorted = topics; // The same topics in any order are the same request.
+    sorted.sort();
+    sorted.removeDuplicates();
+    further.clear();
+    for (const auto& topic : std::as_const(sorted)) {
+        Order one = pattern;
+        one.sourceTopic = one.targetTopic = topic;
+        if (sorted.size() > 1) {
+            one.options.allTopics = sorted;
+            if (one.named)
+                one.id += u".%1"_s.arg(further.size() + 1);
+        }
+        further.append(one);
+    }
+    order = further.takeFirst();
 }
 
 operations::ClusterInfo ReplayMessages::sourceCluster(const operations::ClusterInfo& target) const {
@@ -51,17 +69,25 @@ void ReplayMessages::stop() const {
 }
 
 Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
-    if (!progress || !progress->prepared)
+    if (!progress || progress->parts.isEmpty())
         return fail(ErrorCode::Internal, Text::tr("replay"), Text::tr("it has not been planned"));
     const auto from = sourceCluster(context.cluster());
     if (order.file.isEmpty() && from.key != context.cluster().key) {
         auto* log = TRY(context.backend<audit::AuditLog>());
-        const QString detail = Text::tr("replay %1 copies up to %2 to %3 on %4")
-                                   .arg(order.id, topics::messagesText(progress->prepared->offsetsLeft()),
-                                        order.targetTopic, context.cluster().name);
-        TRY(audit::recordRead(*log, from.key, from.name, u"CopyMessages"_s, order.sourceTopic, detail).result());
+        for (const auto& part : std::as_const(progress->parts)) {
+            QString detail = Text::tr("replay %1 copies up to %2 to %3 on %4")
+                                 .arg(part.order.id, topics::messagesText(part.offsetsLeft()), part.order.targetTopic,
+                                      context.cluster().name);
+            QStringList masked;
+            for (const auto& rule : part.order.decided.rules)
+                masked << masking::toText(rule);
+            if (!masked.isEmpty())
+                detail = Text::tr("%1, masking %2").arg(detail, masked.join(u", "));
+            TRY(audit::recordRead(*log, from.key, from.name, u"CopyMessages"_s, part.order.sourceTopic, detail)
+                    .result());
+        }
     }
-    progress->report = TRY(run(approved, *progress->prepared, progress->store, progress->control));
+    progress->report = TRY(run(approved, progress->parts, progress->store, progress->control));
     const auto& tally = progress->report->tally;
     if (!progress->report->finished)
         return Text::tr("stopped after %1; it can be continued").arg(topics::messagesText(tally.sent));

@@ -12,6 +12,12 @@ struct ReplayMessages {
     std::shared_ptr<ReplayContext> progress;
     /// The cluster that the messages come from. Without it, the plan knows only the address of another cluster.
     operations::ClusterInfo source = {};
+    /// They provide the source's masking rules. Without them, the plan reads the rules that are saved for its key.
+    std::shared_ptr<operations::Backends> sourceBackends = {};
+    QList<Order> further = {}; ///< The other topics of a copy of several.
+
+    /// Sets `order` and `further` to copy each of the topics to the topic of the same name.
+    void spreadOver(const QStringList& topics);
     /// `source`, or what the order says about it.
     [[nodiscard]] operations::ClusterInfo sourceCluster(const operations::ClusterInfo& target) const;
     void stop() const;

@@ -2,12 +2,14 @@
 
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
-#include "models/client/partitioner.h"
+#include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
+#include "models/replay/message_selection.h"
 #include "models/replay/replay_command.h"
 #include "models/replay/replay_messages.h"
 #include "models/replay/text.h"
-#include "models/replay/message_selection.h"
+#include "models/topics/create_topic.h"
+#include "models/topics/topic_plans.h"
 
 namespace models::replay {
 namespace {
@@ -20,20 +22,25 @@ QString sizeText(const Prepared& prepared) {
 }
 
 /// The facts that must not change between the plan and the start. The sample may differ.
-QString expectationOf(const Prepared& prepared) {
+QStringList expectedFacts(const Prepared& prepared) {
     QStringList facts{prepared.target.clusterId,
                       prepared.source.clusterId,
                       QString::number(prepared.target.partitions),
                       prepared.order.id,
                       QString::fromLatin1(prepared.source.file.fingerprint),
                       prepared.transactional ? QStringLiteral("transactions") : QString()};
-    for (auto it = prepared.target.configs.cbegin(); it != prepared.target.configs.cend(); ++it)
-        facts.append(it.key() + u'=' + it.value());
+    if (!prepared.newTopic)
+        for (auto it = prepared.target.configs.cbegin(); it != prepared.target.configs.cend(); ++it)
+            facts.append(it.key() + u'=' + it.value());
     for (const auto& range : prepared.order.ranges)
         facts.append(QStringLiteral("%1:%2-%3").arg(range.partition).arg(range.first).arg(range.until));
     if (prepared.order.edits)
         facts.append(QString::fromUtf8(prepared.order.edits->toJson()));
-    return operations::fingerprint(facts);
+    facts << (prepared.newTopic ? QStringLiteral("new") : QString()) << prepared.source.file.valueEncoding
+          << prepared.source.file.keyEncoding;
+    for (const auto& rule : prepared.order.decided.rules)
+        facts.append(masking::toText(rule));
+    return facts;
 }
 
 /// "orders (12 messages), payments (1 message)"
@@ -50,15 +57,6 @@ QString timesText(const TimeRange& times) {
         return Text::tr("from %1, before %2").arg(format::dateTime(*times.fromMs), format::dateTime(*times.untilMs));
     return times.fromMs ? Text::tr("from %1").arg(format::dateTime(*times.fromMs))
                         : Text::tr("before %1").arg(format::dateTime(times.untilMs.value_or(0)));
-}
-
-QString placementText(const client::ClientConfig& target) {
-    const auto partitioner = client::partitionerOf(target);
-    if (!partitioner)
-        return Text::tr("chosen at random, as the client properties say");
-    return *partitioner == client::Partitioner::Murmur2
-               ? Text::tr("chosen by key, as Java's producer does")
-               : Text::tr("chosen by key, with the %1 partitioner").arg(client::nameOf(*partitioner));
 }
 
 constexpr qsizetype kRangesShown = 6;
@@ -82,10 +80,15 @@ constexpr qsizetype kChangesShown = 4; ///< of one message
 
 /// What the edits are, and what they make of the first messages.
 void describeEdits(const Edits& edits, const EditPreview& editPreview, operations::Plan& plan) {
-    for (const auto& edit : edits.list)
-        plan.lines.append({Text::tr("change"), {}, toText(edit)});
     if (edits.list.isEmpty())
         return;
+    QStringList places; // The audit log gets these, but not the values.
+    for (const auto& edit : edits.list) {
+        places << edit.place;
+        plan.lines.append({Text::tr("change"), {}, toText(edit), {}, true});
+    }
+    places.removeDuplicates();
+    plan.lines.append({Text::tr("changed fields"), {}, places.join(u", ")});
     for (const auto& example : editPreview.examples) {
         const QString where =
             Text::tr("partition %1, offset %2").arg(example.partition).arg(format::count(example.offset));
@@ -118,6 +121,12 @@ void describeImportedFile(const Prepared& prepared, operations::Plan& plan) {
                                : (file.keyless == 1 ? Text::tr("from the field %1; %2 message has none")
                                                     : Text::tr("from the field %1; %2 messages have none"))
                                      .arg(order.reading.keyField, format::count(file.keyless))});
+    if (!file.valueEncoding.isEmpty())
+        plan.lines.append({Text::tr("value schema"), {}, file.valueEncoding});
+    if (!file.keyEncoding.isEmpty())
+        plan.lines.append({Text::tr("key schema"), {}, file.keyEncoding});
+    if (file.alreadyEncoded > 0)
+        plan.lines.append({Text::tr("already encoded"), {}, format::count(file.alreadyEncoded)});
     plan.lines.append({Text::tr("size"), {}, format::bytes(file.bytes)});
     if (file.tombstones > 0)
         plan.lines.append({Text::tr("tombstones"), {}, format::count(file.tombstones)});
@@ -135,23 +144,29 @@ QString topicOnCluster(const QString& topic, const QString& cluster, const QStri
 
 void describeSourceTopic(const Prepared& prepared, const QString& cluster, operations::Plan& plan) {
     const auto& order = prepared.order;
+    const bool wasAskedToCount = order.chosen || !order.options.filter.text.isEmpty() || order.options.limit > 0;
     plan.lines.append({Text::tr("messages"),
                        {},
-                       order.chosen && prepared.messagesLeft
+                       wasAskedToCount && prepared.messagesLeft
                            ? format::count(*prepared.messagesLeft)
                            : Text::tr("at most %1").arg(format::count(prepared.offsetsLeft()))});
     if (const auto times = timeRangeOf(order); times.isLimited() && !prepared.earlier)
         plan.lines.append({Text::tr("timestamps"), {}, timesText(times)});
+    if (!order.options.filter.text.isEmpty())
+        plan.lines.append({Text::tr("matching"), {}, shownFilter(order)});
     plan.lines.append({Text::tr("size"), {}, sizeText(prepared)});
     plan.lines.append(
         {Text::tr("from"), {}, topicOnCluster(order.sourceTopic, cluster, order.source.bootstrapServers)});
 }
 
 /// Sets the title and the target. A replay between two clusters names both.
-void nameReplay(const Prepared& prepared, const operations::ClusterInfo& source, const operations::ClusterInfo& target,
-                operations::Plan& plan) {
+void nameReplay(const QList<Prepared>& parts, const operations::ClusterInfo& source,
+                const operations::ClusterInfo& target, operations::Plan& plan) {
+    const Prepared& prepared = parts.first();
     const auto& order = prepared.order;
-    QStringList targets{order.targetTopic};
+    QStringList targets;
+    for (const auto& part : parts)
+        targets << part.order.targetTopic;
     if (order.edits && order.edits->toOriginal) {
         targets = prepared.editPreview->topics.keys();
         plan.action = Text::tr("Send back");
@@ -163,15 +178,102 @@ void nameReplay(const Prepared& prepared, const operations::ClusterInfo& source,
         plan.doneText = Text::tr("Imported %1 into %2").arg(order.sourceTopic, order.targetTopic);
     } else {
         const bool across = source.key != target.key;
-        const QString from = across ? Text::tr("%1 on %2").arg(order.sourceTopic, source.name) : order.sourceTopic;
-        const QString to = across ? Text::tr("%1 on %2").arg(order.targetTopic, target.name) : order.targetTopic;
-        plan.action = Text::tr("Replay");
-        plan.title = Text::tr("Replay %1 to %2").arg(from, to);
-        plan.doneText = Text::tr("Replayed %1 to %2").arg(from, to);
+        const bool several = parts.size() > 1;
+        const QString topics = several ? changes::someOf(targets) : order.sourceTopic;
+        const QString from = across ? Text::tr("%1 on %2").arg(topics, source.name) : topics;
+        const QString to = several  ? target.name
+                           : across ? Text::tr("%1 on %2").arg(order.targetTopic, target.name)
+                                    : order.targetTopic;
+        const bool isCopy = across && (several || prepared.newTopic || !order.decided.rules.isEmpty() ||
+                                       order.options.schemaIds == SchemaIds::Copy);
+        plan.action = isCopy ? Text::tr("Copy") : Text::tr("Replay");
+        plan.title = (isCopy ? Text::tr("Copy %1 to %2") : Text::tr("Replay %1 to %2")).arg(from, to);
+        plan.doneText = (isCopy ? Text::tr("Copied %1 to %2") : Text::tr("Replayed %1 to %2")).arg(from, to);
     }
     plan.target = targets.join(u", ");
     if (targets.size() == 1)
         plan.subject = targets.first();
+}
+
+void describePart(const Prepared& prepared, const QString& source, const QString& target, operations::Plan& plan) {
+    const auto& order = prepared.order;
+    const bool back = order.edits && order.edits->toOriginal;
+    if (order.file.isEmpty())
+        describeSourceTopic(prepared, source, plan);
+    else
+        describeImportedFile(prepared, plan);
+    plan.lines.append({Text::tr("to"),
+                       {},
+                       back ? originalTopics(*prepared.editPreview)
+                            : topicOnCluster(order.targetTopic, target, order.target.bootstrapServers)});
+    if (prepared.newTopic)
+        plan.lines.append({Text::tr("new topic"), {}, describeNewTopic(prepared)});
+    plan.lines.append({Text::tr("partitions"), {}, describePlacement(order)});
+    for (const auto& rule : order.decided.rules)
+        plan.lines.append({Text::tr("mask %1").arg(rule.field), {}, masking::toTitle(rule.method)});
+    if (order.edits)
+        describeEdits(*order.edits, *prepared.editPreview, plan);
+    if (order.file.isEmpty() && order.options.allTopics.isEmpty())
+        describeRanges(order.ranges, plan);
+    if (back)
+        plan.consequences.append(
+            Text::tr("The headers that describe the failure are left out. The dead letters stay in %1.")
+                .arg(order.sourceTopic));
+    if (!back && !prepared.target.topicId.isEmpty())
+        plan.assumptions.append(changes::assumeSameTopic({order.targetTopic, prepared.target.topicId, false, {}, {}}));
+}
+
+/// What is the same for all topics.
+void describeWhole(const QList<Prepared>& parts, operations::Plan& plan) {
+    const auto& order = parts.first().order;
+    const auto steps = schemaStepsOf(parts);
+    for (const auto& subject : describeNewSchemas(steps))
+        plan.lines.append({Text::tr("register"), {}, subject});
+    if (!steps.isEmpty())
+        plan.lines.append({Text::tr("schema IDs"), {}, Text::tr("replaced by the target's")});
+    if (!order.options.keepTimestamps)
+        plan.lines.append({Text::tr("new timestamps"), {}, Text::tr("the time of sending")});
+    if (!order.options.keepHeaders)
+        plan.lines.append({Text::tr("headers"), {}, Text::tr("dropped, except those that name a schema")});
+    if (order.messagesPerSecond > 0)
+        plan.lines.append({Text::tr("speed"),
+                           {},
+                           Text::tr("at most %1").arg(format::rate(static_cast<double>(order.messagesPerSecond)))});
+    if (!rulesOf(parts).isEmpty())
+        plan.consequences.append(Text::tr("If a message cannot be masked, the copy stops before sending it."));
+    if (parts.first().earlier) {
+        qint64 sent = 0;
+        for (const auto& part : parts)
+            sent += part.earlier ? part.earlier->tally.sent : 0;
+        plan.consequences.prepend(
+            Text::tr("Continues replay %1, which was interrupted after %2.").arg(order.id, topics::messagesText(sent)));
+    }
+}
+
+Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operations::ClusterInfo& source) {
+    auto& progress = *change.progress;
+    masking::Masks masks;
+    if (change.order.file.isEmpty())
+        masks = change.sourceBackends ? *TRY(change.sourceBackends->get<masking::Masks>())
+                                      : masking::loadMasks(progress.store.database(), source.key);
+    QList<Prepared> parts;
+    for (auto order : QList<Order>{change.order} + change.further) {
+        order.sourceMasks = masks;
+        parts.append(TRY(prepareReplay(order, progress.store, progress.control)));
+    }
+    const auto resumed = std::ranges::find_if(parts, [](const Prepared& part) { return part.earlier.has_value(); });
+    const QString group = resumed != parts.end() ? resumed->order.decided.group
+                          : parts.size() > 1     ? parts.first().order.id
+                                                 : QString();
+    for (auto& part : parts) {
+        part.order.decided.group = group;
+        if (source.production || !part.order.decided.rules.isEmpty())
+            for (const auto& suggestion : std::as_const(part.masking.suggestions))
+                part.findings.append(
+                    {Finding::Level::Warning,
+                     Text::tr("%1 may hold personal data and will be copied as it is.").arg(suggestion.rule.field)});
+    }
+    return parts;
 }
 
 } // namespace
@@ -179,76 +281,43 @@ void nameReplay(const Prepared& prepared, const operations::ClusterInfo& source,
 Result<operations::Plan> ReplayMessages::plan(operations::Context& context) const {
     if (!progress)
         return fail(ErrorCode::Invalid, Text::tr("replay"),
-                    Text::tr("start it with samsa replay, samsa import or the Send page"));
-    auto prepared = TRY(prepareReplay(order, progress->store, progress->control));
-    const auto& decided = prepared.order;
+                    Text::tr("start it with samsa replay, samsa import or the Copy page"));
     const auto from = sourceCluster(context.cluster());
-    const bool ofFile = !decided.file.isEmpty();
-    const bool back = decided.edits && decided.edits->toOriginal;
+    progress->parts = TRY(prepareParts(*this, from));
+    const auto& parts = std::as_const(progress->parts);
     operations::Plan plan;
-    nameReplay(prepared, from, context.cluster(), plan);
+    nameReplay(parts, from, context.cluster(), plan);
     QStringList blockers;
-    for (const auto& finding : prepared.findings) {
-        switch (finding.level) {
-        case Finding::Level::Blocker:
-            blockers.append(finding.text);
-            break;
-        case Finding::Level::Warning:
-            plan.warnings.append(finding.text);
-            break;
-        case Finding::Level::Note:
-            plan.consequences.append(finding.text);
-            break;
-        }
-    }
+    for (const auto& finding : findingsOf(parts))
+        (finding.level == Finding::Level::Blocker   ? blockers
+         : finding.level == Finding::Level::Warning ? plan.warnings
+                                                    : plan.consequences)
+            .append(finding.text);
     if (!blockers.isEmpty())
         return fail(ErrorCode::Refused, plan.title, blockers.join(u'\n'));
-    if (prepared.offsetsLeft() == 0 && !prepared.earlier && !(ofFile && prepared.source.file.messages == 0))
-        return fail(ErrorCode::NotFound, plan.title, Text::tr("there are no messages in that range"));
-    if (ofFile && prepared.source.file.messages == 0)
+    if (!order.file.isEmpty() && parts.first().source.file.messages == 0)
         return fail(ErrorCode::NotFound, plan.title, Text::tr("the file contains no messages"));
-    if (ofFile)
-        describeImportedFile(prepared, plan);
-    else
-        describeSourceTopic(prepared, from.name, plan);
-    if (back)
-        plan.lines.append({Text::tr("to"), {}, originalTopics(*prepared.editPreview)});
-    else
-        plan.lines.append(
-            {Text::tr("to"),
-             {},
-             topicOnCluster(decided.targetTopic, context.cluster().name, decided.target.bootstrapServers)});
-    plan.lines.append({Text::tr("partitions"),
-                       {},
-                       back                                   ? Text::tr("the original ones")
-                       : decided.placement == Placement::Keep ? Text::tr("kept")
-                                                              : placementText(decided.target)});
-    if (decided.messagesPerSecond > 0)
-        plan.lines.append({Text::tr("speed"),
-                           {},
-                           Text::tr("at most %1").arg(format::rate(static_cast<double>(decided.messagesPerSecond)))});
-    if (decided.edits)
-        describeEdits(*decided.edits, *prepared.editPreview, plan);
-    if (!ofFile)
-        describeRanges(decided.ranges, plan);
-    if (back)
-        plan.consequences.append(
-            Text::tr("The headers that describe the failure are left out. The dead letters stay in %1.")
-                .arg(decided.sourceTopic));
-    if (prepared.earlier)
-        plan.consequences.prepend((prepared.earlier->tally.sent == 1
-                                       ? Text::tr("Continues replay %1, which was interrupted after %2 message.")
-                                       : Text::tr("Continues replay %1, which was interrupted after %2 messages."))
-                                      .arg(decided.id, format::count(prepared.earlier->tally.sent)));
+    if (std::ranges::all_of(parts, [](const Prepared& part) { return part.offsetsLeft() == 0 && !part.earlier; }))
+        return fail(ErrorCode::NotFound, plan.title,
+                    order.options.filter.text.isEmpty() ? Text::tr("there are no messages in that range")
+                                                        : Text::tr("no message in that range matches"));
+
+    ReplayMessages decided{parts.first().order, progress, source, sourceBackends};
+    QStringList facts;
+    for (const auto& part : parts) {
+        if (part.newTopic)
+            TRY(topics::CreateTopic{*part.newTopic}.plan(context)); // It checks the name.
+        describePart(part, from.name, context.cluster().name, plan);
+        facts += expectedFacts(part);
+        if (&part != &parts.first())
+            decided.further.append(part.order);
+    }
+    describeWhole(parts, plan);
     plan.safety = operations::Safety::Disruptive;
     plan.undoText = Text::tr("Cannot be undone: individual messages cannot be deleted from a topic.");
-    plan.expectation = expectationOf(prepared);
-    if (!back && !prepared.target.topicId.isEmpty())
-        plan.assumptions.append(
-            changes::assumeSameTopic({decided.targetTopic, prepared.target.topicId, false, {}, {}}));
-    plan.samsaCommand = replayCommand(decided, from, context.cluster());
-    plan.change = ReplayMessages{decided, progress, source};
-    progress->prepared = std::move(prepared);
+    plan.expectation = operations::fingerprint(facts);
+    plan.samsaCommand = replayCommand(decided.order, from, context.cluster(), Literals::Hidden);
+    plan.change = decided;
     return plan;
 }
 

@@ -1,11 +1,10 @@
 #pragma once
-// Inside models/replay: what an import was asked for, as its request in samsa.db says it: a digest of everything, and
-// in clear what it is gone on with. Pure.
+// An import's request in samsa.db: a digest of everything that was asked for, followed by what a resumed import needs.
 //
-//     "8a4e... file=3f09... key=customer.id"        key: `keyField`, to the end of the line; "values" before it:
-//     `valuesOnly`; "lines" in its place: `lines`
+//     "8a4e... file=3f09... values encode=WORD key=customer.id"
 //
-// Requests of topics, and older ones of files, are the digest alone.
+// "lines" can replace "values". The key's field runs to the end of the text. The requests of topics, and older ones of
+// files, are the digest alone.
 
 #include "models/replay/import_options.h"
 
@@ -15,11 +14,13 @@
 namespace models::replay {
 
 inline QString importRequest(const QString& digest, const QByteArray& fingerprint, const ImportOptions& reading) {
-    return QStringLiteral("%1 file=%2%3%4")
+    const QString encoding = encodingWord(reading);
+    return QStringLiteral("%1 file=%2%3%4%5")
         .arg(digest, QString::fromLatin1(fingerprint),
              reading.lines        ? QStringLiteral(" lines")
              : reading.valuesOnly ? QStringLiteral(" values")
                                   : QString(),
+             encoding.isEmpty() ? QString() : QStringLiteral(" encode=") + encoding,
              reading.keyField.isEmpty() ? QString() : QStringLiteral(" key=") + reading.keyField);
 }
 
@@ -42,6 +43,8 @@ inline std::optional<ImportRequest> readImportRequest(const QString& request) {
         found.reading.keyField = rest.mid(key + 5);
         rest.truncate(key);
     }
+    if (const auto encoding = rest.indexOf(QLatin1String(" encode=")); encoding >= 0)
+        readEncodingWord(rest.mid(encoding + 8), found.reading);
     found.fingerprint = rest.section(u' ', 0, 0).toLatin1();
     found.reading.valuesOnly = rest.section(u' ', 1, 1) == QLatin1String("values");
     found.reading.lines = rest.section(u' ', 1, 1) == QLatin1String("lines");

@@ -28,10 +28,12 @@ QString requestOf(const Order& order, const QString& sourceCluster, const QStrin
         parts.append(QStringLiteral("%1:%2-%3").arg(range.partition).arg(range.first).arg(range.until));
     if (order.edits)
         parts.append(QString::fromUtf8(order.edits->toJson()));
-    if (order.reading != ImportOptions())
+    if (order.reading.valuesOnly || order.reading.lines || !order.reading.keyField.isEmpty())
         parts.append(QStringLiteral("%1 %2").arg(order.reading.valuesOnly).arg(order.reading.keyField));
     if (order.reading.lines)
         parts.append(QStringLiteral("lines"));
+    if (const QString word = encodingWord(order.reading); !word.isEmpty())
+        parts.append(word);
     if (const QString options = order.options.identity(); !options.isEmpty())
         parts.append(options);
     const QString digest =

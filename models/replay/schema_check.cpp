@@ -158,11 +158,13 @@ private:
 
     void checkPlain(bool ofKey) {
         const QString& topic = m_transfer.topic;
-        const QString effect =
+        QString effect =
             ofKey ? Text::tr("Keys without a schema ID, such as plain text, would be sent as they are, and its "
                              "consumers may fail on them.")
                   : Text::tr("Values without a schema ID, such as plain text or JSON, would be sent as they are, and "
                              "its consumers may fail on them.");
+        if (m_transfer.origin == Transfer::Origin::File)
+            effect += u' ' + Text::tr("To encode them, choose a subject (--encode).");
         const auto latest = m_target.isNamed() ? m_target.latest(ofKey) : std::optional<registry::SchemaVersion>();
         const SchemaUse* present = !m_newest ? nullptr : ofKey ? &m_newest->keys : &m_newest->values;
         if (latest && *latest) {

@@ -1,9 +1,12 @@
 #include "models/replay/selection.h"
 
+#include <QRandomGenerator>
+
 namespace models::replay {
 
 QString SelectionStore::put(const Selection& selection) {
-    const QString name = QString::number(m_next++);
+    const QString name =
+        QString::number(QRandomGenerator::system()->generate64(), 36); // A restored tab must not find another one.
     m_selections.insert(name, selection);
     m_order.append(name);
     while (m_order.size() > kKept)

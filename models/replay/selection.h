@@ -28,7 +28,6 @@ public:
 private:
     QHash<QString, Selection> m_selections;
     QStringList m_order;
-    int m_next = 1;
 };
 
 } // namespace models::replay

@@ -188,17 +188,15 @@ private slots:
             command << u"--set"_s << u"value.%1=2"_s.arg(field);
         const auto plan = tests::samsa(command + QStringList{u"--plan"_s});
         QVERIFY2(plan.err.contains("and 2 more changes"), plan.err);
-        QVERIFY2(plan.err.contains("Warning: The keys of from were placed by the CRC32 partitioner"), plan.err);
+        QVERIFY2(plan.err.contains("with the CRC32 partitioner") && !plan.err.contains("Warning"), plan.err);
+        const QStringList asJava{u"--partitioner"_s, u"murmur2"_s, u"--plan"_s};
+        const auto other = tests::samsa(command + asJava);
+        QVERIFY2(other.err.contains("Warning: The keys of from were placed by the CRC32 partitioner"), other.err);
 
-        // The warning's advice works.
-        QFile settings(home.filePath(u"client.properties"_s));
-        QVERIFY(settings.open(QIODevice::WriteOnly));
-        settings.write("partitioner=consistent_random\n");
-        settings.close();
-        const auto sent = tests::samsa(command + QStringList{u"--settings"_s, settings.fileName()});
+        const auto sent = tests::samsa(command);
         QVERIFY2(sent.code == 0 && !sent.err.contains("Warning"), sent.err);
         QVERIFY2(sent.err.contains("12 messages arrived, 456 B;"), sent.err); // keys of 7 and values of 31 bytes
-        const auto later = tests::samsa(command + QStringList{u"--plan"_s});
+        const auto later = tests::samsa(command + asJava);
         QVERIFY2(later.err.contains("Warning: The keys of to were placed by the CRC32 partitioner"), later.err);
     }
 

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
 #include "models/replay/edits.h"
+#include "ui/replay/form_parts.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
@@ -90,7 +91,7 @@ EditsPanel::EditsPanel(QWidget* parent)
         return look;
     });
     m_table->setInitialWidths(
-        {{QStringLiteral("message"), 80}, {QStringLiteral("field"), 170}, {QStringLiteral("before"), 100}},
+        {{QStringLiteral("message"), 170}, {QStringLiteral("field"), 170}, {QStringLiteral("before"), 100}},
         QStringLiteral("after"));
     m_table->setFixedHeight(kTableHeight);
     column->addWidget(m_table);
@@ -115,6 +116,7 @@ void EditsPanel::addLine() {
     made.place->setAccessibleName(tr("Path"));
     made.place->setPlaceholderText(tr("value.amount"));
     made.place->setToolTip(tr("As in conditions: value.amount, value.lines[*].sku, key, headers.source, timestamp"));
+    offerNames(made.place, m_fields);
     made.text->setAccessibleName(tr("New value"));
     made.with->setAccessibleName(tr("Replacement"));
     made.with->setPlaceholderText(tr("new text"));
@@ -178,10 +180,32 @@ QString EditsPanel::problem() const {
     return {};
 }
 
-void EditsPanel::clear() {
-    for (const auto& line : m_lines)
+void EditsPanel::setEdits(const QList<Edit>& edits) {
+    const QSignalBlocker quiet(this);
+    for (const auto& line : std::exchange(m_lines, {})) {
+        line.row->hide();
         line.row->deleteLater();
-    m_lines.clear();
+    }
+    for (const auto& edit : edits) {
+        addLine();
+        const Line line = m_lines.last();
+        line.kind->setCurrentIndex(line.kind->findData(static_cast<int>(edit.kind)));
+        line.place->setText(edit.place);
+        line.text->setText(edit.text);
+        line.with->setText(edit.with);
+    }
+    refresh();
+}
+
+void EditsPanel::setFields(const QStringList& fields) {
+    m_fields = fields;
+    for (const auto& line : std::as_const(m_lines))
+        offerNames(line.place, fields);
+    refresh(); // The messages can be read now.
+}
+
+void EditsPanel::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
     refresh();
 }
 
@@ -194,12 +218,11 @@ void EditsPanel::refresh() {
     // There as long as there is a line: what stands below does not move while somebody types.
     m_table->setVisible(!m_lines.isEmpty());
     m_note->setVisible(!m_lines.isEmpty());
-    if (!edits().isEmpty() && problem().isEmpty()) {
+    if (!edits().isEmpty() && problem().isEmpty() && isVisible())
         m_timer->start();
-        return;
-    }
-    m_timer->stop();
-    m_rows->setRows({});
+    else
+        m_timer->stop();
+    m_rows->setRows({}); // They showed other messages or other changes.
     m_note->setInk(theme::Ink::Secondary);
     m_note->setText(tr("The first messages are shown here as they will be sent."));
 }
@@ -226,8 +249,7 @@ void EditsPanel::showEditPreview(const EditPreview& editPreview) {
     QList<Row> rows;
     int problems = 0;
     for (const auto& example : editPreview.examples) {
-        const QString message =
-            tr("%1 · %2", "partition, offset").arg(example.partition).arg(format::count(example.offset));
+        const QString message = tr("partition %1, offset %2").arg(example.partition).arg(format::count(example.offset));
         const auto add = [&](const QString& path, const QString& before, const QString& after, bool bad) {
             rows.append({static_cast<int>(rows.size()), message, path, before, after, bad});
         };

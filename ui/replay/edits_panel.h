@@ -26,13 +26,19 @@ public:
     [[nodiscard]] QList<models::replay::Edit> edits() const;
     /// What is wrong with a line; empty = nothing.
     [[nodiscard]] QString problem() const;
-    void clear();
+    /// Replaces all lines. Emits no signal.
+    void setEdits(const QList<models::replay::Edit>& edits);
+    /// The paths that the lines complete.
+    void setFields(const QStringList& fields);
     /// The messages that the preview is of, with these edits; none: there is nothing to preview.
     void setPreview(std::function<std::optional<models::replay::Order>()> order);
     void refresh(); ///< other messages, or other edits
 
 signals:
     void changed();
+
+protected:
+    void showEvent(QShowEvent* event) override;
 
 private:
     struct Line {
@@ -50,6 +56,7 @@ private:
 
     QVBoxLayout* m_lineRows;
     QList<Line> m_lines;
+    QStringList m_fields;
     Rows* m_rows;
     widgets::TableView* m_table;
     widgets::PlainLabel* m_note;

@@ -1,27 +1,70 @@
 #include "ui/replay/page_specs.h"
 
-#include "ui/replay/send_page.h"
+#include "ui/replay/copy_page.h"
+#include "ui/replay/import_page.h"
 
 namespace ui::replay {
 
 using namespace Qt::StringLiterals;
+using models::workbench::Services;
 
-QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
-    const auto connected = [&services] {
-        QList<Endpoint> all;
-        for (auto* session : services.connected())
-            all.append({session->key(), session->name(), session->config().client, services.changes(session->key())});
+namespace {
+
+ReplayTools replayToolsOf(Services& services) {
+    ReplayTools tools;
+    tools.database = services.database;
+    tools.selections = &services.selections;
+    tools.clusters = [&services] {
+        QList<ClusterChoice> all;
+        for (const auto& cluster : services.local.clusters())
+            all.append({Services::localKey(cluster.name), cluster.name, true, !cluster.up});
+        if (services.connections)
+            for (const auto& profile : services.connections->profiles())
+                all.append({profile.id, profile.name});
         return all;
     };
-    const auto make = [&services, connected](shell::PageContext& context, auto* session, QWidget* parent) {
-        return new SendPage(context, session, services.changes(session->key()),
-                            {services.database, connected, &services.selections}, parent);
+    tools.endpoint = [&services](const QString& key) {
+        auto* session = services.session(key);
+        return session != nullptr ? Endpoint{session, services.changes(key), services.masks(key)} : Endpoint();
     };
-    return {{.kind = u"send"_s,
-             .title = SendPage::tr("Send"),
-             .make = shell::clusterPage(services, make),
+    tools.connectTo = [&services](const QString& key) { services.connectTo(key); };
+    tools.start = [&services](const QString& key, const std::function<void(const QString&)>& failed) {
+        models::localcluster::StartOptions options;
+        options.name = Services::localName(key);
+        services.local.start(options, [&services, key, failed](const models::localcluster::Outcome& problem) {
+            if (problem)
+                failed(*problem);
+            else
+                services.connectTo(key);
+        });
+    };
+    return tools;
+}
+
+} // namespace
+
+QList<shell::PageSpec> pageSpecs(Services& services) {
+    const auto makeCopy = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
+        return new CopyPage(context, replayToolsOf(services), session->key(), parent);
+    };
+    const auto makeImport = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
+        return new ImportPage(context, replayToolsOf(services), session->key(), parent);
+    };
+    return {{.kind = u"copy"_s,
+             .title = {},
+             .make = shell::clusterPage(services, makeCopy),
              .about = shell::kAboutTopic,
-             .requiresName = true}};
+             .section = shell::Section::Data,
+             .icon = u"copy"_s,
+             .subTab = {u"send"_s, CopyPage::tr("Copy"), 1}},
+            {.kind = u"import"_s,
+             .title = {},
+             .make = shell::clusterPage(services, makeImport),
+             .about = shell::kAboutTopic,
+             .commands = {{u"import.file"_s, ImportPage::tr("Import messages from a file…")}},
+             .section = shell::Section::Data,
+             .icon = u"import"_s,
+             .subTab = {u"send"_s, ImportPage::tr("Import"), 2}}};
 }
 
 } // namespace ui::replay

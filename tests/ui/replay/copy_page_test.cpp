@@ -1,0 +1,542 @@
+// The pages Copy and Import on real clusters: the plan follows the form, the button applies exactly that plan, and a
+// run can be paused, stopped and continued without sending anything twice.
+#include "models/audit/audit_log.h"
+#include "models/base/format.h"
+#include "models/changes/change_service.h"
+#include "models/client/record_reader.h"
+#include "models/replay/replay_history.h"
+#include "models/session/cluster_session.h"
+#include "models/store/database.h"
+#include "models/topics/create_topic.h"
+#include "models/workbench/session_target.h"
+#include "tests/support/failed_messages.h"
+#include "tests/support/fake_page_context.h"
+#include "tests/support/process_cluster.h"
+#include "tests/support/test_registry.h"
+#include "ui/replay/copy_page.h"
+#include "ui/replay/import_page.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/label.h"
+#include "ui/widgets/plan_dialog.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QCompleter>
+#include <QFile>
+#include <QJsonDocument>
+#include <QLineEdit>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QTimer>
+#include <QVBoxLayout>
+
+using namespace models;
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+using ui::shell::Location;
+
+namespace {
+
+constexpr int kWaitMs = 60'000;
+
+class TickingContext : public tests::FakePageContext {
+public:
+    void onTick(QWidget* receiver, std::function<void()> f) override {
+        auto* timer = new QTimer(receiver);
+        QObject::connect(timer, &QTimer::timeout, receiver, f);
+        timer->start(50);
+    }
+};
+
+/// A running cluster with what the pages need of it.
+struct Site {
+    Site(const QString& key, const std::shared_ptr<audit::AuditLog>& log, const std::string& settings = {})
+        : cluster(1, 1, settings) {
+        if (!cluster.start())
+            qFatal("%s", cluster.logs().c_str());
+        session::SessionConfig config;
+        config.key = config.name = key;
+        config.client = {QString::fromStdString(cluster.bootstrap()), {}, {}};
+        config.cadence = session::Cadence::local();
+        session = std::make_unique<session::ClusterSession>(config);
+        const auto load = [rules = rules] { return *rules; };
+        masks = std::make_unique<masking::ClusterMasks>(key, key, load, log.get());
+        const auto provide = [log, load](operations::Backends& backends) {
+            backends.provide<audit::AuditLog>([log]() -> Result<std::shared_ptr<audit::AuditLog>> { return log; });
+            backends.provide<masking::Masks>([load]() -> Result<std::shared_ptr<masking::Masks>> {
+                return std::make_shared<masking::Masks>(load());
+            });
+        };
+        changes = std::make_unique<changes::ChangeService>(workbench::targetOf(session.get(), provide), log.get());
+    }
+    tests::ProcessCluster cluster;
+    std::shared_ptr<masking::Masks> rules = std::make_shared<masking::Masks>(
+        masking::Masks{{{u"people"_s, u"value.iban"_s, masking::Method::LastFour}}, QByteArray(32, 'k')});
+    std::unique_ptr<session::ClusterSession> session;
+    std::unique_ptr<masking::ClusterMasks> masks;
+    std::unique_ptr<changes::ChangeService> changes;
+};
+
+/// A page in a tab of its own.
+struct Tab {
+    TickingContext context;
+    QWidget window;
+    ui::replay::ReplayPage* page = nullptr;
+    template <class T>
+    T* named(const char* name) {
+        T* found = nullptr;
+        for (auto* widget : page->findChildren<T*>())
+            if (widget->accessibleName() == QLatin1String(name) && widget->isVisible())
+                found = widget;
+        return found;
+    }
+    ui::shell::Action* action(const char* name) {
+        return context.registry.find(page->location().kind + u'.' + QLatin1String(name));
+    }
+    [[nodiscard]] QString said() const {
+        QStringList texts;
+        for (auto* label : window.findChildren<ui::widgets::PlainLabel*>())
+            if (label->isVisibleTo(&window))
+                texts << label->text();
+        return texts.join(u'\n');
+    }
+    bool comesToSay(const QString& text) {
+        return QTest::qWaitFor([&] { return said().contains(text); }, kWaitMs);
+    }
+    bool getsPlan() {
+        return QTest::qWaitFor([&] { return action("apply")->isEnabled(); }, kWaitMs);
+    }
+    /// Presses the button once the plan is up to date.
+    bool start() {
+        if (getsPlan())
+            action("apply")->trigger();
+        return page->isRunning();
+    }
+    bool ends() {
+        return QTest::qWaitFor([&] { return !page->isRunning(); }, kWaitMs);
+    }
+    bool makesProgress() {
+        return QTest::qWaitFor([&] { return page->isRunning() && named<QProgressBar>("Replay progress")->value() > 0; },
+                               kWaitMs);
+    }
+    void choose(const char* box, const QString& text) {
+        auto* combo = named<QComboBox>(box);
+        combo->setCurrentIndex(combo->findText(text));
+        emit combo->activated(combo->currentIndex());
+    }
+    void addChange(const QString& path, const QString& value) {
+        named<QPushButton>("Add a change")->click();
+        QCoreApplication::processEvents();
+        named<QLineEdit>("Path")->setText(path);
+        named<QLineEdit>("New value")->setText(value);
+    }
+};
+
+} // namespace
+
+#define VERIFY_ON(tab, condition) QVERIFY2(condition, qPrintable((tab)->said()))
+
+class CopyPageTest : public QObject {
+    Q_OBJECT
+    QTemporaryDir m_home;
+    std::shared_ptr<store::Database> m_database;
+    std::shared_ptr<audit::AuditLog> m_audit;
+    std::map<QString, std::unique_ptr<Site>> m_sites;
+    replay::SelectionStore m_selections;
+
+    [[nodiscard]] client::ClientConfig config(const QString& site = u"here"_s) const {
+        return m_sites.at(site)->session->config().client;
+    }
+
+    void createTopic(const QString& name, int partitions = 2, const QString& site = u"here"_s) {
+        std::optional<Result<changes::Applied>> outcome;
+        auto& at = *m_sites.at(site);
+        at.changes->plan(models::topics::CreateTopic{{name, partitions, 1, {}}}, this,
+                         [&](const Result<models::operations::Plan>& plan) {
+                             if (!plan)
+                                 outcome = std::unexpected(plan.error());
+                             else
+                                 at.changes->apply(*plan, this,
+                                                   [&](const Result<changes::Applied>& applied) { outcome = applied; });
+                         });
+        QTRY_VERIFY_WITH_TIMEOUT(outcome.has_value(), kWaitMs);
+        QVERIFY2(*outcome, *outcome ? "" : qPrintable(outcome->error().toString()));
+        QTRY_VERIFY_WITH_TIMEOUT(at.session->topics() && at.session->topics()->find(name) != nullptr, kWaitMs);
+    }
+
+    void connectSite(const QString& site) {
+        m_sites.at(site)->session->connectToCluster();
+        QTRY_COMPARE_WITH_TIMEOUT(m_sites.at(site)->session->state(), session::SessionState::Connected, kWaitMs);
+    }
+
+    /// What a consumer that reads committed messages sees.
+    QList<client::Record> contentOf(const QString& topic, int partitions = 2, const QString& site = u"here"_s) {
+        QList<client::Record> all;
+        auto reader = client::RecordReader::open(config(site), topic, true, true);
+        QList<client::RecordReader::Start> starts;
+        for (int p = 0; p < partitions; ++p)
+            starts.append({p, 0});
+        if (!reader || !(*reader)->assign(starts))
+            return all;
+        QSet<int> ended;
+        const QDeadlineTimer deadline(kWaitMs);
+        while (ended.size() < partitions && !deadline.hasExpired()) {
+            const auto batch = (*reader)->poll(1000, 4 << 20, 200ms);
+            if (!batch)
+                break;
+            all += batch->records;
+            for (const int partition : batch->endReached)
+                ended.insert(partition);
+        }
+        return all;
+    }
+
+    QString writeFile(const char* name, const QByteArray& text) {
+        const QString path = m_home.filePath(QString::fromLatin1(name));
+        QFile file(path);
+        if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size())
+            qFatal("the file was not written");
+        return path;
+    }
+
+    /// `kept` is the state of a tab from before a restart.
+    std::unique_ptr<Tab> open(const Location& place, const QVariantMap& kept = {}) {
+        ui::replay::ReplayTools tools;
+        tools.database = m_database;
+        tools.selections = &m_selections;
+        tools.clusters = [this] {
+            QList<ui::replay::ClusterChoice> all;
+            for (const auto& [key, site] : m_sites)
+                all.append({key, key});
+            return all;
+        };
+        tools.endpoint = [this](const QString& key) {
+            const auto& site = *m_sites.at(key);
+            return ui::replay::Endpoint{site.session.get(), site.changes.get(), site.masks.get()};
+        };
+        tools.connectTo = [this](const QString& key) {
+            if (auto& session = *m_sites.at(key)->session; session.state() == session::SessionState::Idle)
+                session.connectToCluster();
+        };
+        auto tab = std::make_unique<Tab>();
+        tab->context.keptInTab = kept;
+        tab->window.resize(1240, 800);
+        if (place.kind == u"import")
+            tab->page = new ui::replay::ImportPage(tab->context, tools, place.cluster, &tab->window);
+        else
+            tab->page = new ui::replay::CopyPage(tab->context, tools, place.cluster, &tab->window);
+        (new QVBoxLayout(&tab->window))->addWidget(tab->page);
+        tab->page->open(place);
+        tab->window.show();
+        return tab;
+    }
+    std::unique_ptr<Tab> replayOf(const QString& topic, const QString& target) {
+        auto tab = open({u"here"_s, u"copy"_s, topic, {}});
+        tab->named<QLineEdit>("To topic")->setText(target);
+        return tab;
+    }
+    Location placeOf(const replay::Selection& selection) {
+        return {u"here"_s, u"copy"_s, selection.topic, {{u"selection"_s, m_selections.put(selection)}}};
+    }
+
+private slots:
+    void initTestCase() {
+        ui::theme::install(ui::theme::make(ui::theme::Scheme::Light));
+        auto database = store::Database::open(m_home.filePath(QStringLiteral("samsa.db")));
+        QVERIFY(database);
+        m_database = *database;
+        m_audit = std::make_shared<audit::AuditLog>(m_database);
+        for (const auto& key : {u"here"_s, u"there"_s})
+            m_sites[key] = std::make_unique<Site>(key, m_audit);
+        connectSite(u"here"_s);
+    }
+
+    void cleanupTestCase() {
+        m_sites.clear();
+        m_audit.reset();
+        m_database.reset();
+    }
+
+    void aFileIsLookedThroughBeforeAnythingIsSent() {
+        createTopic(QStringLiteral("bad"));
+        auto at = open({u"here"_s, u"import"_s, u"bad"_s, {}});
+        at->named<QLineEdit>("File")->setText(writeFile(
+            "bad.ndjson", "{\"value\": 1}\n{\"valeu\": 2}\n{\"key\": \"<b>x</b>\", \"value\": 3}\nno json\n"));
+        VERIFY_ON(at, at->comesToSay(u"Line 4:"_s));
+        VERIFY_ON(at, at->said().contains(u"Line 2:") && at->said().contains(u"“valeu”"));
+        QVERIFY(!at->action("apply")->isEnabled());
+        QVERIFY(contentOf(QStringLiteral("bad")).isEmpty());
+        // A missing partition is also known in advance.
+        at->named<QLineEdit>("File")->setText(writeFile("place.ndjson", "{\"value\": 1, \"partition\": 7}\n"));
+        at->choose("Partitioner", u"Keep partitions"_s);
+        VERIFY_ON(at, at->comesToSay(u"needs 8; it has 2"_s));
+    }
+
+    void theFormDoesNotStayArmedForAnotherTopic() {
+        createTopic(u"armed"_qs);
+        auto at = open({u"here"_s, u"import"_s, u"armed"_s, {}});
+        const QString file = writeFile("one.ndjson", "{\"value\": 1}\n");
+        at->named<QLineEdit>("File")->setText(file);
+        VERIFY_ON(at, at->getsPlan());
+        QCOMPARE(open(at->page->location(), at->context.keptInTab)->named<QLineEdit>("File")->text(), file);
+        at->page->open({u"here"_s, u"import"_s, u"another"_s, {}});
+        QVERIFY(at->named<QLineEdit>("File")->text().isEmpty());
+        QCOMPARE(at->named<QLineEdit>("To topic")->text(), u"another"_s);
+        QVERIFY(!at->action("apply")->isEnabled() && at->page->shownPlan() == nullptr);
+    }
+
+    void aFileArrivesOnce() {
+        createTopic(QStringLiteral("imported"));
+        QByteArray text;
+        for (int i = 0; i < 3000; ++i)
+            text += "{\"key\": \"k" + QByteArray::number(i % 50) + "\", \"value\": {\"n\": " + QByteArray::number(i) +
+                    "}, \"partition\": " + QByteArray::number(i % 2) +
+                    ", \"timestamp\": " + QByteArray::number(1'764'165'600'000 + i) + ", \"headers\": {\"i\": \"" +
+                    QByteArray::number(i) + "\"}}\n";
+        auto at = open({u"here"_s, u"import"_s, u"imported"_s, {}});
+        at->named<QLineEdit>("File")->setText(writeFile("good.ndjson", text));
+        at->choose("Partitioner", u"Keep partitions"_s);
+        at->named<QSpinBox>("Messages per second")->setValue(300);
+        VERIFY_ON(at, at->start() && at->makesProgress());
+        at->context.tasks.last().stop();
+        VERIFY_ON(at, at->ends() && at->said().contains(u"Stopped after"));
+        const auto half = contentOf(QStringLiteral("imported")).size();
+        QVERIFY2(half > 0 && half < 3000, qPrintable(QString::number(half)));
+        at->named<QSpinBox>("Messages per second")->setValue(0);
+        VERIFY_ON(at, at->start() && at->ends());
+        VERIFY_ON(at, at->said().contains(format::count(3000) + u" message(s) arrived"_s));
+        QVERIFY(at->context.tasks.last().progress().outcome.text.startsWith(u"Imported good.ndjson into imported"));
+        const auto all = contentOf(QStringLiteral("imported"));
+        QCOMPARE(all.size(), 3000);
+        QSet<QByteArray> values;
+        for (const auto& record : all) {
+            values.insert(*record.value);
+            QCOMPARE(record.headers.size(), 1);
+            const int i = record.headers[0].value->toInt();
+            QCOMPARE(record.partition, i % 2);
+            QCOMPARE(*record.value, "{\"n\": " + QByteArray::number(i) + "}");
+            QCOMPARE(record.timestampMs, 1'764'165'600'000 + i);
+        }
+        QCOMPARE(values.size(), 3000);
+    }
+
+    void chosenMessagesArriveAndNoOthers() {
+        // Needs what was imported before.
+        createTopic(QStringLiteral("chosen"));
+        const QList<replay::Range> wanted{{0, 3, 5}, {0, 700, 701}, {1, 0, 1}};
+        auto at = open(placeOf({u"imported"_s, u"4 selected messages"_s, wanted, 4}));
+        QVERIFY(at->named<QLineEdit>("Search for") == nullptr);
+        VERIFY_ON(at, at->said().contains(u"4 selected messages from partitions 0"));
+        auto* topic = at->named<QLineEdit>("To topic");
+        topic->setText(u"chosen"_s);
+        VERIFY_ON(at, at->getsPlan());
+        QVERIFY(topic->height() > 15 && topic->width() > 100);
+        QCOMPARE(at->action("apply")->text(), u"Replay 4"_s);
+        QVERIFY(at->page->shownPlan()->samsaCommand.contains(u"--offsets 0:3-4,0:700,1:0"));
+        VERIFY_ON(at, at->start() && at->ends() && at->said().contains(u"4 message(s) arrived"));
+        QSet<QByteArray> sent, should;
+        for (const auto& record : contentOf(QStringLiteral("chosen")))
+            sent.insert(*record.value);
+        for (const auto& record : contentOf(QStringLiteral("imported")))
+            for (const auto& range : wanted)
+                if (record.partition == range.partition && record.offset >= range.first && record.offset < range.until)
+                    should.insert(*record.value);
+        QCOMPARE(should.size(), 4);
+        QCOMPARE(sent, should);
+    }
+
+    void aReplayIsPausedSlowedAndStopped() {
+        createTopic(QStringLiteral("again"));
+        auto at = replayOf(u"imported"_s, u"again"_s);
+        at->named<QSpinBox>("Messages per second")->setValue(200);
+        VERIFY_ON(at, at->start());
+        QVERIFY(!at->action("apply")->isEnabled() && !at->named<QLineEdit>("To topic")->isEnabled());
+        VERIFY_ON(at, at->makesProgress());
+        at->action("pause")->trigger();
+        VERIFY_ON(at, at->comesToSay(u"Paused after"_s));
+        const auto paused = contentOf(QStringLiteral("again")).size();
+        QVERIFY(paused > 0 && paused < 3000);
+        QCOMPARE(contentOf(QStringLiteral("again")).size(), paused);
+        at->action("pause")->trigger();
+        VERIFY_ON(at, at->comesToSay(u"message(s) arrived"_s));
+        at->action("stop")->trigger();
+        VERIFY_ON(at, at->ends() && at->said().contains(u"You can continue"));
+        at->named<QSpinBox>("Messages per second")->setValue(0);
+        VERIFY_ON(at, at->getsPlan());
+        QCOMPARE(at->action("apply")->text(), u"Continue"_s);
+        VERIFY_ON(at, at->start() && at->ends());
+        VERIFY_ON(at, at->said().contains(format::count(3000) + u" message(s) arrived"_s));
+        QSet<QByteArray> values;
+        const auto all = contentOf(QStringLiteral("again"));
+        for (const auto& record : all)
+            values.insert(*record.value);
+        QCOMPARE(values.size(), 3000); // none is missing
+        QCOMPARE(all.size(), 3000);    // each once: it was stopped, not killed
+    }
+
+    /// What is sent slowly is committed all the same, long before the coordinator gives the transaction up.
+    void aSlowReplayIsSeenPortionByPortion() {
+        createTopic(QStringLiteral("slow"));
+        auto at = replayOf(u"imported"_s, u"slow"_s);
+        at->named<QSpinBox>("Messages per second")->setValue(5);
+        VERIFY_ON(at, at->start() && at->makesProgress());
+        const auto first = contentOf(QStringLiteral("slow")).size();
+        QVERIFY2(first > 0 && first < 200, qPrintable(QString::number(first)));
+        // The run outlives its tab.
+        const auto task = at->context.tasks.last();
+        at.reset();
+        QVERIFY(!task.progress().finished);
+        task.stop();
+        QTRY_VERIFY_WITH_TIMEOUT(task.progress().finished, kWaitMs);
+    }
+
+    /// The transactions of this single broker need three replicas, so they never begin.
+    void whereNoTransactionBeginsTheSameIsSentWithout() {
+        m_sites[u"lonely"_s] =
+            std::make_unique<Site>(u"lonely"_s, m_audit, "transaction.state.log.replication.factor=3\n");
+        connectSite(u"lonely"_s);
+        createTopic(u"copy"_s, 2, u"lonely"_s);
+        const QString five = m_selections.put({u"imported"_s, u"5 selected messages"_s, {{0, 3, 8}}, 5});
+        auto at = open({u"lonely"_s,
+                        u"copy"_s,
+                        u"copy"_s,
+                        {{u"source"_s, u"here"_s}, {u"topic"_s, u"imported"_s}, {u"selection"_s, five}}});
+        QVERIFY(!at->action("plain")->isVisible());
+        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"needs 3 replicas"));
+        QVERIFY(at->action("plain")->isVisible());
+        VERIFY_ON(at, at->start() && at->comesToSay(u"cannot start a transaction"_s));
+        QVERIFY(at->page->isRunning() && at->action("plain")->isEnabled());
+        at->action("plain")->trigger();
+        VERIFY_ON(at, at->comesToSay(u"Without transactions, as requested: after a crash up to"_s));
+        VERIFY_ON(at, at->start() && at->ends());
+        VERIFY_ON(at, at->said().contains(u"none was sent twice") && at->said().contains(u"5 message(s) arrived"));
+        QVERIFY(!at->action("plain")->isVisible());
+    }
+
+    void aSelectionThatIsGoneSendsNothing() {
+        auto at = open({u"here"_s, u"copy"_s, u"imported"_s, {{u"selection"_s, u"1"_s}}});
+        at->named<QLineEdit>("To topic")->setText(u"chosen"_s);
+        VERIFY_ON(at, at->said().contains(u"no longer available"));
+        QVERIFY(at->action("apply")->refusal().contains(u"no longer available"));
+    }
+
+    void aSliceIsCopiedMaskedAfterATrial() {
+        tests::FailedMessages filler(QByteArray::fromStdString(m_sites[u"here"_s]->cluster.bootstrap()));
+        QVERIFY(filler.topic("people", 1));
+        for (int i = 0; i < 40; ++i)
+            QVERIFY(filler.send(
+                "people", "p-" + QByteArray::number(i),
+                u"{\"n\":%1,\"email\":\"planted%1@mail.example\",\"iban\":\"DE00123456780000004417\"}"_s.arg(i)
+                    .toUtf8(),
+                {}));
+        auto source = open({u"here"_s, u"copy"_s, u"people"_s, {{u"where"_s, u"value.n >= 15"_s}}});
+        source->choose("To cluster", u"there"_s);
+        QCOMPARE(source->context.went.cluster, u"there"_s);
+        auto at = open(source->context.went, source->context.keptInTab);
+        VERIFY_ON(at, at->comesToSay(u"does not exist on the target"_s));
+        for (auto* box : at->page->findChildren<QCheckBox*>())
+            if (box->text() == u"Create topic")
+                box->click();
+        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"value.email is not masked"));
+        at->named<QPushButton>("Mask it")->click();
+        QVERIFY2(!at->action("apply")->isEnabled() && at->page->shownPlan() == nullptr, "the plan is outdated at once");
+        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"Mask 2 field(s)") && at->said().contains(u"4417"));
+        VERIFY_ON(at, !at->said().contains(u"planted") && !at->said().contains(u"DE0012"));
+        QCOMPARE(at->action("apply")->text(), u"Copy 25 to there"_s);
+        if (const QString picture = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !picture.isEmpty())
+            at->window.grab().save(picture + u"/copy.png"_s);
+
+        // After a restart, the rules are back, and the missing condition does not widen the copy.
+        const QByteArray saved =
+            at->page->location().toText().toUtf8() + QJsonDocument::fromVariant(at->context.keptInTab).toJson();
+        QVERIFY2(!saved.contains("where"), saved.constData());
+        auto restored = open(at->page->location(), at->context.keptInTab);
+        QVERIFY(restored->action("apply")->refusal().contains(u"had a condition"));
+        QCOMPARE(restored->named<QLineEdit>("Field to mask")->text().isEmpty(), false);
+        QCOMPARE(restored->page->location(), at->page->location());
+        restored.reset();
+
+        at->action("try")->trigger();
+        VERIFY_ON(at, at->comesToSay(u"10 message(s) arrived"_s) && at->ends());
+        QTRY_COMPARE_WITH_TIMEOUT(at->action("apply")->text(), u"Copy 15 to there"_s, kWaitMs);
+        VERIFY_ON(at, at->start() && at->ends());
+        QSet<QByteArray> keys;
+        const auto all = contentOf(u"people"_s, 1, u"there"_s);
+        for (const auto& record : all) {
+            keys.insert(*record.key);
+            QVERIFY2(!record.value->contains("planted") && !record.value->contains("DE0012"),
+                     record.value->constData());
+        }
+        QCOMPARE(all.size(), 25);
+        QCOMPARE(keys.size(), 25);
+    }
+
+    void aReplayWithinAClusterSendsOriginalsButShowsNone() {
+        createTopic(u"people-again"_s, 1);
+        auto at = replayOf(u"people"_s, u"people-again"_s);
+        at->addChange(u"value.n"_s, u"777123"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(at->named<QLineEdit>("Path")->completer()->model()->rowCount() >= 3, kWaitMs);
+        at->addChange(u"value.iban"_s, u"DE99000000000000009999"_s);
+        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"masked in people but not in people-again"));
+        for (const auto& line : at->page->shownPlan()->lines)
+            QVERIFY2(!line.before.contains(u"DE0012"), qPrintable(line.before));
+        VERIFY_ON(at, at->start() && at->ends());
+        QVERIFY(contentOf(u"people-again"_s, 1).first().value->contains("DE99000000000000009999"));
+        const auto entry = m_audit->newest(u"here"_s, 1).result().value().first();
+        const QString logged = entry.after + entry.samsaCommand + entry.detail;
+        QVERIFY2(logged.contains(u"value.iban") && !logged.contains(u"DE99") && !logged.contains(u"777123"),
+                 qPrintable(logged));
+    }
+
+    /// Repaired on the way, to the topic and partition where they failed, without what was written about the failure;
+    /// and known to have gone.
+    void deadLettersGoBackOnce() {
+        createTopic(QStringLiteral("repaired"), 3);
+        using Failed = tests::FailedMessages;
+        Failed failed(QByteArray::fromStdString(m_sites[u"here"_s]->cluster.bootstrap()));
+        QVERIFY(failed.topic("repaired.DLT", 1));
+        for (int i = 0; i < 12; ++i)
+            QVERIFY(failed.send("repaired.DLT", "o-" + QByteArray::number(i),
+                                "{\"id\": " + QByteArray::number(i) + ", \"amount\": -1}",
+                                Failed::spring("repaired", i % 3, i, "java.lang.IllegalStateException")));
+        replay::Selection selection;
+        selection.topic = QStringLiteral("repaired.DLT");
+        selection.what = QStringLiteral("11 dead letters");
+        selection.ranges = {{0, 1, 12}};
+        selection.messages = 11;
+        selection.deadLetters = true;
+        auto at = open(placeOf(selection));
+        at->addChange(u"value.amount"_s, u"12.50"_s);
+        VERIFY_ON(at, at->comesToSay(u"first 10 message"_s));
+        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"billing")); // The group that failed is still down.
+        QCOMPARE(at->action("apply")->text(), u"Send 11 back"_s);
+        VERIFY_ON(at, at->start() && at->ends());
+        const auto all = contentOf(QStringLiteral("repaired"), 3);
+        QVERIFY2(all.size() == 11, qPrintable(at->said()));
+        for (const auto& record : all) {
+            const int id = record.key->sliced(2).toInt();
+            QCOMPARE(record.partition, id % 3);
+            QCOMPARE(*record.value, "{\"id\": " + QByteArray::number(id) + ", \"amount\": 12.50}");
+            QCOMPARE(record.headers, (QList<client::Header>{{"trace", QByteArray("t-1")}}));
+            QCOMPARE(record.timestampMs, 1'795'701'900'000);
+        }
+        replay::ReplayStore store(m_database);
+        const auto sent = replay::sentBackFrom(store, config(), QStringLiteral("repaired.DLT"));
+        QVERIFY(sent && sent->size() == 1);
+        QCOMPARE(sent->first().range, (replay::Range{0, 1, 12}));
+        VERIFY_ON(at, at->comesToSay(u"already been sent back"_s) && at->said().contains(u"11 message(s) arrived"));
+
+        // Another selection gets neither the repair, nor its preview, nor its result.
+        at->page->open(placeOf({selection.topic, u"1 dead letter"_s, {{0, 0, 1}}, 1, true}));
+        QVERIFY(at->named<QLineEdit>("Path") == nullptr && !at->action("apply")->isEnabled());
+        VERIFY_ON(at, !at->said().contains(u"arrived,") && !at->said().contains(u"Preview of"));
+        VERIFY_ON(at, at->getsPlan());
+        QVERIFY(at->page->shownPlan()->change.as<replay::ReplayMessages>()->order.edits->list.isEmpty());
+    }
+};
+
+SAMSA_TEST(CopyPageTest)
+#include "copy_page_test.moc"

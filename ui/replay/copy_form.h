@@ -1,0 +1,34 @@
+#pragma once
+// What the form of the page Copy says, as a value. It converts to and from a Location, which also serves as the tab's
+// state and as a template.
+
+#include "models/replay/copy_options.h"
+#include "ui/query/query.h"
+#include "ui/shell/location.h"
+
+namespace ui::replay {
+
+struct CopyForm {
+    QString source = {};     ///< The key of the source cluster.
+    query::Query query = {}; ///< Its topics are the source topics.
+    bool lostFilter = false; ///< The query had a text that was not saved. Nothing is sent until that is settled.
+    QString selection = {};  ///< A name in the SelectionStore. It replaces the query's text and limits.
+    bool sendsBack = true;   ///< Selected dead letters go to the topics where they failed.
+    QString targetTopic = {};
+    bool createTopic = false;
+    bool keepTimestamps = true;
+    bool keepHeaders = true;
+    models::replay::SchemaIds schemaIds = models::replay::SchemaIds::Check;
+    QString partitioner = {}; ///< See PartitionerField::choice().
+    QStringList masks = {};   ///< "value.iban=last4". A field may be incomplete.
+    int messagesPerSecond = 0;
+
+    /// A Location without `source` is a hand-over from another page, and its name is the source topic.
+    [[nodiscard]] static CopyForm fromLocation(const shell::Location& place);
+    /// `withFilter` is false for what is saved about a production or masked source.
+    [[nodiscard]] shell::Location toLocation(const QString& target, bool withFilter) const;
+    /// The form as it should start out for another target.
+    [[nodiscard]] CopyForm forTarget(const QString& target) const;
+};
+
+} // namespace ui::replay

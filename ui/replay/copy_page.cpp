@@ -1,0 +1,427 @@
+#include "ui/replay/copy_page.h"
+
+#include "models/client/registry_settings.h"
+#include "ui/replay/copy_source.h"
+#include "ui/replay/copy_templates.h"
+#include "ui/replay/edits_panel.h"
+#include "ui/replay/form_parts.h"
+#include "ui/replay/masking_section.h"
+#include "ui/replay/schemas_section.h"
+#include "ui/widgets/flow_layout.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QJsonDocument>
+#include <QScopedValueRollback>
+#include <QTimer>
+
+namespace ui::replay {
+
+using namespace Qt::StringLiterals;
+using models::replay::Edit;
+using models::replay::Edits;
+using models::replay::MessageFilter;
+using models::replay::Order;
+
+namespace {
+
+const QString kCopyFormKey = u"copy/form"_s;
+
+/// parseBound() would take a number for an offset, but a query takes it for a time.
+models::replay::Bound timeBound(const QString& typed, const std::optional<qint64>& ms) {
+    using models::replay::Bound;
+    const auto bound = models::replay::parseBound(typed);
+    return !ms ? Bound() : bound && bound->kind == Bound::Kind::Time ? *bound : Bound{Bound::Kind::Time, *ms};
+}
+
+QList<Edit> savedEdits(const QJsonObject& json) {
+    const auto edits = Edits::fromJson(json[u"edits"].toString().toUtf8());
+    return edits ? edits->list : QList<Edit>();
+}
+
+/// Edits are for one set of messages, and must never be applied to another.
+bool hasSameMessages(const CopyForm& a, const CopyForm& b) {
+    return a.source == b.source && a.query.topic() == b.query.topic() && a.selection == b.selection;
+}
+
+std::optional<shell::Location> savedPlace(const QJsonObject& json) {
+    return shell::Location::fromText(json[u"place"].toString());
+}
+
+} // namespace
+
+CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const QString& cluster, QWidget* parent)
+    : ReplayPage(context, tools, cluster, u"copy"_s, parent) {
+    const auto section = [this](const QString& title, bool appliesToDeadLetters, auto make) {
+        auto* layout = addSection(title);
+        auto* widget = make(layout->parentWidget());
+        layout->addWidget(widget);
+        if (!appliesToDeadLetters)
+            m_copySections << layout;
+        return widget;
+    };
+    m_source = section(tr("Source"), true, [&tools](QWidget* owner) { return new CopySource(tools, owner); });
+    makeTargetSection();
+    m_schemas = section(tr("Schemas"), false, [](QWidget* owner) { return new SchemasSection(owner); });
+    m_partitioner = section(tr("Partitioner"), false, [](QWidget* owner) { return new PartitionerField(owner); });
+    m_masking = section(tr("Masking"), false, [](QWidget* owner) { return new MaskingSection(owner); });
+    m_edits = section(tr("Changes"), true, [](QWidget* owner) { return new EditsPanel(owner); });
+    m_edits->setPreview([this]() -> std::optional<Order> {
+        const auto order = sourceOrder(m_source->topics().value(0));
+        return order ? std::optional(*order) : std::nullopt;
+    });
+    useRateField(m_source->rate());
+
+    m_templates = addAction(u"templates"_s, tr("Templates…"), tr("Open or delete a saved copy"), [this] {
+        chooseTemplate({this->tools().database, this->cluster()}, this,
+                       [this](const QJsonObject& json) { restore(json); });
+    });
+    m_save = addAction(
+        u"save"_s, tr("Save template"), tr("Keep this form under a name"), [this] { saveTemplate(); },
+        QKeySequence(tr("Ctrl+S")));
+
+    connect(m_source, &CopySource::edited, this, [this] {
+        m_edits->refresh();
+        edited();
+    });
+    connect(m_source, &CopySource::replaced, this, [this] {
+        CopyForm fresh;
+        m_source->store(fresh);
+        load(fresh.forTarget(this->cluster()), {});
+    });
+    connect(m_schemas, &SchemasSection::edited, this, &CopyPage::edited);
+    connect(m_partitioner, &PartitionerField::edited, this, &CopyPage::edited);
+    connect(m_masking, &MaskingSection::edited, this, [this] {
+        m_edits->refresh();
+        edited();
+    });
+    connect(m_edits, &EditsPanel::changed, this, &CopyPage::edited);
+    connect(this, &Page::locationChanged, this, [this] {
+        if (!m_source->topics().isEmpty())
+            this->context().setTabState(kCopyFormKey, saved(false).toVariantMap());
+    });
+}
+
+void CopyPage::makeTargetSection() {
+    auto* section = addSection(tr("Target"));
+    QWidget* owner = section->parentWidget();
+    m_back = new QCheckBox(tr("Back to the original topics"), owner);
+    m_back->setToolTip(tr("Send each message to the topic and partition where it failed, without its error headers"));
+    m_back->setMinimumHeight(theme::kFieldHeight);
+    m_destination = new QWidget(owner);
+    m_targetBox = new ClusterBox(tr("To cluster"), m_destination);
+    m_topic = new TargetTopicField(m_destination);
+    auto* row = controlRow();
+    m_destination->setLayout(row);
+    row->addWidget(m_targetBox);
+    row->addWidget(m_topic, 1);
+    m_keepTimestamps = new QCheckBox(tr("Keep timestamps"), owner);
+    m_keepHeaders = new QCheckBox(tr("Keep headers"), owner);
+    auto* kept = new widgets::FlowLayout(theme::kPad);
+    kept->addWidget(m_keepTimestamps);
+    kept->addWidget(m_keepHeaders);
+    section->addWidget(m_back);
+    section->addWidget(m_destination);
+    section->addLayout(kept);
+    for (auto* box : {m_back, m_keepTimestamps, m_keepHeaders})
+        connect(box, &QCheckBox::toggled, this, &CopyPage::edited);
+    connect(m_topic, &TargetTopicField::edited, this, &CopyPage::edited);
+    connect(m_targetBox, &QComboBox::activated, this, [this] { moveTo(m_targetBox->currentData().toString()); });
+}
+
+void CopyPage::open(const shell::Location& place) {
+    const bool hasForm = !m_source->topics().isEmpty();
+    // A sub-tab comes without a view, and must not replace the form.
+    if (hasForm && (place.view.isEmpty() || place == location()))
+        return;
+    const auto kept = QJsonObject::fromVariantMap(context().tabState(kCopyFormKey).toMap());
+    const auto keptPlace = savedPlace(kept);
+    if (place.view.isEmpty() && keptPlace && keptPlace->cluster == cluster())
+        return restore(kept);
+    const CopyForm wanted = CopyForm::fromLocation(place);
+    const bool continues =
+        keptPlace && place.view.contains(u"source"_s) && hasSameMessages(wanted, CopyForm::fromLocation(*keptPlace));
+    load(wanted, continues ? savedEdits(kept) : QList<Edit>());
+    if (place.view.value(u"target"_s) != u"other")
+        return;
+    auto others = tools().clusters();
+    others.removeIf([this](const ClusterChoice& each) { return !each.local || each.key == cluster(); });
+    std::ranges::stable_sort(others, {}, &ClusterChoice::stopped);
+    if (!others.isEmpty()) // The window is still busy opening this place.
+        QTimer::singleShot(0, this, [this, key = others.first().key] { moveTo(key); });
+}
+
+void CopyPage::moveTo(const QString& target) {
+    if (target == cluster())
+        return;
+    if (tools().connectTo)
+        tools().connectTo(target);
+    if (isSensitive() && !m_edits->edits().isEmpty())
+        context().notify(
+            {tr("Changes to production or masked messages are not kept for another target. Enter them again."),
+             theme::Tone::Warn});
+    context().go(form().forTarget(target).toLocation(target, true));
+}
+
+CopyForm CopyPage::form() const {
+    CopyForm form;
+    m_source->store(form);
+    form.sendsBack = m_back->isChecked();
+    form.targetTopic = m_topic->topic();
+    form.createTopic = m_topic->isCreationAsked();
+    form.keepTimestamps = m_keepTimestamps->isChecked();
+    form.keepHeaders = m_keepHeaders->isChecked();
+    form.schemaIds = m_schemas->choice();
+    form.partitioner = m_partitioner->choice();
+    form.masks = m_masking->masks();
+    return form;
+}
+
+void CopyPage::load(const CopyForm& form, const QList<Edit>& edits) {
+    {
+        const QScopedValueRollback loading(m_loading, true);
+        m_source->load(form);
+        m_back->setChecked(form.sendsBack);
+        m_topic->setTopic(form.targetTopic);
+        m_topic->setCreationAsked(form.createTopic);
+        m_keepTimestamps->setChecked(form.keepTimestamps);
+        m_keepHeaders->setChecked(form.keepHeaders);
+        m_schemas->setChoice(form.schemaIds);
+        m_partitioner->setChoice(form.partitioner);
+        m_masking->load(form.masks);
+        m_edits->setEdits(edits);
+    }
+    showPlanned({});
+    edited();
+    emit headerChanged();
+}
+
+void CopyPage::edited() {
+    if (!m_loading)
+        formEdited();
+}
+
+bool CopyPage::isSensitive() const {
+    const Endpoint from = tools().endpoint(m_source->cluster());
+    return from.session == nullptr || from.session->config().production || !m_masking->masks().isEmpty() ||
+           (from.masks != nullptr &&
+            (!from.masks->current().problem.isEmpty() || !from.masks->current().rules.isEmpty()));
+}
+
+QJsonObject CopyPage::saved(bool withFilter) const {
+    QJsonObject json{{u"place"_s, form().toLocation(cluster(), withFilter && !isSensitive()).toText()}};
+    if (Edits edits; !isSensitive()) {
+        edits.list = m_edits->edits();
+        json.insert(u"edits"_s, QString::fromUtf8(edits.toJson()));
+    }
+    return json;
+}
+
+void CopyPage::restore(const QJsonObject& json) {
+    if (const auto place = savedPlace(json))
+        load(CopyForm::fromLocation(*place), savedEdits(json));
+    else
+        context().notify({tr("This template is damaged and cannot be opened."), theme::Tone::Bad});
+}
+
+void CopyPage::saveTemplate() {
+    const bool leavesOut = isSensitive() && (!form().query.text.isEmpty() || !m_edits->edits().isEmpty());
+    askToSaveTemplate(
+        {tools().database, cluster()}, {.name = tabTitle(), .topic = m_topic->topic(), .form = saved(true)},
+        leavesOut
+            ? tr("The condition and the changes are left out, because they may contain production or masked values.")
+            : QString(),
+        this,
+        [this](const QString& name) { context().notify({tr("Saved the template %1").arg(name), theme::Tone::Good}); });
+}
+
+bool CopyPage::canSendBack() const {
+    return m_source->selection() && m_source->selection()->deadLetters && m_source->cluster() == cluster();
+}
+
+bool CopyPage::sendsBack() const {
+    return canSendBack() && m_back->isChecked();
+}
+
+std::expected<Order, QString> CopyPage::sourceOrder(const QString& topic) const {
+    if (const QString problem = m_source->problem(); !problem.isEmpty())
+        return std::unexpected(problem);
+    const CopyForm wanted = form();
+    const Endpoint from = tools().endpoint(wanted.source);
+    Order order;
+    order.source = from.session->config().client;
+    order.sourceTopic = topic;
+    if (from.masks != nullptr)
+        order.sourceMasks = from.masks->current();
+    auto& options = order.options;
+    if (const auto& selection = m_source->selection()) {
+        order.ranges = selection->ranges;
+        order.chosen = true;
+    } else {
+        using Kind = models::search::PatternKind;
+        const auto& query = wanted.query;
+        const auto times = query.times().value_or(models::TimeRange());
+        order.from = timeBound(query.since, times.fromMs);
+        order.until = timeBound(query.until, times.untilMs);
+        options.partitions = query.partitions;
+        options.filter = {query.kind == Kind::Text    ? MessageFilter::Kind::Text
+                          : query.kind == Kind::Regex ? MessageFilter::Kind::Regex
+                                                      : MessageFilter::Kind::Condition,
+                          query.text};
+    }
+    for (const auto& text : sendsBack() ? QStringList() : wanted.masks) {
+        const auto rule = models::masking::parseRule(u"*"_s, text);
+        if (!rule)
+            return std::unexpected(tr("Masking: %1").arg(rule.error().toString()));
+        options.masks.append(*rule);
+    }
+    // The topic is read as the page Messages reads it.
+    const shell::Location messages{wanted.source, u"messages"_s, {}, {}};
+    const auto decoding =
+        QJsonDocument::fromJson(context().state(messages, u"decoding/"_s + topic).toByteArray()).object();
+    options.key = models::serdes::Choice::fromJson(decoding[u"key"].toObject());
+    options.value = models::serdes::Choice::fromJson(decoding[u"value"].toObject());
+    if (from.session->config().local)
+        options.registry = context().state(messages, u"registry"_s).toString();
+
+    if (const QString problem = m_edits->problem(); !problem.isEmpty())
+        return std::unexpected(problem);
+    Edits edits;
+    edits.list = m_edits->edits();
+    edits.toOriginal = sendsBack();
+    if (!edits.list.isEmpty()) {
+        edits.key = options.key;
+        edits.value = options.value;
+        edits.registry = options.registry;
+    }
+    if (!edits.isEmpty())
+        order.edits = std::make_shared<const Edits>(edits);
+    return order;
+}
+
+std::expected<models::replay::ReplayMessages, QString> CopyPage::change() const {
+    QStringList topics = m_source->topics();
+    topics.sort(); // As the command line has them, so that either can continue the other's copy.
+    const bool several = topics.size() > 1;
+    QList<Order> orders;
+    for (const auto& topic : topics.isEmpty() ? QStringList(QString()) : topics) {
+        Order order = TRY(sourceOrder(topic));
+        order.targetTopic = several ? topic : m_topic->topic();
+        order.options.allTopics = several ? topics : QStringList();
+        order.options.keepTimestamps = m_keepTimestamps->isChecked();
+        order.options.keepHeaders = m_keepHeaders->isChecked();
+        if (!sendsBack()) {
+            order.options.createTopic = m_topic->createsTopic();
+            order.options.schemaIds = m_schemas->choice();
+            m_partitioner->applyTo(order);
+        }
+        orders << order;
+    }
+    if (several && m_source->cluster() == cluster())
+        return std::unexpected(tr("Several topics can only be copied to another cluster. Choose one as the target."));
+    if (!sendsBack() && orders.first().targetTopic.isEmpty())
+        return std::unexpected(tr("Enter the target topic, or choose another cluster."));
+    const auto& from = tools().endpoint(m_source->cluster()).changes->target();
+    return models::replay::ReplayMessages{orders.first(), nullptr, from.info(), from.backends(), orders.mid(1)};
+}
+
+QString CopyPage::followClusters() {
+    const bool isWithin = m_source->cluster() == cluster();
+    const auto& topics = m_source->topics();
+    const Endpoint from = tools().endpoint(m_source->cluster()), to = target();
+    m_source->follow(isWithin);
+    m_targetBox->setClusters(tools().clusters(), cluster());
+    if (to.session != nullptr)
+        m_topic->follow(*to.session, topics.size() > 1 ? topics : QStringList());
+    m_back->setVisible(canSendBack());
+    m_destination->setVisible(!sendsBack());
+    for (const auto* section : std::as_const(m_copySections))
+        showSection(section, !sendsBack());
+    const QString noDatabase = tools().database ? QString() : tr("Samsa cannot open its database");
+    m_templates->setRefusal(isRunning() ? tr("It is running") : noDatabase);
+    m_save->setRefusal(topics.isEmpty()        ? tr("Choose a topic first")
+                       : m_source->selection() ? tr("A selection of messages cannot be saved")
+                                               : noDatabase);
+
+    QStringList state{m_source->problem(), QString::number(to.isConnected()), QString::number(m_topic->isMissing())};
+    QList<models::masking::Rule> rules;
+    if (from.masks != nullptr)
+        for (const auto& topic : topics)
+            for (const auto& rule : from.masks->current().rulesFor(topic))
+                if (const QString text = models::masking::toText(rule); !state.contains(text)) {
+                    rules << rule;
+                    state << text;
+                }
+    m_masking->setSource(from.masks, isWithin ? QList<models::masking::Rule>() : rules);
+    for (const auto* session : {from.session, to.session})
+        if (session != nullptr)
+            state << session->config().client.bootstrapServers
+                  << models::client::registryOf(session->config().client).url;
+    loadFields();
+    return state.join(u'\n');
+}
+
+void CopyPage::loadFields() {
+    const QString wanted = m_source->cluster() + u'\n' + m_source->topics().value(0);
+    if (wanted == m_fieldsOf || !isVisible())
+        return;
+    const auto offer = [this](const QStringList& fields) {
+        m_source->setFields(fields);
+        m_masking->setFields(fields);
+        m_edits->setFields(fields);
+    };
+    auto order = sourceOrder(m_source->topics().value(0));
+    if (!order)
+        return;
+    m_fieldsOf = wanted;
+    offer({});
+    Edits reading; // Only how the messages are read matters here.
+    reading.key = order->options.key;
+    reading.value = order->options.value;
+    reading.registry = order->options.registry;
+    order->edits = std::make_shared<const Edits>(reading);
+    order->options.filter = {};
+    order->options.masks.clear();
+    order->from = order->until = {};
+    models::replay::previewOf(*order).then(
+        this, [this, wanted, offer](const models::Result<models::replay::EditPreview>& preview) {
+            if (preview && wanted == m_fieldsOf)
+                offer(preview->fields);
+        });
+}
+
+void CopyPage::showPlanned(const QList<models::replay::Prepared>& parts) {
+    m_schemas->showPlanned(parts);
+    m_partitioner->showPlanned(parts);
+    m_masking->showPlanned(parts);
+}
+
+shell::PageHeader CopyPage::header() const {
+    auto header = ReplayPage::header();
+    header.actions << m_templates << m_save;
+    header.quiet << m_templates;
+    return header;
+}
+
+shell::Location CopyPage::location() const {
+    return form().toLocation(cluster(), !isSensitive());
+}
+
+shell::Location CopyPage::link() const {
+    return form().toLocation(cluster(), true);
+}
+
+QWidget* CopyPage::firstFocus() {
+    return m_source->topics().isEmpty() || sendsBack() ? static_cast<QWidget*>(m_source) : m_topic;
+}
+
+QString CopyPage::tabTitle() const {
+    if (m_source->topics().isEmpty())
+        return tr("Copy");
+    return (sendsBack()                        ? tr("Send back %1")
+            : m_source->cluster() == cluster() ? tr("Replay %1")
+                                               : tr("Copy %1"))
+        .arg(m_source->topics().first());
+}
+
+} // namespace ui::replay

@@ -1,0 +1,74 @@
+#pragma once
+// The page Copy: messages of any cluster go to this one. It also replays within a cluster, sends selected messages,
+// and sends dead letters back.
+
+#include "models/replay/edits.h"
+#include "ui/replay/copy_form.h"
+#include "ui/replay/replay_page.h"
+
+class QCheckBox;
+
+namespace ui::replay {
+
+class ClusterBox;
+class CopySource;
+class EditsPanel;
+class MaskingSection;
+class PartitionerField;
+class SchemasSection;
+class TargetTopicField;
+
+class CopyPage : public ReplayPage {
+    Q_OBJECT
+public:
+    CopyPage(shell::PageContext& context, const ReplayTools& tools, const QString& cluster, QWidget* parent = nullptr);
+
+    void open(const shell::Location& place) override;
+    [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] shell::Location location() const override;
+    [[nodiscard]] shell::Location link() const override;
+    [[nodiscard]] QWidget* firstFocus() override;
+    [[nodiscard]] QString tabTitle() const override;
+
+protected:
+    [[nodiscard]] std::expected<models::replay::ReplayMessages, QString> change() const override;
+    QString followClusters() override;
+    void showPlanned(const QList<models::replay::Prepared>& parts) override;
+
+private:
+    void makeTargetSection();
+    [[nodiscard]] CopyForm form() const;
+    void load(const CopyForm& form, const QList<models::replay::Edit>& edits);
+    void edited();
+    /// The form for a tab's state or a template. It never has the filter or the edits of a sensitive source.
+    [[nodiscard]] QJsonObject saved(bool withFilter) const;
+    void restore(const QJsonObject& json);
+    void saveTemplate();
+    void moveTo(const QString& target);
+    void loadFields();
+    /// The messages and what is done to them, without the target.
+    [[nodiscard]] std::expected<models::replay::Order, QString> sourceOrder(const QString& topic) const;
+    [[nodiscard]] bool canSendBack() const;
+    [[nodiscard]] bool sendsBack() const;
+    /// Whether a typed value may be an original that must stay off the disk.
+    [[nodiscard]] bool isSensitive() const;
+
+    CopySource* m_source;
+    QCheckBox* m_back = nullptr;
+    QWidget* m_destination = nullptr;
+    ClusterBox* m_targetBox = nullptr;
+    TargetTopicField* m_topic = nullptr;
+    QCheckBox* m_keepTimestamps = nullptr;
+    QCheckBox* m_keepHeaders = nullptr;
+    SchemasSection* m_schemas;
+    PartitionerField* m_partitioner;
+    MaskingSection* m_masking;
+    EditsPanel* m_edits;
+    QList<QVBoxLayout*> m_copySections; ///< They do not apply to dead letters that go back.
+    shell::Action* m_save;
+    shell::Action* m_templates;
+    QString m_fieldsOf; ///< The cluster and topic whose fields are offered.
+    bool m_loading = false;
+};
+
+} // namespace ui::replay

@@ -1,0 +1,307 @@
+#include "ui/replay/import_page.h"
+
+#include "models/base/task.h"
+#include "models/client/registry_settings.h"
+#include "models/replay/topic_profile.h"
+#include "ui/replay/file_preview.h"
+#include "ui/replay/form_parts.h"
+#include "ui/shell/error_text.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/fields.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QFileDialog>
+#include <QScopedValueRollback>
+#include <QSpinBox>
+
+namespace ui::replay {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kImportFormKey = u"import/form"_s;
+
+struct TopicSubjects {
+    QStringList all;
+    QString value, key; ///< The topic's own.
+    QString problem;
+};
+
+TopicSubjects readSubjects(const models::client::ClientConfig& config, const QString& topic, bool exists) {
+    const auto all = models::replay::listSubjects(config);
+    TopicSubjects found{all.value_or(QStringList()), {}, {}, all ? QString() : shell::whatFailed(all.error())};
+    if (const auto profile = exists ? models::replay::profileTopic(config, topic) : models::replay::TopicProfile()) {
+        found.value = profile->value.subject;
+        found.key = profile->key.subject;
+    }
+    if (found.value.isEmpty() && found.all.contains(topic + u"-value"_s))
+        found.value = topic + u"-value"_s;
+    if (found.key.isEmpty() && found.all.contains(topic + u"-key"_s))
+        found.key = topic + u"-key"_s;
+    return found;
+}
+
+} // namespace
+
+ImportPage::ImportPage(shell::PageContext& context, const ReplayTools& tools, const QString& cluster, QWidget* parent)
+    : ReplayPage(context, tools, cluster, u"import"_s, parent) {
+    makeFileSection();
+
+    auto* section = addSection(tr("Target"));
+    m_topic = new TargetTopicField(section->parentWidget());
+    m_rate = rateField(section->parentWidget());
+    auto* row = controlRow();
+    row->addWidget(m_topic, 1);
+    row->addWidget(m_rate);
+    section->addLayout(row);
+    useRateField(m_rate);
+
+    section = addSection(tr("Schemas"));
+    m_value = addEncoding(section, false);
+    m_key = addEncoding(section, true);
+    m_encodingNote = wrappedLabel({}, section->parentWidget(), theme::Face::Small);
+    m_keepIds = new QCheckBox(tr("Keep IDs that mean another schema here"), section->parentWidget());
+    m_keepIds->setToolTip(tr("An export of another cluster may carry schema IDs that mean something else on this one"));
+    section->addWidget(m_encodingNote);
+    section->addWidget(m_keepIds);
+
+    section = addSection(tr("Partitioner"));
+    m_partitioner = new PartitionerField(section->parentWidget());
+    section->addWidget(m_partitioner);
+
+    connect(m_topic, &TargetTopicField::edited, this, &ImportPage::edited);
+    connect(m_keepIds, &QCheckBox::toggled, this, &ImportPage::edited);
+    connect(m_partitioner, &PartitionerField::edited, this, &ImportPage::edited);
+    connect(this, &Page::locationChanged, this, [this] {
+        QVariantMap kept{{u"cluster"_s, this->cluster()},     {u"topic"_s, m_topic->topic()},
+                         {u"file"_s, m_file->text()},         {u"readAs"_s, m_readAs->currentIndex()},
+                         {u"keyField"_s, m_keyField->text()}, {u"partitioner"_s, m_partitioner->choice()},
+                         {u"rate"_s, m_rate->value()}};
+        for (const auto& [name, encoding] : {std::pair(u"value"_s, m_value), std::pair(u"key"_s, m_key)})
+            if (m_restored.contains(name))
+                kept.insert(name, m_restored[name]);
+            else if (m_subjectsShown == m_subjectsWanted && !m_subjectsShown.isEmpty())
+                kept.insert(name, toJson(choiceOf(encoding).value_or(models::replay::SchemaChoice())).toVariantMap());
+        this->context().setTabState(kImportFormKey, kept);
+    });
+}
+
+void ImportPage::makeFileSection() {
+    auto* section = addSection(tr("File"));
+    QWidget* owner = section->parentWidget();
+    m_file = new QLineEdit(owner);
+    m_file->setAccessibleName(tr("File"));
+    m_file->setPlaceholderText(tr("orders.json"));
+    m_file->setToolTip(
+        tr("JSON, CSV, or output from kcat -J, kafka-ui or samsa search; may be compressed with gzip or zstd"));
+    widgets::setMono(m_file);
+    auto* browse = addAction(
+        u"file"_s, tr("Choose…"), tr("Choose a file of messages: JSON, CSV, or another tool's export"),
+        [this] {
+            const QString path = QFileDialog::getOpenFileName(
+                this, tr("Import messages"), m_file->text(),
+                tr("Messages (*.ndjson *.jsonl *.json *.csv *.tsv *.txt *.gz *.zst);;All files (*)"));
+            if (!path.isEmpty())
+                m_file->setText(path);
+        },
+        QKeySequence(tr("Ctrl+O")));
+    auto* first = controlRow();
+    first->addWidget(m_file, 1);
+    first->addWidget(new widgets::Button(browse, theme::ButtonKind::Normal, owner));
+
+    m_readAs = new QComboBox(owner);
+    m_readAs->setAccessibleName(tr("Read as"));
+    m_readAs->addItems({tr("Detect the format"), tr("One value per JSON value or row"), tr("One value per line")});
+    limitWidth(m_readAs);
+    m_keyField = new QLineEdit(owner);
+    m_keyField->setAccessibleName(tr("Key from"));
+    m_keyField->setPlaceholderText(tr("Key from a field, such as customer.id"));
+    m_keyField->setToolTip(tr("A message without a key gets one from this field of its value, or from this column"));
+    auto* second = controlRow();
+    second->addWidget(m_readAs, 1);
+    second->addWidget(m_keyField, 1);
+    m_preview = new FilePreview(owner);
+    section->addLayout(first);
+    section->addLayout(second);
+    section->addWidget(m_preview);
+
+    const auto look = [this] {
+        m_preview->look(m_file->text().trimmed(), reading());
+        edited();
+        emit headerChanged();
+    };
+    connect(m_file, &QLineEdit::textChanged, this, look);
+    connect(m_keyField, &QLineEdit::textChanged, this, look);
+    connect(m_readAs, &QComboBox::currentIndexChanged, this, look);
+}
+
+ImportPage::Encoding ImportPage::addEncoding(QVBoxLayout* section, bool ofKey) {
+    QWidget* owner = section->parentWidget();
+    const Encoding encoding{new widgets::ChoiceBox(owner), new QSpinBox(owner), new QLineEdit(owner)};
+    encoding.subject->setAccessibleName(ofKey ? tr("Key subject") : tr("Value subject"));
+    encoding.subject->setChoices({ofKey ? tr("Keys as they are") : tr("Values as they are")});
+    encoding.subject->setCurrentIndex(0);
+    limitWidth(encoding.subject);
+    encoding.version->setAccessibleName(ofKey ? tr("Key version") : tr("Value version"));
+    encoding.version->setRange(0, 999'999);
+    encoding.version->setPrefix(tr("Version") + u' ');
+    encoding.version->setSpecialValueText(tr("Latest version"));
+    encoding.message->setAccessibleName(ofKey ? tr("Key message type") : tr("Value message type"));
+    encoding.message->setPlaceholderText(tr("Protobuf type, optional"));
+    auto* row = controlRow();
+    row->addWidget(encoding.subject, 1);
+    row->addWidget(encoding.version);
+    row->addWidget(encoding.message, 1);
+    section->addLayout(row);
+    const auto follow = [encoding] {
+        encoding.version->setVisible(encoding.subject->currentIndex() > 0);
+        encoding.message->setVisible(encoding.subject->currentIndex() > 0);
+    };
+    follow();
+    connect(encoding.subject, &QComboBox::currentIndexChanged, this, [this, encoding, follow] {
+        follow();
+        encoding.version->setValue(0); // They belonged to another subject.
+        encoding.message->clear();
+        edited();
+    });
+    connect(encoding.version, &QSpinBox::valueChanged, this, &ImportPage::edited);
+    connect(encoding.message, &QLineEdit::textChanged, this, &ImportPage::edited);
+    return encoding;
+}
+
+void ImportPage::open(const shell::Location& place) {
+    if (std::exchange(m_opened, true) && (place.name.isEmpty() || place.name == m_topic->topic()))
+        return;
+    // What was prepared for another topic must not be armed for this one.
+    auto kept = context().tabState(kImportFormKey).toMap();
+    if (kept[u"cluster"_s] != cluster() || (!place.name.isEmpty() && kept[u"topic"_s] != place.name))
+        kept = {{u"topic"_s, place.name}};
+    {
+        const QScopedValueRollback loading(m_loading, true);
+        const QSignalBlocker quiet(m_rate);
+        m_topic->setTopic(kept[u"topic"_s].toString());
+        m_file->setText(kept[u"file"_s].toString());
+        m_readAs->setCurrentIndex(std::clamp(kept[u"readAs"_s].toInt(), 0, m_readAs->count() - 1));
+        m_keyField->setText(kept[u"keyField"_s].toString());
+        m_partitioner->setChoice(kept[u"partitioner"_s].toString());
+        m_rate->setValue(kept[u"rate"_s].toInt());
+        m_keepIds->setChecked(false);
+    }
+    formEdited();
+    m_restored = kept;
+}
+
+void ImportPage::edited() {
+    if (m_loading)
+        return;
+    m_restored.clear();
+    formEdited();
+}
+
+models::replay::ImportOptions ImportPage::reading() const {
+    return {m_keyField->text().trimmed(), m_readAs->currentIndex() == 1, m_readAs->currentIndex() == 2};
+}
+
+std::optional<models::replay::SchemaChoice> ImportPage::choiceOf(const Encoding& encoding) {
+    if (encoding.subject->currentIndex() <= 0)
+        return std::nullopt;
+    return models::replay::SchemaChoice{encoding.subject->currentText(),
+                                        encoding.version->value() > 0 ? encoding.version->value() : -1,
+                                        encoding.message->text().trimmed()};
+}
+
+std::expected<models::replay::ReplayMessages, QString> ImportPage::change() const {
+    models::replay::Order order;
+    order.file = m_file->text().trimmed();
+    order.targetTopic = m_topic->topic();
+    if (order.file.isEmpty())
+        return std::unexpected(tr("Choose a file."));
+    if (order.targetTopic.isEmpty())
+        return std::unexpected(tr("Enter the target topic."));
+    if (m_subjectsShown != m_subjectsWanted)
+        return std::unexpected(tr("Looking for the topic's schemas…"));
+    order.reading = reading();
+    order.reading.valueSchema = choiceOf(m_value);
+    order.reading.keySchema = choiceOf(m_key);
+    order.options.createTopic = m_topic->createsTopic();
+    order.options.schemaIds =
+        m_keepIds->isChecked() ? models::replay::SchemaIds::Keep : models::replay::SchemaIds::Check;
+    m_partitioner->applyTo(order);
+    return models::replay::ReplayMessages{order, nullptr};
+}
+
+QString ImportPage::followClusters() {
+    const Endpoint to = target();
+    if (to.session != nullptr)
+        m_topic->follow(*to.session);
+    if (to.isConnected() && isVisible())
+        loadSubjects();
+    return u"%1 %2 %3"_s.arg(to.isConnected()).arg(m_topic->isMissing()).arg(m_subjectsShown);
+}
+
+void ImportPage::loadSubjects() {
+    const auto config = target().session->config().client;
+    const QString registry = models::client::registryOf(config).url;
+    const QString wanted = m_topic->topic() + u'\n' + registry;
+    if (std::exchange(m_subjectsWanted, wanted) == wanted)
+        return;
+    const auto show = [this, wanted, hasRegistry = !registry.isEmpty()](const TopicSubjects& found) {
+        if (wanted != m_subjectsWanted)
+            return;
+        const QScopedValueRollback loading(m_loading, true);
+        for (const auto& [name, encoding, own] :
+             {std::tuple(u"value"_s, m_value, found.value), std::tuple(u"key"_s, m_key, found.key)}) {
+            const auto choice =
+                m_restored.contains(name)
+                    ? models::replay::schemaChoiceFromJson(QJsonObject::fromVariantMap(m_restored[name].toMap()))
+                    : models::replay::SchemaChoice{own};
+            QStringList choices = QStringList(encoding.subject->itemText(0)) + found.all;
+            if (!choice.subject.isEmpty() && !choices.contains(choice.subject))
+                choices << choice.subject;
+            encoding.subject->setChoices(choices);
+            encoding.subject->setCurrentIndex(
+                static_cast<int>(std::max<qsizetype>(0, choices.indexOf(choice.subject))));
+            encoding.version->setValue(std::max(0, choice.version));
+            encoding.message->setText(choice.message);
+        }
+        m_restored.clear();
+        m_encodingNote->setText(
+            !found.problem.isEmpty() ? found.problem
+            : hasRegistry ? tr("JSON is encoded with the subject. Messages that name a schema already pass unchanged.")
+                          : tr("This cluster has no schema registry, so nothing can be encoded."));
+        m_subjectsShown = wanted;
+    };
+    if (registry.isEmpty())
+        return show({});
+    models::task::run(
+        this,
+        [config, topic = m_topic->topic(), exists = !m_topic->isMissing() && !m_topic->topic().isEmpty()] {
+            return readSubjects(config, topic, exists);
+        },
+        [this, show](const TopicSubjects& found) {
+            show(found);
+            replan();
+        },
+        models::task::Lane::Blocking);
+}
+
+void ImportPage::showPlanned(const QList<models::replay::Prepared>& parts) {
+    m_partitioner->showPlanned(parts);
+}
+
+shell::Location ImportPage::location() const {
+    return {cluster(), u"import"_s, m_topic->topic(), {}};
+}
+
+QWidget* ImportPage::firstFocus() {
+    return m_file;
+}
+
+QString ImportPage::tabTitle() const {
+    const QString name = QFileInfo(m_file->text().trimmed()).fileName();
+    return name.isEmpty() ? tr("Import") : tr("Import %1").arg(name);
+}
+
+} // namespace ui::replay

@@ -1,0 +1,67 @@
+#pragma once
+// The page Import: the messages of a file go to a topic of this cluster, as they are or encoded with a subject.
+
+#include "ui/replay/replay_page.h"
+
+class QCheckBox;
+class QComboBox;
+class QLineEdit;
+
+namespace ui::widgets {
+class ChoiceBox;
+}
+
+namespace ui::replay {
+
+class FilePreview;
+class PartitionerField;
+class TargetTopicField;
+
+class ImportPage : public ReplayPage {
+    Q_OBJECT
+public:
+    ImportPage(shell::PageContext& context, const ReplayTools& tools, const QString& cluster,
+               QWidget* parent = nullptr);
+
+    void open(const shell::Location& place) override;
+    [[nodiscard]] shell::Location location() const override;
+    [[nodiscard]] QWidget* firstFocus() override;
+    [[nodiscard]] QString tabTitle() const override;
+
+protected:
+    [[nodiscard]] std::expected<models::replay::ReplayMessages, QString> change() const override;
+    QString followClusters() override;
+    void showPlanned(const QList<models::replay::Prepared>& parts) override;
+
+private:
+    /// How the values, or the keys, are encoded.
+    struct Encoding {
+        widgets::ChoiceBox* subject = nullptr;
+        QSpinBox* version = nullptr;
+        QLineEdit* message = nullptr;
+    };
+    void makeFileSection();
+    Encoding addEncoding(QVBoxLayout* section, bool ofKey);
+    [[nodiscard]] static std::optional<models::replay::SchemaChoice> choiceOf(const Encoding& encoding);
+    [[nodiscard]] models::replay::ImportOptions reading() const;
+    void loadSubjects();
+    void edited();
+
+    QLineEdit* m_file = nullptr;
+    QComboBox* m_readAs = nullptr;
+    QLineEdit* m_keyField = nullptr;
+    FilePreview* m_preview = nullptr;
+    TargetTopicField* m_topic;
+    QSpinBox* m_rate;
+    Encoding m_value, m_key;
+    widgets::PlainLabel* m_encodingNote;
+    QCheckBox* m_keepIds;
+    PartitionerField* m_partitioner;
+    QString m_subjectsWanted; ///< The topic and the registry whose subjects were asked for last.
+    QString m_subjectsShown;  ///< The same for those that are shown. There is no plan while the two differ.
+    QVariantMap m_restored;   ///< The encoding of a restored tab, until the subjects are there.
+    bool m_opened = false;
+    bool m_loading = false;
+};
+
+} // namespace ui::replay

@@ -1,0 +1,28 @@
+#pragma once
+// Applies the plan of a replay as one of the window's running tasks, which outlives the page that started it.
+
+#include "models/changes/change_service.h"
+#include "models/replay/replay_run.h"
+#include "ui/shell/page.h"
+
+namespace ui::replay {
+
+/// Use it on the interface thread.
+struct ReplayTask {
+    models::operations::Plan plan;
+    std::shared_ptr<models::replay::ReplayContext> context;
+    std::optional<models::Result<models::changes::Applied>> outcome; ///< Empty while it runs.
+
+    [[nodiscard]] bool isFinished() const { return outcome && *outcome && context->report->finished; }
+    /// From 0 to 1, or -1 while it is unknown.
+    [[nodiscard]] double share() const;
+    /// Sentences about the progress, or about the outcome.
+    [[nodiscard]] QString text() const;
+};
+
+/// `ended` is called after the outcome is set, unless the service is gone by then.
+std::shared_ptr<ReplayTask> startReplayTask(models::changes::ChangeService* service,
+                                            const models::operations::Plan& plan, shell::PageContext& context,
+                                            const std::function<void()>& ended = {});
+
+} // namespace ui::replay
