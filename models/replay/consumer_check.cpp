@@ -48,7 +48,8 @@ QString partitionerAdvice(const Transfer& transfer, std::optional<Partitioner> f
         advice << Text::tr("That partitioner puts this key in partition %1.")
                       .arg(client::partitionOfKey(*fitting, *transfer.key, transfer.partitionCount));
     if (fitting && transfer.origin != Transfer::Origin::Form)
-        advice << Text::tr("To follow it, use --partitioner %1, or set partitioner=%2 in the target's client properties.")
+        advice << Text::tr(
+                      "To follow it, use --partitioner %1, or set partitioner=%2 in the target's client properties.")
                       .arg(client::toId(*fitting), client::settingOf(*fitting));
     else if (fitting)
         advice << Text::tr("To follow it, set partitioner=%1 in the target's client properties.")
@@ -136,8 +137,9 @@ QList<Finding> checkConsumers(const Transfer& transfer, const TargetSample& targ
         return checkSchemas(transfer, target.messages) + checkPartitioner(transfer, target.keys);
     if (!transfer.isSample)
         return {};
-    return {{Finding::Level::Warning, Text::tr("Samsa could not read a sample of the messages, so their schemas and the "
-                                               "partitions of their keys were not checked.")}};
+    return {
+        {Finding::Level::Warning, Text::tr("Samsa could not read a sample of the messages, so their schemas and the "
+                                           "partitions of their keys were not checked.")}};
 }
 
 QList<Finding> checkConsumers(const Transfer& transfer) {

@@ -69,7 +69,8 @@ QString shownProblem(const QString& problem, const client::Record& record, Edito
     if (const auto masked = masker->mask(record))
         if (const auto made = editor.edit(*masked); !made)
             return made.error();
-    return ReplayEditsText::tr("It cannot be changed like this. The reason is hidden, because it may show a masked field.");
+    return ReplayEditsText::tr(
+        "It cannot be changed like this. The reason is hidden, because it may show a masked field.");
 }
 
 void noteFields(EditPreview& editPreview, const client::Record& record, const Editor& editor) {
@@ -77,7 +78,8 @@ void noteFields(EditPreview& editPreview, const client::Record& record, const Ed
     const auto comparison = messages::compare(record, record, editor.decoders(), editor.decoders());
     for (const auto& line : comparison.lines)
         if (const QString path = generalPath(line.path); editPreview.fields.size() < fieldsMax &&
-            !editPreview.fields.contains(path) && check({Edit::Kind::Remove, path, {}, {}}))
+                                                         !editPreview.fields.contains(path) &&
+                                                         check({Edit::Kind::Remove, path, {}, {}}))
             editPreview.fields << path;
 }
 

@@ -5,13 +5,13 @@
 #include "models/client/registry_settings.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
+#include "models/replay/message_selection.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/resume.h"
 #include "models/replay/sampling.h"
 #include "models/replay/target_topic.h"
 #include "models/replay/text.h"
-#include "models/replay/message_selection.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/fetch_reader.h"
 
@@ -115,7 +115,8 @@ Result<QList<Finding>> checkFileConsumers(Prepared& prepared) {
         more = batch.endReached.isEmpty();
     }
     transfer.isSample = transfer.messages.count < file.messages;
-    prepared.hasSchemaIds = transfer.messages.keys.mostlyNamesSchemas() || transfer.messages.values.mostlyNamesSchemas();
+    prepared.hasSchemaIds =
+        transfer.messages.keys.mostlyNamesSchemas() || transfer.messages.values.mostlyNamesSchemas();
     return checkConsumers(transfer, newest);
 }
 
@@ -259,7 +260,8 @@ QList<Finding> planSchemas(Prepared& prepared, SchemaCopier& copier, const Resul
     for (const auto& warning : copied->warnings)
         findings.append({Level::Warning, warning});
     if (!sawAll)
-        findings.append({Level::Note, Text::tr("Schemas that are not in the sample are registered when the copy meets them.")});
+        findings.append(
+            {Level::Note, Text::tr("Schemas that are not in the sample are registered when the copy meets them.")});
     return findings;
 }
 
@@ -397,11 +399,12 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     source.partitions = static_cast<int>(topic->partitions.size());
     order.sourceCluster = source.clusterId = metadata.clusterId;
     source.configs = configsOf(cluster, order.sourceTopic);
-    source.messageBytesMax = source.configs.value(QStringLiteral("max.message.bytes"), QStringLiteral("-1")).toLongLong();
+    source.messageBytesMax =
+        source.configs.value(QStringLiteral("max.message.bytes"), QStringLiteral("-1")).toLongLong();
     prepared.target = TRY(targetFacts(order));
     // A clone has the ID of its original, so the ID alone must not turn off the source's masking rules.
-    prepared.withinCluster = source.clusterId == prepared.target.clusterId &&
-                             order.source.bootstrapServers == order.target.bootstrapServers;
+    prepared.withinCluster =
+        source.clusterId == prepared.target.clusterId && order.source.bootstrapServers == order.target.bootstrapServers;
 
     auto reader = TRY(wire::openReader(order.source, order.sourceTopic, true, true));
     const bool resumes = TRY(
@@ -445,7 +448,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     planTargetTopic(prepared); // The sample may have raised the size of the largest message.
 
     auto& findings = prepared.findings;
-    if (order.chosen && !resumes && !order.edits && sampled.complete && prepared.masking.sampled < prepared.offsetsLeft())
+    if (order.chosen && !resumes && !order.edits && sampled.complete &&
+        prepared.masking.sampled < prepared.offsetsLeft())
         findings.append(
             {Level::Warning,
              Text::tr("Of the %2 chosen offsets, only %1 will be sent. The others hold aborted messages or no message.")
@@ -457,8 +461,9 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     findings += sampled.findings;
     if (order.edits)
         findings += checkEdits(*prepared.editPreview, *order.edits);
-    findings += back ? checkOriginals(order, prepared, cluster, metadata)
-                     : judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
+    findings +=
+        back ? checkOriginals(order, prepared, cluster, metadata)
+             : judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
     if (!allTimesSeen)
         findings.append(
             {Level::Note, Text::tr("The target's limits on the age of messages were checked on a sample. Timestamps "

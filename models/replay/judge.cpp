@@ -67,7 +67,8 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                                          "to %2: the replay stops at the first one that is larger.")
                                     .arg(format::bytes(*most), format::bytes(source.messageBytesMax)));
     }
-    if (order.options.keepTimestamps && target.configs.value(QStringLiteral("message.timestamp.type")) == QLatin1String("LogAppendTime"))
+    if (order.options.keepTimestamps &&
+        target.configs.value(QStringLiteral("message.timestamp.type")) == QLatin1String("LogAppendTime"))
         add(Level::Warning,
             Text::tr("Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).")
                 .arg(order.targetTopic));

@@ -90,9 +90,11 @@ QList<Range> without(const QList<Range>& ranges, const QList<Range>& removed) {
     QList<Range> left;
     auto next = removed.cbegin();
     for (auto range : ranges) {
-        while (next != removed.cend() && std::pair(next->partition, next->until) <= std::pair(range.partition, range.first))
+        while (next != removed.cend() &&
+               std::pair(next->partition, next->until) <= std::pair(range.partition, range.first))
             ++next;
-        for (auto cut = next; cut != removed.cend() && cut->partition == range.partition && cut->first < range.until; ++cut) {
+        for (auto cut = next; cut != removed.cend() && cut->partition == range.partition && cut->first < range.until;
+             ++cut) {
             left.append({range.partition, range.first, cut->first});
             range.first = cut->until;
         }

@@ -68,7 +68,7 @@ struct Order {
 
     // The plan sets these.
     CopyDecisions decided;
-    QString replaces; ///< The ID of an unfinished replay of the same request whose target topic is gone.
+    QString replaces;            ///< The ID of an unfinished replay of the same request whose target topic is gone.
     bool planned = false;        ///< The ranges and decisions are final, even if the ranges are empty.
     bool needsSelection = false; ///< The times, the filter and the limit have yet to be applied to the ranges.
 

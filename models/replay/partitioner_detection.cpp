@@ -32,7 +32,8 @@ Result<PartitionerDetection> detectPartitioner(const client::ClientConfig& confi
                                                int partitionCount) {
     KeySample sample{partitionCount};
     if (partitionCount >= 2)
-        TRY(sampleNewest(config, topic, partitionCount, [&sample](const client::Record& record) { sample.add(record); }));
+        TRY(sampleNewest(config, topic, partitionCount,
+                         [&sample](const client::Record& record) { sample.add(record); }));
     return detectPartitioner(sample);
 }
 

@@ -23,7 +23,8 @@ Result<void> getReady(const client::ApprovedPlan& approved, Prepared& part, Repl
     if (!order.replaces.isEmpty())
         TRY(forget(store, order.replaces));
     if (!part.schemas.used.isEmpty()) {
-        const auto copied = TRY(SchemaCopier(order, &approved).copy(part.schemas.used, part.schemas.withEarlierVersions));
+        const auto copied =
+            TRY(SchemaCopier(order, &approved).copy(part.schemas.used, part.schemas.withEarlierVersions));
         order.decided.newSubjects = copied.newSubjects;
         notes += copied.warnings;
     }
@@ -73,8 +74,8 @@ Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, 
     for (auto& part : parts) {
         ids << part.order.id;
         total.transactional = total.transactional && part.transactional;
-        const bool isFinished = part.done() || (several && part.earlier->state == ReplayState::Stopped &&
-                                                part.offsetsLeft() == 0);
+        const bool isFinished =
+            part.done() || (several && part.earlier->state == ReplayState::Stopped && part.offsetsLeft() == 0);
         if (several && (isFinished || control.stopping())) {
             total.finished = total.finished && isFinished;
             addTally(total.tally, part.earlier->tally);

@@ -3,9 +3,9 @@
 #include "models/base/format.h"
 #include "models/base/task.h"
 #include "models/replay/edit_preview.h"
+#include "models/replay/message_selection.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/text.h"
-#include "models/replay/message_selection.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/fetch_reader.h"
 
@@ -47,8 +47,9 @@ Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::Record
     QMap<int, std::pair<qint64, qint64>> edges;
     const auto& wanted = order.options.partitions;
     if (order.options.allTopics.isEmpty() && !wanted.isEmpty() && wanted.last() >= topic.partitions.size())
-        return fail(ErrorCode::Invalid, order.sourceTopic,
-                    Text::tr("it has no partition %1; its last is %2").arg(wanted.last()).arg(topic.partitions.size() - 1));
+        return fail(
+            ErrorCode::Invalid, order.sourceTopic,
+            Text::tr("it has no partition %1; its last is %2").arg(wanted.last()).arg(topic.partitions.size() - 1));
     for (const auto& partition : topic.partitions) {
         if (!wanted.isEmpty() && !wanted.contains(partition.partition))
             continue;

@@ -30,7 +30,12 @@ constexpr int kAttemptsMax = 5;
 /// A run: everything that one call of run() holds.
 class Run {
 public:
-    Run(Prepared prepared, ReplayStore& store, ReplayControl& control, Progress others) : m_prepared(std::move(prepared)), m_store(store), m_control(control), m_order(m_prepared.order), m_others(std::move(others)) {}
+    Run(Prepared prepared, ReplayStore& store, ReplayControl& control, Progress others)
+        : m_prepared(std::move(prepared))
+        , m_store(store)
+        , m_control(control)
+        , m_order(m_prepared.order)
+        , m_others(std::move(others)) {}
 
     Result<Report> operator()(const client::ApprovedPlan& plan) {
         auto outcome = carryOut(plan);
@@ -326,9 +331,10 @@ private:
     /// Returns the size of the message as it was sent, after any edits.
     Result<qint64> sendOne(const client::Record& record) {
         if (record.mask && !record.mask->withheld.isEmpty())
-            return fail(ErrorCode::Corrupt, Text::tr("replay %1").arg(m_order.sourceTopic),
-                        Text::tr("The message at partition %1, offset %2 cannot be masked. %3")
-                            .arg(QString::number(record.partition), QString::number(record.offset), record.mask->withheld));
+            return fail(
+                ErrorCode::Corrupt, Text::tr("replay %1").arg(m_order.sourceTopic),
+                Text::tr("The message at partition %1, offset %2 cannot be masked. %3")
+                    .arg(QString::number(record.partition), QString::number(record.offset), record.mask->withheld));
         if (!m_inTransaction) {
             TRY(m_producer->begin());
             m_inTransaction = true;

@@ -28,8 +28,8 @@ Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, 
 Result<Report> runTopic(const client::ApprovedPlan& plan, Prepared prepared, ReplayStore& store, ReplayControl& control,
                         const Progress& others);
 
-/// What a replay needs for as long as it lives, shared by its plan, its worker and whoever watches it. `parts` and `report` are written by the worker before
-/// its answer is delivered, and read after it.
+/// What a replay needs for as long as it lives, shared by its plan, its worker and whoever watches it. `parts` and
+/// `report` are written by the worker before its answer is delivered, and read after it.
 struct ReplayContext {
     explicit ReplayContext(std::shared_ptr<store::Database> database)
         : store(std::move(database)) {}

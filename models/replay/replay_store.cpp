@@ -77,11 +77,11 @@ QString optionsColumn(const Order& order) {
 Result<void> insertReplay(Connection& connection, const Order& order, const QString& request, bool transactional,
                           ReplayState state) {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    TRY(connection.execute(QByteArray("INSERT INTO replay(") + kColumns + ") VALUES(?,?,?,?,?,?,?,?,?,?,?,0,0,0,'',?,?)",
-                           {order.id, request, now, now, toString(state), order.source.bootstrapServers,
-                            order.sourceTopic, order.target.bootstrapServers, order.targetTopic,
-                            order.placement == Placement::Keep, transactional, order.messagesPerSecond,
-                            optionsColumn(order)}));
+    TRY(connection.execute(
+        QByteArray("INSERT INTO replay(") + kColumns + ") VALUES(?,?,?,?,?,?,?,?,?,?,?,0,0,0,'',?,?)",
+        {order.id, request, now, now, toString(state), order.source.bootstrapServers, order.sourceTopic,
+         order.target.bootstrapServers, order.targetTopic, order.placement == Placement::Keep, transactional,
+         order.messagesPerSecond, optionsColumn(order)}));
     for (const auto& range : order.ranges)
         TRY(connection.execute("INSERT INTO replay_range VALUES(?,?,?,?)",
                                {order.id, range.partition, range.first, range.until}));

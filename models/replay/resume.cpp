@@ -2,10 +2,10 @@
 
 #include "models/base/format.h"
 #include "models/replay/edits.h"
+#include "models/replay/message_selection.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/request_text.h"
 #include "models/replay/text.h"
-#include "models/replay/message_selection.h"
 
 #include <QCryptographicHash>
 

@@ -65,8 +65,9 @@ std::expected<Editor::EditedRecord, QString> Rewriter::rewrite(const client::Rec
     if (!m_keepTimestamps && (made->record.timestampMs == record.timestampMs || !made->topic.isEmpty()))
         made->record.timestampMs = QDateTime::currentMSecsSinceEpoch();
     if (!m_keepHeaders)
-        made->record.headers.removeIf(
-            [&record](const client::Header& header) { return !namesSchema(header) && record.headers.contains(header); });
+        made->record.headers.removeIf([&record](const client::Header& header) {
+            return !namesSchema(header) && record.headers.contains(header);
+        });
     return made;
 }
 

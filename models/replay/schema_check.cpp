@@ -236,13 +236,15 @@ private:
             return;
         if (!m_target.read(example.record, ofKey)) {
             if (!example.mayBeNumber)
-                reportForeignId(Text::tr("Schema ID %1 is %2 in the target's registry, and a message with this ID does not fit "
-                              "that schema. Its consumers cannot decode such messages.")
-                         .arg(id.text(), schemaTitle(there)));
+                reportForeignId(
+                    Text::tr("Schema ID %1 is %2 in the target's registry, and a message with this ID does not fit "
+                             "that schema. Its consumers cannot decode such messages.")
+                        .arg(id.text(), schemaTitle(there)));
         } else if (latest && !belongsToSubject(id, ofKey, there, *latest)) {
-            const QString text = Text::tr("Schema ID %1 is %2 in the target's registry, which is not a version of the subject %3. Its "
-                          "consumers may misread these messages.")
-                     .arg(id.text(), schemaTitle(there), m_target.subject(ofKey));
+            const QString text =
+                Text::tr("Schema ID %1 is %2 in the target's registry, which is not a version of the subject %3. Its "
+                         "consumers may misread these messages.")
+                    .arg(id.text(), schemaTitle(there), m_target.subject(ofKey));
             if (here.schema || example.mayBeNumber) // It is the source's schema, or perhaps no ID at all.
                 warn(text);
             else
@@ -260,8 +262,8 @@ private:
         const QString effect = Text::tr("IDs are sent unchanged, so its consumers will misread these messages.");
         if (here.name() != there.name()) {
             reportForeignId(Text::tr("Schema ID %1 is %2 in the source's registry, but %3 in the target's.")
-                     .arg(id.text(), schemaTitle(here), schemaTitle(there)) +
-                 u' ' + effect);
+                                .arg(id.text(), schemaTitle(here), schemaTitle(there)) +
+                            u' ' + effect);
             return false;
         }
         const auto sourceText = m_source.versionWithId(ofKey, id);
@@ -269,9 +271,10 @@ private:
         const bool hasTexts = sourceText && targetText;
         if (here.kind() != there.kind() || (hasTexts && draftsDiffer(*sourceText, *targetText)) ||
             m_source.read(record, ofKey) != m_target.read(record, ofKey)) {
-            reportForeignId(Text::tr("Schema ID %1 (%2) has a different definition in the target's registry than in the "
-                          "source's. IDs are sent unchanged, so its consumers may misread these messages.")
-                     .arg(id.text(), schemaTitle(here)));
+            reportForeignId(
+                Text::tr("Schema ID %1 (%2) has a different definition in the target's registry than in the "
+                         "source's. IDs are sent unchanged, so its consumers may misread these messages.")
+                    .arg(id.text(), schemaTitle(here)));
             return false;
         }
         if (!hasTexts && id.kind != SchemaId::Kind::Guid)

@@ -345,7 +345,8 @@ private:
 
     Result<SchemaVersion> predict(const QString& subject, const registry::SchemaDraft& draft, bool referencesExist) {
         int* last = TRY(lastVersionOf(subject));
-        const QString warning = Text::tr("The subject %1 exists on the target and gets a new latest version.").arg(subject);
+        const QString warning =
+            Text::tr("The subject %1 exists on the target and gets a new latest version.").arg(subject);
         // Only the first new version is compared with what the subject has now.
         if (!m_newSubjects.contains(subject) && !m_warnings.contains(warning)) {
             m_warnings << warning;

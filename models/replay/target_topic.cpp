@@ -15,7 +15,8 @@ constexpr std::chrono::seconds kNewTopicWaitMax{30};
 
 /// Kafka's numbers of what a transactional producer asks.
 bool hasTransactions(const QSet<int>& requests) {
-    for (const int key : {22 /* InitProducerId */, 24 /* AddPartitionsToTxn */, 26 /* EndTxn */, 28 /* TxnOffsetCommit */})
+    for (const int key :
+         {22 /* InitProducerId */, 24 /* AddPartitionsToTxn */, 26 /* EndTxn */, 28 /* TxnOffsetCommit */})
         if (!requests.contains(key))
             return false;
     return true;
@@ -70,8 +71,10 @@ Result<TargetFacts> targetFacts(const Order& order) {
 }
 
 client::NewTopic topicLike(const Order& order, const SourceFacts& source, int targetBrokers) {
-    client::NewTopic topic{order.targetTopic, std::max({1, source.partitions, source.file.highestPartition + 1}),
-                           std::clamp(targetBrokers, 1, kNewTopicReplicasMax), {}};
+    client::NewTopic topic{order.targetTopic,
+                           std::max({1, source.partitions, source.file.highestPartition + 1}),
+                           std::clamp(targetBrokers, 1, kNewTopicReplicasMax),
+                           {}};
     QStringList names{u"cleanup.policy"_s, u"max.message.bytes"_s, u"retention.ms"_s};
     if (source.configs.value(u"cleanup.policy"_s).contains("compact"_L1))
         names << u"delete.retention.ms"_s << u"min.compaction.lag.ms"_s;
@@ -111,7 +114,8 @@ Result<void> createTargetTopic(const client::ApprovedPlan& approved, Prepared& p
     while (std::chrono::steady_clock::now() < deadline) {
         const auto metadata = TRY(cluster.metadata());
         const auto* topic = topicIn(metadata, prepared.order.targetTopic);
-        if (topic != nullptr && std::ranges::all_of(topic->partitions, [](const auto& each) { return each.leader >= 0; }))
+        if (topic != nullptr &&
+            std::ranges::all_of(topic->partitions, [](const auto& each) { return each.leader >= 0; }))
             return {};
         if (!control.waitFor(std::chrono::milliseconds(50)))
             return fail(ErrorCode::Cancelled, what, Text::tr("it was stopped before anything was sent"));
