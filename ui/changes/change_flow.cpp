@@ -5,6 +5,8 @@
 #include "ui/changes/plan_view.h"
 #include "ui/shell/error_text.h"
 
+#include <QCoreApplication>
+
 namespace ui::changes {
 
 using models::ErrorCode;
@@ -25,6 +27,15 @@ QString planFailureText(const models::Error& error, bool isUndo) {
                                                                : shell::failureSentence(error);
 }
 
+shell::Notice outcomeNotice(const Plan& plan, const models::Result<Applied>& outcome) {
+    if (outcome)
+        return {models::changes::outcomeText(plan, *outcome), outcome->seen ? theme::Tone::Good : theme::Tone::Warn};
+    QString text = shell::failureSentence(outcome.error());
+    if (mayBePartlyDone(plan, outcome.error().code))
+        text += u' ' + ChangeFlow::tr("It may have been partly applied.");
+    return {text, theme::Tone::Bad};
+}
+
 } // namespace
 
 ChangeFlow::ChangeFlow(models::changes::ChangeService* service, shell::PageContext& context, QWidget* near)
@@ -32,6 +43,11 @@ ChangeFlow::ChangeFlow(models::changes::ChangeService* service, shell::PageConte
     , m_service(service)
     , m_context(context)
     , m_near(near) {}
+
+ChangeFlow::~ChangeFlow() {
+    for (const auto& applying : std::as_const(m_applying))
+        m_context.addTask({m_clusterKey, applying->title, [applying] { return applying->progress; }});
+}
 
 ChangeFlow::Request ChangeFlow::requestFor(const Change& change, std::function<void()> done) const {
     return {[this, change](QObject* receiver, const auto& deliver) { m_service->plan(change, receiver, deliver); },
@@ -42,6 +58,14 @@ void ChangeFlow::start(const Change& change, bool askIfSafe, std::function<void(
     if (const auto refusal = change ? m_service->refusal(change->type().needs) : std::nullopt)
         return m_context.notify({shell::failureSentence(*refusal), theme::Tone::Bad});
     begin(requestFor(change, std::move(done)), askIfSafe);
+}
+
+void ChangeFlow::review(const Change& change, const Review& review) {
+    if (const auto refusal = m_service->refusal(change->type().needs))
+        return m_context.notify({shell::failureSentence(*refusal), theme::Tone::Bad});
+    Request request = requestFor(change, {});
+    request.review = review;
+    begin(request, !review.asksOnlyAboutWarnings);
 }
 
 void ChangeFlow::startFrom(widgets::Dialog* form, const Change& change, const Refused& refused,
@@ -87,8 +111,13 @@ void ChangeFlow::begin(const Request& request, bool askIfSafe, const QString& ch
         const bool movedOn = progress->hasUserMovedOn();
         progress->cancel();
         if (!plan)
-            return m_context.notify({planFailureText(plan.error(), request.isUndo), theme::Tone::Bad});
-        if (!askIfSafe && plan->safety == models::operations::Safety::Safe && !m_service->locked())
+            return m_context.notify(
+                {planFailureText(plan.error(), request.isUndo),
+                 plan.error().code == ErrorCode::NothingToDo ? theme::Tone::Info : theme::Tone::Bad});
+        const bool harmless = request.review.approved
+                                  ? plan->warnings.isEmpty() && plan->losses.isEmpty() && plan->typeToConfirm.isEmpty()
+                                  : plan->safety == models::operations::Safety::Safe;
+        if (!askIfSafe && harmless && !m_service->locked())
             return apply(*plan, request, nullptr);
         if (!movedOn)
             return show(*plan, request, changed);
@@ -113,7 +142,11 @@ void ChangeFlow::beginFrom(widgets::Dialog* form, const Request& request, const 
 }
 
 void ChangeFlow::show(const Plan& plan, const Request& request, const QString& changed) {
+    if (request.review.isCurrent && !request.review.isCurrent())
+        return m_context.notify(
+            {tr("The form changed after you asked for the plan, so nothing was done. Try again."), theme::Tone::Warn});
     auto* dialog = openPlan(plan, m_service, m_context, m_near, changed);
+    connect(this, &QObject::destroyed, dialog, &QObject::deleteLater); // It belongs to the window.
     connect(dialog, &widgets::PlanDialog::approved, this, [this, plan, request, dialog] {
         dialog->setBusy(tr("Applying\u2026"));
         apply(plan, request, dialog);
@@ -121,31 +154,46 @@ void ChangeFlow::show(const Plan& plan, const Request& request, const QString& c
 }
 
 void ChangeFlow::apply(const Plan& plan, const Request& request, widgets::PlanDialog* dialog) {
-    m_service->apply(plan, this,
-                     [this, plan, request, shown = QPointer(dialog),
-                      hadDialog = dialog != nullptr](const models::Result<Applied>& outcome) {
-                         const bool isOpen = shown && !shown->isHidden();
-                         if (outcome) {
-                             if (isOpen)
-                                 shown->dismiss();
-                             announce(plan, *outcome);
-                             if (request.done)
-                                 request.done();
-                             return;
-                         }
-                         const models::Error& error = outcome.error();
-                         if (error.code == ErrorCode::ChangedMeanwhile && (isOpen || !hadDialog))
-                             return planAgain(request, error, shown);
-                         const QString sentence = shell::failureSentence(error);
-                         const QString partly =
-                             mayBePartlyDone(plan, error.code) ? tr("It may have been partly applied.") : QString();
-                         if (!isOpen)
-                             return m_context.notify(
-                                 {partly.isEmpty() ? sentence : sentence + u' ' + partly, theme::Tone::Bad});
-                         shown->setFailed(sentence);
-                         if (!partly.isEmpty())
-                             shown->setFooterText(partly);
-                     });
+    if (request.review.approved) {
+        if (dialog != nullptr)
+            dialog->dismiss();
+        return request.review.approved(plan);
+    }
+    const auto applying = std::make_shared<Applying>(Applying{plan.title});
+    m_applying.append(applying);
+    m_clusterKey = m_service->clusterKey();
+    const auto deliver = [self = QPointer(this), applying, plan, request, shown = QPointer(dialog),
+                          hadDialog = dialog != nullptr](const models::Result<Applied>& outcome) {
+        applying->progress.finished = true;
+        applying->progress.outcome = outcomeNotice(plan, outcome);
+        if (!self)
+            return;
+        self->m_applying.removeOne(applying);
+        self->takeOutcome(plan, request, shown, hadDialog, outcome);
+    };
+    // The outcome is also delivered if the cluster, and with it the service, is removed meanwhile.
+    m_service->apply(plan, QCoreApplication::instance(), deliver);
+}
+
+void ChangeFlow::takeOutcome(const Plan& plan, const Request& request, widgets::PlanDialog* dialog, bool hadDialog,
+                             const models::Result<Applied>& outcome) {
+    const bool isOpen = dialog != nullptr && !dialog->isHidden();
+    if (outcome) {
+        if (isOpen)
+            dialog->dismiss();
+        announce(plan, *outcome);
+        if (request.done)
+            request.done();
+        return;
+    }
+    const models::Error& error = outcome.error();
+    if (error.code == ErrorCode::ChangedMeanwhile && (isOpen || !hadDialog))
+        return planAgain(request, error, dialog);
+    if (!isOpen)
+        return m_context.notify(outcomeNotice(plan, outcome));
+    dialog->setFailed(shell::failureSentence(error));
+    if (mayBePartlyDone(plan, error.code))
+        dialog->setFooterText(tr("It may have been partly applied."));
 }
 
 void ChangeFlow::planAgain(const Request& request, const models::Error& refusal, widgets::PlanDialog* dialog) {
@@ -167,8 +215,7 @@ void ChangeFlow::planAgain(const Request& request, const models::Error& refusal,
 }
 
 void ChangeFlow::announce(const Plan& plan, const Applied& applied) {
-    shell::Notice notice{models::changes::outcomeText(plan, applied),
-                         applied.seen ? theme::Tone::Good : theme::Tone::Warn};
+    shell::Notice notice = outcomeNotice(plan, applied);
     notice.cluster = placeOf(m_near).cluster;
     m_undoEntry = plan.undo ? applied.auditRow : 0;
     m_undoTitle = plan.title;

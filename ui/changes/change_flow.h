@@ -28,6 +28,8 @@ class ChangeFlow : public QObject {
 public:
     /// `service` must outlive the flow, which is a child of `near`.
     ChangeFlow(models::changes::ChangeService* service, shell::PageContext& context, QWidget* near);
+    /// Changes that are still being applied become tasks of the window, which reports their outcome.
+    ~ChangeFlow() override;
 
     [[nodiscard]] models::changes::ChangeService* service() const { return m_service; }
 
@@ -41,6 +43,13 @@ public:
     /// The same for the change that an operation makes of these arguments.
     void startFrom(widgets::Dialog* form, const models::operations::Operation& operation,
                    const models::operations::Arguments& arguments, const Refused& refused);
+    struct Review {
+        bool asksOnlyAboutWarnings = false; ///< A plan without warnings skips the dialog, unless the cluster is locked.
+        std::function<bool()> isCurrent;    ///< False once the form has changed. Its plan is then no longer shown.
+        std::function<void(const models::operations::Plan&)> approved;
+    };
+    /// Like start(), for a change that the caller applies itself, as a running task.
+    void review(const models::operations::Change& change, const Review& review);
     /// Takes back an audit entry in the same way, if the cluster is still as that change left it.
     void undo(const models::audit::AuditEntry& entry);
 
@@ -59,6 +68,11 @@ private:
         std::function<void(QObject* receiver, std::function<void(models::Result<Plan>)> deliver)> plan;
         std::function<void()> done = {};
         bool isUndo = false;
+        Review review = {};
+    };
+    struct Applying {
+        QString title;
+        shell::TaskProgress progress = {};
     };
     [[nodiscard]] Request requestFor(const models::operations::Change& change, std::function<void()> done) const;
     void undoEntry(qint64 id);
@@ -66,6 +80,8 @@ private:
     void beginFrom(widgets::Dialog* form, const Request& request, const Refused& refused);
     void show(const Plan& plan, const Request& request, const QString& changed = {});
     void apply(const Plan& plan, const Request& request, widgets::PlanDialog* dialog);
+    void takeOutcome(const Plan& plan, const Request& request, widgets::PlanDialog* dialog, bool hadDialog,
+                     const models::Result<models::changes::Applied>& outcome);
     void planAgain(const Request& request, const models::Error& refusal, widgets::PlanDialog* dialog);
     void announce(const Plan& plan, const models::changes::Applied& applied);
 
@@ -73,6 +89,8 @@ private:
     shell::PageContext& m_context;
     QWidget* m_near;
     QPointer<QObject> m_pending; ///< Waits for the plan that is to be shown next.
+    QString m_clusterKey;
+    QList<std::shared_ptr<Applying>> m_applying;
     qint64 m_undoEntry = 0;
     QString m_undoTitle;
 };

@@ -6,6 +6,7 @@
 #include "models/registry/subject_table_model.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/code_editor.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
 
@@ -13,8 +14,12 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QFormLayout>
+#include <QJsonDocument>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
+#include <QStringDecoder>
 #include <QTimer>
 
 namespace ui::schemas {
@@ -39,7 +44,35 @@ QList<models::registry::SchemaReference> referencesIn(const QString& text) {
     return all;
 }
 
+QString referencesText(const QList<models::registry::SchemaReference>& references) {
+    QStringList lines;
+    for (const auto& each : references)
+        lines.append(u"%1 %2 %3"_s.arg(each.name, each.subject, QString::number(each.version)));
+    return lines.join(u'\n');
+}
+
+QList<widgets::TextProblem> jsonSyntaxProblems(const QByteArray& text) {
+    QJsonParseError error{};
+    QJsonDocument::fromJson('[' + text + ']', &error); // An Avro schema may be a bare string.
+    if (error.error == QJsonParseError::NoError)
+        return {};
+    const auto position = static_cast<int>(QString::fromUtf8(text.left(std::max(0, error.offset - 2))).size());
+    return {{position, 1, SchemaDialog::tr("This is not valid JSON:"), error.errorString() + u'.'}};
+}
+
 } // namespace
+
+QString recognizeSchemaType(const QString& schema) {
+    static const QRegularExpression protobuf(
+        uR"(^\s*((syntax|edition)\s*=|package\s+[\w.]+\s*;|(message|enum)\s+\w+\s*\{))"_s,
+        QRegularExpression::MultilineOption);
+    if (!schema.trimmed().startsWith(u'{'))
+        return schema.contains(protobuf) ? u"PROTOBUF"_s : QString();
+    const QJsonObject root = QJsonDocument::fromJson(schema.toUtf8()).object();
+    if (root.contains(u"$schema") || root.contains(u"properties") || root[u"type"] == u"object"_s)
+        return u"JSON"_s;
+    return root.contains(u"fields") || root.contains(u"symbols") ? u"AVRO"_s : QString();
+}
 
 SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString& subject, const SchemaDraft& start,
                            QWidget* near)
@@ -60,13 +93,11 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString
         m_type->addItem(models::registry::typeText(type), type);
     m_type->setCurrentIndex(std::max(0, m_type->findData(start.type)));
     form->addRow(tr("Type"), m_type);
-    m_text = new QPlainTextEdit(start.text.isEmpty() ? QString() : models::registry::readable(start), this);
+    m_text = new widgets::CodeEditor(widgets::Syntax::Json, this);
+    m_text->setText(start.text.isEmpty() ? QString() : models::registry::readable(start));
     m_text->setAccessibleName(tr("Schema"));
     m_text->setPlaceholderText(u"{\n  \"type\": \"record\",\n  \"name\": \"Order\",\n  \"fields\": [ … ]\n}"_s);
-    m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_text->setTabChangesFocus(true);
     m_text->setMinimumHeight(220);
-    widgets::setMono(m_text);
     form->addRow(tr("Schema"), m_text);
     m_references = new QPlainTextEdit(this);
     m_references->setAccessibleName(tr("References"));
@@ -75,10 +106,7 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString
     m_references->setTabChangesFocus(true);
     m_references->setFixedHeight(48);
     widgets::setMono(m_references);
-    QStringList lines;
-    for (const auto& each : start.references)
-        lines.append(u"%1 %2 %3"_s.arg(each.name, each.subject).arg(each.version));
-    m_references->setPlainText(lines.join(u'\n'));
+    m_references->setPlainText(referencesText(start.references));
     form->addRow(tr("References"), m_references);
     body()->addLayout(form, 1);
     m_verdict = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
@@ -89,10 +117,11 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString
                                           theme::ButtonKind::Quiet, this),
                       0, Qt::AlignLeft);
     setPanelSize({760, 640});
-    addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
+    addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { cancel(); });
     m_do = addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this] {
+        m_do->setEnabled(false);
+        setEditable(false); // The plan is of what the form shows now.
         emit requested(wanted());
-        dismiss();
     });
     m_timer = new QTimer(this);
     m_timer->setSingleShot(true);
@@ -100,27 +129,77 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString
     connect(m_timer, &QTimer::timeout, this, [this] { ask(); });
     connect(m_subject, &QLineEdit::textChanged, this, [this] { edited(); });
     connect(m_type, &QComboBox::currentIndexChanged, this, [this] { edited(); });
+    connect(m_type, &QComboBox::activated, this, [this] { m_typeIsChosen = true; });
+    connect(m_text, &widgets::CodeEditor::pasted, this, [this] { recognizeType(); });
     connect(m_text, &QPlainTextEdit::textChanged, this, [this] { edited(); });
     connect(m_references, &QPlainTextEdit::textChanged, this, [this] { edited(); });
     if (!subject.isEmpty())
         form->setRowVisible(m_subject, false);
+    m_start = wanted();
     edited();
     (subject.isEmpty() ? static_cast<QWidget*>(m_subject) : m_text)->setFocus();
 }
 
 AddSchema SchemaDialog::wanted() const {
     return {m_subject->text().trimmed(),
-            {m_type->currentData().toString(), m_text->toPlainText().trimmed().toUtf8(),
+            {m_type->currentData().toString(), m_text->text().trimmed().toUtf8(),
              referencesIn(m_references->toPlainText())}};
 }
 
+void SchemaDialog::resume(const AddSchema& typed) {
+    m_subject->setText(typed.subject);
+    m_type->setCurrentIndex(m_type->findData(typed.schema.type));
+    m_text->setText(QString::fromUtf8(typed.schema.text));
+    m_references->setPlainText(referencesText(typed.schema.references));
+}
+
+void SchemaDialog::setEditable(bool on) {
+    m_subject->setReadOnly(!on);
+    m_type->setEnabled(on);
+    m_text->setReadOnly(!on);
+    m_references->setReadOnly(!on);
+}
+
+void SchemaDialog::setRefused(const models::Error& error) {
+    setEditable(true);
+    m_do->setEnabled(true);
+    m_verdict->setInk(theme::Ink::Bad);
+    m_verdict->setText(shell::failureSentence(error));
+}
+
+void SchemaDialog::keyPressEvent(QKeyEvent* event) {
+    event->key() == Qt::Key_Escape ? cancel() : Dialog::keyPressEvent(event);
+}
+
+void SchemaDialog::cancel() {
+    const auto typed = wanted().schema;
+    if (typed.text == m_start.schema.text && typed.references == m_start.schema.references)
+        return dismiss();
+    auto* question = new Dialog(tr("Discard this schema?"), tr("It has not been registered."), this);
+    connect(this, &QObject::destroyed, question, &QObject::deleteLater);
+    question->addChoice(tr("Discard"), theme::ButtonKind::Normal, [this, question] {
+        question->dismiss();
+        emit discarded();
+        dismiss();
+    });
+    question->addChoice(tr("Keep editing"), theme::ButtonKind::Primary, [question] { question->dismiss(); });
+    question->open();
+}
+
+void SchemaDialog::recognizeType() {
+    if (const int index = m_type->findData(recognizeSchemaType(m_text->text())); index >= 0)
+        m_type->setCurrentIndex(index);
+}
+
 void SchemaDialog::edited() {
+    m_text->setSyntax(m_type->currentData() == u"PROTOBUF"_s ? widgets::Syntax::Protobuf : widgets::Syntax::Json);
     ++m_asked;
     m_do->setEnabled(false);
     const auto change = wanted();
     m_verdict->setInk(theme::Ink::Secondary);
     if (change.subject.isEmpty() || change.schema.text.isEmpty()) {
         m_verdict->setText(change.subject.isEmpty() ? tr("Enter a subject.") : tr("Enter or open a schema."));
+        m_text->setProblems({});
         m_timer->stop();
         return;
     }
@@ -129,7 +208,12 @@ void SchemaDialog::edited() {
 }
 
 void SchemaDialog::ask() {
+    if (!m_typeIsChosen)
+        recognizeType();
+    m_timer->stop();
     const auto change = wanted();
+    m_text->setProblems(m_text->syntax() == widgets::Syntax::Json ? jsonSyntaxProblems(m_text->text().toUtf8())
+                                                                  : QList<widgets::TextProblem>());
     m_catalog->check(change.subject, change.schema, this,
                      [this, asked = m_asked](const models::Result<QStringList>& answer) {
                          if (asked != m_asked)
@@ -156,7 +240,10 @@ void SchemaDialog::openFile() {
         return;
     }
     m_type->setCurrentIndex(path.endsWith(u".proto") ? 1 : path.endsWith(u".avsc") ? 0 : m_type->currentIndex());
-    m_text->setPlainText(QString::fromUtf8(file.readAll()));
+    const QByteArray content = file.readAll();
+    QStringDecoder decode(QStringConverter::encodingForData(content, u'{').value_or(QStringConverter::Utf8));
+    m_text->replaceText(decode(content));
+    recognizeType();
 }
 
 } // namespace ui::schemas

@@ -68,7 +68,7 @@ void SchemasPage::makeActions() {
                 this);
     m_new = actions.add({.id = u"schemas.new"_s,
                          .text = tr("Register schema…"),
-                         .key = QKeySequence(tr("Ctrl+E")),
+                         .key = QKeySequence(tr("Ctrl+N")),
                          .context = u"schemas"_s,
                          .safety = Safety::Changes,
                          .explanation = tr("For a subject that has none yet"),
@@ -77,7 +77,7 @@ void SchemasPage::makeActions() {
     m_add =
         actions.add({.id = u"schemas.add"_s,
                      .text = tr("New version…"),
-                     .key = QKeySequence(tr("Ctrl+N")),
+                     .key = QKeySequence(tr("Ctrl+E")),
                      .context = u"schemas"_s,
                      .safety = Safety::Changes,
                      .explanation = tr("Starts from the version shown; the registry checks it before anything changes"),
@@ -134,6 +134,13 @@ void SchemasPage::makeActions() {
                                            {m_place.cluster, u"messages"_s, m_model->rowAt(row).topics.value(0), {}});
                                }},
                           this);
+    m_send = actions.add({.id = u"schemas.send"_s,
+                          .text = tr("Send a message"),
+                          .key = QKeySequence(tr("Ctrl+Return")),
+                          .context = u"schemas"_s,
+                          .explanation = tr("Compose a message from a sample of this schema"),
+                          .run = [this] { composeMessage(); }},
+                         this);
     m_copy = actions.add({.id = u"schemas.copy"_s,
                           .text = tr("Copy schema"),
                           .key = QKeySequence(tr("Ctrl+Shift+C")),
@@ -182,6 +189,7 @@ void SchemasPage::refresh() {
                           : !chosen                            ? none
                           : !known || detail.deleted.isEmpty() ? tr("None of its versions is deleted")
                                                                : QString());
+    m_send->setRefusal(!chosen ? none : chosen->deleted ? tr("The subject is deleted") : QString());
     m_copy->setRefusal(chosen ? QString() : none);
     const int row = m_model->rowOfKey(subject());
     m_topic->setRefusal(row >= 0 && !m_model->rowAt(row).topics.isEmpty() ? QString()
@@ -189,14 +197,34 @@ void SchemasPage::refresh() {
     emit headerChanged();
 }
 
+void SchemasPage::composeMessage() {
+    const int row = m_model->rowOfKey(subject());
+    if (row < 0)
+        return;
+    shell::Location place{m_place.cluster, u"send"_s, m_model->rowAt(row).topics.value(0), {{u"subject"_s, subject()}}};
+    const auto alive = m_catalog->detail().name == subject() ? m_catalog->detail().alive() : QList<int>();
+    if (alive.contains(chosenVersion()) && chosenVersion() != alive.last())
+        place.view.insert(u"version"_s, QString::number(chosenVersion()));
+    context().goInNewTab(place);
+}
+
 void SchemasPage::addSchema(bool newSubject) {
     const QString name = newSubject ? QString() : subject();
     const auto* version = name.isEmpty() ? nullptr : m_catalog->text(name, chosenVersion());
     auto* dialog = new SchemaDialog(m_catalog, name, version ? version->schema : models::registry::SchemaDraft(), this);
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater); // it belongs to the window
-    connect(dialog, &SchemaDialog::requested, this, [this](const models::registry::AddSchema& change) {
-        m_flow->start(change, true, [this, name = change.subject] { m_table->selectKey(name); });
+    connect(dialog, &SchemaDialog::requested, this, [this, dialog, name](const models::registry::AddSchema& change) {
+        m_unregistered.insert(name, change);
+        m_flow->startFrom(
+            dialog, change, [dialog](const models::Error& error) { dialog->setRefused(error); },
+            [this, name, registered = change.subject] {
+                m_unregistered.remove(name);
+                m_table->selectKey(registered);
+            });
     });
+    connect(dialog, &SchemaDialog::discarded, this, [this, name] { m_unregistered.remove(name); });
+    if (m_unregistered.contains(name))
+        dialog->resume(m_unregistered.value(name));
     dialog->open();
 }
 

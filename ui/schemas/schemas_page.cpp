@@ -134,7 +134,7 @@ void SchemasPage::makeList(QWidget* parent) {
         return look;
     });
     m_table->setRowMenu([this](QMenu* menu, const QString&) {
-        for (auto* action : {m_add, m_level, m_topic, m_copy, m_restore, m_delete, m_deletePermanently})
+        for (auto* action : {m_send, m_add, m_level, m_topic, m_copy, m_restore, m_delete, m_deletePermanently})
             menu->addAction(action);
     });
     connect(m_table, &widgets::TableView::currentKeyChanged, this, [this](const QString& name) {
@@ -267,6 +267,7 @@ void SchemasPage::showVersions() {
         return; // both at once
     // text() may have moved what it gave before.
     const auto second = *m_catalog->text(name, right);
+    m_versions->setType(second.schema.type);
     if (earlier)
         m_versions->compare(titled(*earlier), models::registry::readable(earlier->schema), titled(second),
                             models::registry::readable(second.schema));
@@ -364,8 +365,8 @@ shell::PageHeader SchemasPage::header() const {
         header.pills.append(
             {m_catalog->level(), theme::Tone::Neutral,
              tr("Compatibility of subjects without a level of their own: %1").arg(levelMeaning(m_catalog->level()))});
-    header.actions = {m_level, m_delete, m_add};
-    header.quiet = {m_level};
+    header.actions = {m_level, m_delete, m_send, m_add, m_new};
+    header.quiet = {m_level, m_delete, m_send};
     return header;
 }
 

@@ -4,6 +4,7 @@
 //
 // A Location's name is a subject; its view may have `filter`, `left` and `right` (versions), and `deleted`.
 
+#include "models/registry/add_schema.h"
 #include "models/registry/subject_catalog.h"
 #include "ui/shell/page.h"
 
@@ -62,6 +63,7 @@ private:
     void setLevel(bool ofAll);
     void remove(bool permanent);
     void restore();
+    void composeMessage();
     [[nodiscard]] QString subject() const;
     [[nodiscard]] const models::registry::SubjectFacts* facts() const;
     [[nodiscard]] int chosenVersion() const; ///< the right one; 0 = none
@@ -89,8 +91,11 @@ private:
     shell::Action* m_deletePermanently = nullptr;
     shell::Action* m_restore = nullptr;
     shell::Action* m_topic = nullptr;
+    shell::Action* m_send = nullptr;
     shell::Action* m_copy = nullptr;
     shell::Action* m_deleted = nullptr; ///< are deleted ones listed?
+    /// Schemas whose plan was shown but not applied, by the subject that their dialog was opened for.
+    QHash<QString, models::registry::AddSchema> m_unregistered;
     shell::Location m_place;
     int m_wantedLeft = 0, m_wantedRight = 0;
 };

@@ -1,12 +1,11 @@
 #include "ui/schemas/version_view.h"
 
 #include "ui/theme/theme.h"
-#include "ui/widgets/fields.h"
+#include "ui/widgets/code_editor.h"
 #include "ui/widgets/label.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QTextBlock>
 
@@ -27,13 +26,10 @@ VersionView::VersionView(QWidget* parent)
         column->setSpacing(4);
         *name = (new widgets::PlainLabel({}, box, theme::Face::SmallMedium, theme::Ink::Secondary))->shrinkable();
         column->addWidget(*name);
-        auto* text = new QPlainTextEdit(box);
+        auto* text = new widgets::CodeEditor(widgets::Syntax::Json, box);
         text->setReadOnly(true);
-        text->setLineWrapMode(QPlainTextEdit::NoWrap);
-        text->setTabChangesFocus(true);
         text->setAccessibleName(accessible);
         text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-        widgets::setMono(text);
         column->addWidget(text, 1);
         row->addWidget(box, 1);
         if (whole)
@@ -50,15 +46,23 @@ VersionView::VersionView(QWidget* parent)
     }
 }
 
+void VersionView::setType(const QString& type) {
+    for (auto* side : {m_left, m_right})
+        side->setSyntax(type == u"PROTOBUF" ? widgets::Syntax::Protobuf : widgets::Syntax::Json);
+}
+
 void VersionView::compare(const QString& leftName, const QString& left, const QString& rightName,
                           const QString& right) {
     m_lines = models::registry::sideBySide(left, right);
     QStringList before, after;
     m_differences = 0;
-    int first = -1;
+    QList<int> leftNumbers, rightNumbers;
+    int first = -1, leftLine = 0, rightLine = 0;
     for (qsizetype i = 0; i < m_lines.size(); ++i) {
         before.append(m_lines.at(i).left);
         after.append(m_lines.at(i).right);
+        leftNumbers.append(m_lines.at(i).state == State::Added ? 0 : ++leftLine);
+        rightNumbers.append(m_lines.at(i).state == State::Removed ? 0 : ++rightLine);
         if (m_lines.at(i).state == State::Same)
             continue;
         ++m_differences;
@@ -68,8 +72,10 @@ void VersionView::compare(const QString& leftName, const QString& left, const QS
     m_leftSide->show();
     m_leftName->setText(leftName);
     m_rightName->setText(rightName);
-    m_left->setPlainText(before.join(u'\n'));
-    m_right->setPlainText(after.join(u'\n'));
+    m_left->setText(before.join(u'\n'));
+    m_right->setText(after.join(u'\n'));
+    m_left->setLineNumbers(leftNumbers);
+    m_right->setLineNumbers(rightNumbers);
     mark();
     if (first > 0)
         m_right->verticalScrollBar()->setValue(std::max(0, first - 2)); // in lines
@@ -80,7 +86,8 @@ void VersionView::show(const QString& name, const QString& text) {
     m_differences = 0;
     m_leftSide->hide();
     m_rightName->setText(name);
-    m_right->setPlainText(text);
+    m_right->setText(text);
+    m_right->setLineNumbers({});
     mark();
 }
 
@@ -90,7 +97,7 @@ void VersionView::mark() {
         QList<QTextEdit::ExtraSelection> marks;
         auto block = side->document()->begin();
         for (const auto& line : m_lines) {
-            if (line.state != State::Same) {
+            if (line.state != State::Same && block.isValid()) {
                 const bool here = left ? line.state != State::Added : line.state != State::Removed;
                 QTextEdit::ExtraSelection mark;
                 mark.cursor = QTextCursor(block);

@@ -5,9 +5,8 @@
 
 #include <QWidget>
 
-class QPlainTextEdit;
-
 namespace ui::widgets {
+class CodeEditor;
 class PlainLabel;
 }
 
@@ -18,6 +17,8 @@ class VersionView : public QWidget {
 public:
     explicit VersionView(QWidget* parent = nullptr);
 
+    /// `type` is "AVRO", "PROTOBUF" or "JSON", and decides the colors.
+    void setType(const QString& type);
     /// The earlier one to the left. Texts are as readable() makes them.
     void compare(const QString& leftName, const QString& left, const QString& rightName, const QString& right);
     void show(const QString& name, const QString& text);
@@ -31,8 +32,8 @@ private:
     void mark();
     widgets::PlainLabel* m_leftName = nullptr;
     widgets::PlainLabel* m_rightName = nullptr;
-    QPlainTextEdit* m_left;
-    QPlainTextEdit* m_right;
+    widgets::CodeEditor* m_left;
+    widgets::CodeEditor* m_right;
     QWidget* m_leftSide = nullptr;
     QList<models::registry::DiffLine> m_lines; ///< empty: one text
     int m_differences = 0;

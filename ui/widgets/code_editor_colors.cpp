@@ -76,7 +76,7 @@ public:
             const qsizetype end = placeholderEnd(at);
             if (end > at) {
                 add(at, end, m_theme.ink);
-                m_ranges.last().format.setBackground(m_theme.infoBg);
+                m_ranges.last().format.setBackground(m_theme.placeholderBg);
             }
             at = std::max(end, at + 1);
         }

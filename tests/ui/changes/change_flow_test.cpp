@@ -96,6 +96,32 @@ private slots:
         QCOMPARE(stage.lastEntry().via, u"window"_s);
     }
 
+    void theOutcomeOutlivesItsTab() {
+        FlowStage stage;
+        stage.flow->start(SetCounter{u"a"_s, 1});
+        QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        stage.button(u"Set counter"_s)->click();
+        delete stage.page;
+        QCOMPARE(stage.tasks.size(), 1);
+        QTRY_VERIFY_WITH_TIMEOUT(stage.tasks[0].progress().finished, kWaitMs);
+        QCOMPARE(stage.tasks[0].progress().outcome.text, u"Changed a: value=1"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!stage.shown<PlanDialog>(), kWaitMs);
+    }
+
+    void aReviewHandsOverThePlanUnlessItsFormHasChanged() {
+        FlowStage stage;
+        stage.counters->safety = models::operations::Safety::Disruptive;
+        int approved = 0;
+        const auto count = [&approved](const models::operations::Plan&) { ++approved; };
+        stage.flow->review(SetCounter{u"a"_s, 1}, {true, [] { return true; }, count});
+        QTRY_COMPARE_WITH_TIMEOUT(approved, 1, kWaitMs);
+        stage.flow->review(SetCounter{u"a"_s, 1}, {false, [] { return false; }, count});
+        QTRY_VERIFY_WITH_TIMEOUT(stage.notice.text.startsWith(u"The form changed"), kWaitMs);
+        QVERIFY(!stage.shown<PlanDialog>());
+        QCOMPARE(approved, 1);
+        QCOMPARE(stage.counters->writes, 0);
+    }
+
     void slowPlanningIsShownAndCanBeCancelled() {
         FlowStage stage;
         stage.counters->gated = true;
