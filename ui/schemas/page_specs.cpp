@@ -19,8 +19,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                           {u"schemas.add"_s, SchemasPage::tr("New version…"), true}},
              .section = shell::Section::Data,
              .icon = u"schemas"_s,
-             .isListed = hasRegistry,
-             .needsConnection = false}};
+             .isListed = hasRegistry}};
 }
 
 } // namespace ui::schemas

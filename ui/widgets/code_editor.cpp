@@ -220,9 +220,11 @@ void CodeEditor::applyFix() {
         return;
     setFocus(Qt::OtherFocusReason);
     if (m_hidden)
-        setText({});
-    else if (index >= 0 && m_problemsAreCurrent && !m_problems[index].fixTitle.isEmpty())
-        apply(TextEdit(m_problems[index].fix)); // Receivers of textChanged() may replace the problems.
+        return setText({});
+    if (index < 0 || !m_problemsAreCurrent || m_problems[index].fixTitle.isEmpty())
+        return;
+    const TextProblem problem = m_problems[index]; // The fix may replace the problems.
+    problem.runFix ? problem.runFix() : apply(problem.fix);
 }
 
 void CodeEditor::goToNextProblem() {

@@ -35,6 +35,7 @@ struct TextProblem {
     theme::Tone tone = theme::Tone::Bad;
     QString fixTitle = {}; ///< "Change to PAID". If it is empty, there is no fix.
     TextEdit fix = {};
+    std::function<void()> runFix = {}; ///< If set, it runs instead of `fix`.
 };
 
 struct Completion {

@@ -78,7 +78,7 @@ public:
                 add(at, end, m_theme.ink);
                 m_ranges.last().format.setBackground(m_theme.placeholderBg);
             }
-            at = std::max(end, at + 1);
+            at = std::max(end, at + (m_line.mid(at).startsWith(u"{{{{") ? 4 : 1)); // Four braces mean two.
         }
     }
 

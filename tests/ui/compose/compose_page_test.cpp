@@ -1,0 +1,201 @@
+// Writing and sending on the Compose page, with a real broker.
+#include "models/base/task.h"
+#include "models/compose/library.h"
+#include "models/masking/cluster_masks.h"
+#include "tests/support/test_registry.h"
+#include "tests/ui/compose/compose_stage.h"
+#include "ui/compose/entry_list.h"
+
+#include <QLineEdit>
+
+using namespace Qt::StringLiterals;
+using tests::ComposeTab;
+using tests::soon;
+
+class ComposePageTest : public QObject {
+    Q_OBJECT
+    std::unique_ptr<tests::ComposeCluster> m_cluster;
+
+    static void enter(QLineEdit* field, const QString& text) {
+        field->selectAll();
+        QTest::keyClicks(field, text);
+    }
+
+private slots:
+    void initTestCase() {
+        m_cluster = std::make_unique<tests::ComposeCluster>();
+        QVERIFY(m_cluster->start({"_schemas", "orders", "notes", "bills", "bills.DLT", "people"}));
+    }
+    void cleanupTestCase() { m_cluster.reset(); }
+
+    void aSampleIsFixedInPlaceAndSentAsAvro() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"orders"_s));
+        QVERIFY2(tab.value().contains(u"orderId") && tab.said().contains(u"Avro, schema ID 14"),
+                 qPrintable(tab.said()));
+        QVERIFY(tab.page->workInProgress().isEmpty());
+        tab.write(u"{\n  \"orderId\": \"A-{{sequence 1}}\",\n  \"status\": \"PAYED\"\n}"_s);
+        QVERIFY(tab.settles());
+        QCOMPARE(tab.page->workInProgress(), u"draft"_s);
+        QCOMPARE(tab.action(u"message"_s)->refusal(), u"Fix line 3 to send."_s);
+        tab.click(u"Change to PAID"_s);
+        for (const char* id : {"A-1", "A-2"}) { // The first is sent before its check has finished.
+            const auto sent = tab.send();
+            QVERIFY2(sent, qPrintable(tab.notices.join(u'|')));
+            QCOMPARE(sent->value, std::optional(QByteArray("\0\0\0\0\x0e\x06", 6) + id + '\x02'));
+        }
+        QCOMPARE(tab.plansShown, 0);
+        QVERIFY(tab.page->workInProgress().isEmpty());
+        QCOMPARE(tab.registry.problems(), QStringList());
+
+        tab.write(u"{"_s);
+        tab.action(u"message"_s)->trigger();
+        QVERIFY(soon([&] { return !tab.notices.isEmpty(); }));
+        QCOMPARE(tab.tasks.size(), 2);
+    }
+
+    void plainTextForATopicWithASchemaIsWarnedAbout() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"orders"_s));
+        tab.choose(u"Subject"_s, u"None"_s);
+        QVERIFY(tab.settles());
+        tab.action(u"message"_s)->trigger();
+        QVERIFY(soon([&] { return tab.plan() != nullptr; }));
+        tab.plan()->dismiss();
+        tab.click(u"Use the schema"_s);
+        QVERIFY(tab.next().value.value_or(QByteArray()).startsWith('\0'));
+        QVERIFY(tab.tasks.isEmpty());
+    }
+
+    void aLockedClusterSendsNothing() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"notes"_s));
+        m_cluster->session->setReadOnly(true);
+        const auto unlock = qScopeGuard([this] { m_cluster->session->setReadOnly(false); });
+        tab.action(u"message"_s)->trigger();
+        QVERIFY(soon([&] { return tab.said().contains(u"This is a preview"); }));
+        QVERIFY(tab.tasks.isEmpty());
+    }
+
+    void itNeverOpensOnAnInternalTopic() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"_schemas"_s));
+        QVERIFY(!tab.page->location().name.startsWith(u'_'));
+        QCOMPARE(tab.named<QComboBox>(u"Topic"_s)->findText(u"_schemas"_s), -1);
+    }
+
+    void aRepairSurvivesOtherTopicsAndARestart() {
+        auto place = m_cluster->store("bills.DLT", "k", "{\"total\": -703.81}",
+                                      tests::FailedMessages::spring("bills", 4, 7, "Negative"));
+        place[u"from"_s] = u"bills.DLT"_s;
+        ComposeTab before(*m_cluster);
+        QVERIFY(before.open(u"bills"_s, place));
+        before.write(u"{\"total\": 703."_s);
+        before.choose(u"Topic"_s, u"notes"_s);
+        QVERIFY(before.settles() && before.value().isEmpty());
+        QCOMPARE(before.page->workInProgress(), u"draft"_s);
+
+        ComposeTab tab(*m_cluster, before.keptInTab);
+        QVERIFY(tab.open(u"bills"_s));
+        QCOMPARE(tab.value(), u"{\"total\": 703."_s);
+        tab.write(u"{\"total\": 703.81}"_s);
+        QVERIFY(tab.settles());
+        QVERIFY2(tab.said().contains(u"value.total  -703.81 \u2192 703.81"), qPrintable(tab.said()));
+        const auto sent = tab.send();
+        QVERIFY(sent && sent->partition == 4 && sent->headers.size() == 1);
+        QVERIFY(tab.said().contains(u"creates a duplicate"));
+        models::task::waitForIdle(models::task::Lane::Pool);
+        ComposeTab again(*m_cluster);
+        QVERIFY(again.open(u"bills"_s, place));
+        QVERIFY2(again.said().contains(u"creates a duplicate"), qPrintable(again.said()));
+    }
+
+    void aMaskedMessageNeedsPermissionAndIsNeverSaved() {
+        const auto rules = [] { return models::masking::Masks{{{u"people"_s, u"value.email"_s}}, "key"}; };
+        models::masking::ClusterMasks masks(u"dev"_s, u"dev"_s, rules, m_cluster->audit.get());
+        QVERIFY(soon([&] { return masks.isLoaded(); }));
+        ComposeTab tab(*m_cluster, {}, &masks);
+        QVERIFY(tab.open(u"people"_s, m_cluster->store("people", "k", "{\"email\": \"ada@example.com\"}")));
+        QVERIFY(!tab.value().contains(u"ada@"));
+        tab.window.findChild<ui::widgets::Dialog*>()->findChildren<QPushButton*>().last()->click();
+        QVERIFY(soon([&] { return tab.value().contains(u"ada@"); }));
+        tab.write(tab.value() + u' ');
+        QVERIFY(tab.send());
+        QVERIFY(!QJsonDocument::fromVariant(tab.keptInTab).toJson().contains("ada@"));
+        QVERIFY(!tab.action(u"saveTemplate"_s)->isEnabled());
+        const auto history = models::compose::listHistory(*m_cluster->database, u"dev"_s);
+        QVERIFY(history && std::ranges::count(*history, u"people"_s, &models::compose::HistoryEntry::topic) == 0);
+    }
+
+    void templatesNeverReplaceUnsentChanges() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"notes"_s));
+        tab.write(u"hello"_s);
+        tab.action(u"saveTemplate"_s)->trigger();
+        enter(tab.named<QLineEdit>(u"Template name"_s), u"Greeting"_s);
+        tab.click(u"Save"_s);
+        auto* list = tab.named<ui::compose::EntryList>(u"Templates"_s);
+        QVERIFY(soon([&] { return list->count() == 1; }));
+        QCOMPARE(tab.page->tabTitle(), u"Greeting"_s);
+        QVERIFY(tab.page->workInProgress().isEmpty());
+        tab.write(u"changed"_s);
+        QCOMPARE(list->entries().first().note, u"edited"_s);
+        list->setCurrentRow(0);
+        QTest::keyClick(list, Qt::Key_Return);
+        QVERIFY(soon([&] { return !tab.wentInNewTab.isEmpty(); }));
+        QCOMPARE(tab.value(), u"changed"_s);
+
+        ComposeTab other(*m_cluster);
+        QVERIFY(other.open(tab.wentInNewTab.name, tab.wentInNewTab.view));
+        QVERIFY(soon([&] { return other.value() == u"hello"; }));
+        tab.action(u"deleteTemplate"_s)->trigger();
+        tab.click(u"Delete template"_s);
+        QVERIFY(soon([&] { return list->count() == 0; }));
+        QCOMPARE(tab.value(), u"changed"_s);
+    }
+
+    void aLongSendOutlivesItsTabAndCanBeStopped() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"notes"_s));
+        tab.write(u"{{uuid}}"_s);
+        enter(tab.named<QLineEdit>(u"Count"_s), u"100000"_s);
+        enter(tab.named<QLineEdit>(u"Rate"_s), u"50"_s);
+        tab.action(u"all"_s)->trigger();
+        QVERIFY(soon([&] { return !tab.tasks.isEmpty(); }));
+        delete tab.page;
+        const auto task = tab.tasks.first();
+        QVERIFY(soon([&] { return task.progress().share > 0; }));
+        task.stop();
+        QVERIFY(soon([&] { return task.progress().finished; }));
+        QVERIFY2(task.progress().outcome.text.startsWith(u"Stopped"), qPrintable(task.progress().outcome.text));
+        ComposeTab other(*m_cluster);
+        QVERIFY(other.open(u"notes"_s));
+        const auto* history = other.named<ui::compose::EntryList>(u"History"_s);
+        QVERIFY(soon([&] { return history->entries().value(1).detail.startsWith(u"Stopped after"); }));
+    }
+
+    void failuresAreSaidAndTheDraftStays() {
+        m_cluster->registryFails = true;
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"orders"_s));
+        m_cluster->registryFails = false;
+        QVERIFY2(tab.said().contains(u"schema registry could not be read"), qPrintable(tab.said()));
+        tab.click(u"Try again"_s);
+        QVERIFY(soon([&] { return tab.value().contains(u"orderId"); }));
+
+        tab.page->open({u"dev"_s, u"send"_s, u"gone"_s, {}});
+        tab.write(u"mine"_s);
+        QVERIFY(tab.said().contains(u"The topic gone does not exist") && !tab.action(u"message"_s)->isEnabled());
+        tab.choose(u"Topic"_s, u"notes"_s);
+        tab.click(u"Move it here"_s);
+        m_cluster->session->disconnectFromCluster();
+        QVERIFY2(tab.said().contains(u"dev is stopped"), qPrintable(tab.said()));
+        QVERIFY(!tab.action(u"message"_s)->isEnabled());
+        m_cluster->session->connectToCluster();
+        QVERIFY(soon([&] { return tab.action(u"message"_s)->isEnabled(); }));
+        QCOMPARE(tab.next().value, std::optional(QByteArray("mine")));
+    }
+};
+
+SAMSA_TEST(ComposePageTest)
+#include "compose_page_test.moc"

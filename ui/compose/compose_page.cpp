@@ -1,0 +1,432 @@
+#include "ui/compose/compose_page.h"
+
+#include "models/base/format.h"
+#include "models/changes/change_service.h"
+#include "models/masking/cluster_masks.h"
+#include "models/session/cluster_session.h"
+#include "models/session/first_topic.h"
+#include "ui/changes/change_flow.h"
+#include "ui/compose/composer.h"
+#include "ui/compose/draft_card.h"
+#include "ui/compose/library_panel.h"
+#include "ui/compose/part_editor.h"
+#include "ui/compose/preview_card.h"
+#include "ui/compose/sending.h"
+#include "ui/compose/target_bar.h"
+#include "ui/masking/show_originals.h"
+#include "ui/shell/error_text.h"
+#include "ui/shell/unreachable.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/label.h"
+#include "ui/widgets/state_view.h"
+
+#include <QTimer>
+
+using namespace Qt::StringLiterals;
+
+namespace ui::compose {
+
+using models::compose::DraftOrigin;
+using models::session::ClusterSession;
+using models::session::SessionState;
+
+namespace {
+
+constexpr int kLibraryBesideMin = 1060; ///< In a narrower page, the templates and the history become a tab.
+constexpr int kPlaceholdersBesideMin = 880;
+constexpr int kFullPreviewMin = 700;
+const QString kLastTopicKey = u"topic"_s;
+
+bool isInternalTopic(const ClusterSession& session, const QString& name) {
+    const auto* topic = session.topics() ? session.topics()->find(name) : nullptr;
+    return (topic != nullptr && topic->internal) || name == u"_schemas" || name.startsWith(u"__");
+}
+
+QStringList writableTopics(const ClusterSession& session) {
+    QStringList names = session.topics() ? session.topics()->names(false) : QStringList();
+    names.removeIf([&session](const QString& name) { return isInternalTopic(session, name); });
+    return names;
+}
+
+} // namespace
+
+ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, QWidget* parent)
+    : Page(context, parent)
+    , m_services(std::move(services))
+    , m_flow(new changes::ChangeFlow(m_services.changes, context, this))
+    , m_composer(new Composer(context, m_services.session, m_services.database, m_services.masks, this)) {
+    makeActions();
+    auto* content = new QWidget(this);
+    m_target = new TargetBar(m_composer, content);
+    m_noteRow = new QWidget(content);
+    m_note = new widgets::PlainLabel({}, m_noteRow, theme::Face::Small, theme::Ink::Secondary);
+    m_note->setObjectName(u"note"_s);
+    m_note->setWordWrap(true);
+    m_retryButton = (new widgets::Button(m_reload, tr("Try again"), theme::ButtonKind::Normal, m_noteRow))->small();
+    m_moveButton = (new widgets::Button(widgets::localAction(this, tr("Move it here"), [this] { moveDraftHere(); }),
+                                        theme::ButtonKind::Normal, m_noteRow))
+                       ->small();
+    auto* noteLayout = new QHBoxLayout(m_noteRow);
+    noteLayout->setContentsMargins(4, 0, 0, 0);
+    noteLayout->addWidget(m_note, 1);
+    noteLayout->addWidget(m_retryButton);
+    noteLayout->addWidget(m_moveButton);
+    m_card = new DraftCard(m_composer, m_fill, m_format, content);
+    m_preview = new PreviewCard(m_composer, {m_sendOne, m_sendAll, m_stop, m_shuffle, m_startOver}, content);
+    m_library = new LibraryPanel(m_composer, context, m_services.database, m_services.session->key(), m_new, content);
+
+    auto* column = new QVBoxLayout;
+    column->setSpacing(theme::kCardGap);
+    column->addWidget(m_target);
+    column->addWidget(m_noteRow);
+    column->addWidget(m_card, 1);
+    column->addWidget(m_preview);
+    m_columns = new QHBoxLayout(content);
+    m_columns->setContentsMargins({});
+    m_columns->setSpacing(theme::kCardGap);
+    m_columns->addLayout(column, 1);
+    m_columns->addWidget(m_library);
+    m_stack = new widgets::StateStack(content, this);
+    m_stack->state()->asCard();
+    // The page rearranges itself to fit, so its wide arrangement must not keep the window from shrinking.
+    m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    widgets::pageLayout(this)->addWidget(m_stack);
+
+    connect(m_composer, &Composer::changed, this, [this] { refresh(); });
+    connect(m_target, &TargetBar::topicChosen, this, [this](const QString& topic) {
+        m_request.clear();
+        showTopic(topic);
+    });
+    connect(m_card, &DraftCard::tabChanged, this, [this] {
+        m_target->showKey(m_card->tab() == DraftCard::KeyTab);
+        refreshActions();
+    });
+    connect(m_preview, &PreviewCard::verdictClicked, this, [this] { showFirstProblem(); });
+    connect(m_library, &LibraryPanel::templateChosen, this, [this](qint64 id) { openSaved(u"template"_s, id); });
+    connect(m_library, &LibraryPanel::historyChosen, this, [this](qint64 id) { openSaved(u"history"_s, id); });
+    connect(m_library, &LibraryPanel::loaded, this, [this] { meetRequest(); });
+    const auto follow = [this] {
+        if (isVisible())
+            followCluster();
+    };
+    connect(m_services.session, &ClusterSession::topicsChanged, this, follow);
+    connect(m_services.session, &ClusterSession::stateChanged, this, [this, follow] {
+        follow();
+        if (isVisible())
+            m_composer->resume();
+    });
+    if (m_services.masks != nullptr)
+        connect(m_services.masks, &models::masking::ClusterMasks::changed, this, follow);
+    connect(m_services.changes, &models::changes::ChangeService::applied, this,
+            [this](const models::operations::Plan& plan) {
+                m_schemasChanged = m_schemasChanged || (plan.change && plan.change->type().needs.registry);
+            });
+    context.onTick(this, [this] {
+        if (m_sending && !m_sending->isFinished)
+            refreshActions();
+    });
+    refresh();
+}
+
+void ComposePage::open(const shell::Location& place) {
+    m_request = place.view;
+    // Messages for an internal topic are written only on request: by editing one of its own.
+    const bool isMeant = !isInternalTopic(*m_services.session, place.name) || place.view.contains(u"offset"_s) ||
+                         m_composer->draftFor(place.name);
+    if (!place.name.isEmpty() && isMeant)
+        showTopic(place.name);
+    if (!m_library->isLoaded() || m_request.contains(u"template"_s) || m_request.contains(u"history"_s))
+        m_library->reload();
+    followCluster();
+}
+
+void ComposePage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
+    m_library->reload();
+    followCluster();
+    m_composer->resume();
+}
+
+void ComposePage::resizeEvent(QResizeEvent* event) {
+    Page::resizeEvent(event);
+    const double scale = theme::of(this).textScale;
+    const bool isNarrow = width() < kLibraryBesideMin * scale;
+    if (std::exchange(m_isNarrow, isNarrow) != isNarrow) {
+        m_library->setSideBySide(isNarrow);
+        m_card->setLibrary(isNarrow ? m_library : nullptr);
+        if (!isNarrow)
+            m_columns->addWidget(m_library);
+    }
+    const bool isTall = height() >= kFullPreviewMin * scale;
+    m_card->setRoom(width() >= kPlaceholdersBesideMin * scale, isTall ? 8 : 3);
+    m_preview->setRowsShown(isTall ? Composer::kPreviewRows : 3);
+}
+
+QString ComposePage::defaultTopic() const {
+    const auto& session = *m_services.session;
+    const QStringList names = writableTopics(session);
+    if (names.isEmpty())
+        return {};
+    const QString last = context().state({session.key(), u"send"_s, {}, {}}, kLastTopicKey).toString();
+    for (const QString& name : {last, models::session::firstTopic(*session.topics(), {})})
+        if (names.contains(name))
+            return name;
+    return names.first();
+}
+
+void ComposePage::showTopic(const QString& topic) {
+    if (topic == m_composer->draft().topic)
+        return;
+    m_leftTopic = m_composer->draft().topic;
+    m_composer->showTopic(topic);
+    followCluster();
+}
+
+void ComposePage::followCluster() {
+    const auto& session = *m_services.session;
+    if (const QString first = m_composer->draft().topic.isEmpty() ? defaultTopic() : QString(); !first.isEmpty())
+        m_composer->showTopic(first);
+    const QString name = m_composer->draft().topic;
+    const auto* topic = session.topics() ? session.topics()->find(name) : nullptr;
+    const int partitions = topic != nullptr ? static_cast<int>(topic->partitions.size()) : 0;
+    m_target->setTopics(writableTopics(session), partitions);
+
+    const QString identity = topic != nullptr ? topic->id + u'/' + QString::number(partitions) : QString();
+    const QString before = std::exchange(m_topicId, name + u'/' + identity);
+    const bool wasReplaced = topic != nullptr && before != m_topicId && before.startsWith(name + u'/') &&
+                             (m_composer->destination() || m_composer->loadError());
+    if (std::exchange(m_schemasChanged, false) || wasReplaced)
+        m_composer->reload();
+    meetRequest();
+    refresh();
+}
+
+void ComposePage::meetRequest() {
+    const QString topic = m_composer->draft().topic;
+    if (m_request.isEmpty() || topic.isEmpty())
+        return;
+    bool hasPartition = false, hasOffset = false;
+    const QString source = m_request.value(u"from"_s, topic);
+    const DraftOrigin origin{source, m_request.value(u"partition"_s).toInt(&hasPartition),
+                             m_request.value(u"offset"_s).toLongLong(&hasOffset), source != topic};
+    const bool wantsMessage = hasPartition && hasOffset && origin.partition >= 0 && origin.offset >= 0;
+    const QString saved = m_request.contains(u"template"_s) ? u"template"_s : u"history"_s;
+    if (wantsMessage && (m_services.session->state() != SessionState::Connected ||
+                         (m_services.masks != nullptr && !m_services.masks->isLoaded())))
+        return;
+    if (m_request.contains(saved) && !m_library->isLoaded())
+        return;
+    const auto request = std::exchange(m_request, {});
+    if (wantsMessage) {
+        const bool isOpen = m_composer->draft().origin == origin && m_composer->current().hasUnsentChanges();
+        if (!isOpen && !movesToNewTab({m_services.session->key(), u"send"_s, topic, request}))
+            openMessage(origin);
+    } else if (request.contains(saved)) {
+        openSaved(saved, request.value(saved).toLongLong());
+    } else if (request.contains(u"subject"_s) &&
+               !movesToNewTab({m_services.session->key(), u"send"_s, topic, request})) {
+        openSubject(request.value(u"subject"_s), request.value(u"version"_s, u"-1"_s).toInt());
+    }
+    emit locationChanged();
+}
+
+bool ComposePage::movesToNewTab(const shell::Location& request) {
+    const auto kept = m_composer->draftFor(request.name);
+    if (!kept || !kept->hasUnsentChanges())
+        return false;
+    QTimer::singleShot(0, this,
+                       [this, request] { context().goInNewTab(request); }); // The tab may be opening this page.
+    return true;
+}
+
+void ComposePage::openMessage(const DraftOrigin& origin) {
+    const QString topic = m_composer->draft().topic;
+    m_composer->startBlank(topic);
+    m_card->showTab(DraftCard::ValueTab);
+    if (!m_composer->isMasked(origin, topic))
+        return m_composer->editMessage(origin);
+    // The audit log is not translated.
+    const QString what = u"partition %1, offset %2"_s.arg(origin.partition).arg(origin.offset);
+    masking::askToShowOriginals(m_services.masks, origin.topic, what, this,
+                                [this, origin, number = m_composer->draftNumber()] {
+                                    if (number == m_composer->draftNumber())
+                                        m_composer->editMessage(origin);
+                                });
+}
+
+void ComposePage::openSubject(const QString& subject, int version) {
+    const bool ofKey = subject.endsWith(u"-key");
+    m_composer->startBlank(m_composer->draft().topic);
+    m_composer->chooseSchema(ofKey, {.subject = subject, .version = version > 0 ? version : -1});
+    m_composer->editOpen([](OpenDraft& open) { open.settled = open.draft; });
+    m_card->showTab(ofKey ? DraftCard::KeyTab : DraftCard::ValueTab);
+}
+
+void ComposePage::openSaved(const QString& kind, qint64 id) {
+    const auto saved = kind == u"template" ? m_library->templateDraft(id) : m_library->historyDraft(id);
+    if (!saved)
+        return context().notify(
+            {tr("This draft cannot be opened, because it was deleted or was too large to keep."), theme::Tone::Warn});
+    const auto& draft = saved->draft;
+    if (movesToNewTab({m_services.session->key(), u"send"_s, draft.topic, {{kind, QString::number(id)}}}))
+        return;
+    const auto show = [this, saved] {
+        m_leftTopic.clear();
+        m_composer->replace(*saved);
+        followCluster();
+        m_card->showTab(DraftCard::ValueTab);
+    };
+    if (!draft.origin || !m_composer->isMasked(*draft.origin, draft.topic))
+        return show();
+    const QString what = u"partition %1, offset %2"_s.arg(draft.origin->partition).arg(draft.origin->offset);
+    masking::askToShowOriginals(m_services.masks, draft.origin->topic, what, this, show);
+}
+
+bool ComposePage::isTopicMissing() const {
+    const auto& topics = m_services.session->topics();
+    return topics && topics->find(m_composer->draft().topic) == nullptr &&
+           m_services.session->state() == SessionState::Connected;
+}
+
+void ComposePage::refresh() {
+    refreshState();
+    refreshNote();
+    refreshActions();
+    const QString topic = m_composer->draft().topic;
+    const QStringList now = QStringList{topic, tabTitle(), workInProgress()} + status();
+    const QStringList before = std::exchange(m_lastHeader, now);
+    if (before.value(0) != topic) {
+        if (!isInternalTopic(*m_services.session, topic))
+            context().setState({m_services.session->key(), u"send"_s, {}, {}}, kLastTopicKey, topic);
+        emit locationChanged();
+    }
+    if (before != now)
+        emit headerChanged();
+}
+
+void ComposePage::refreshState() {
+    if (!m_composer->draft().topic.isEmpty())
+        return m_stack->showContent();
+    const auto& session = *m_services.session;
+    auto* state = m_stack->state();
+    if (!session.topics() || session.state() != SessionState::Connected)
+        shell::showNoAnswerYet(state, context().actions(), session, tr("Loading the topics of %1").arg(session.name()),
+                               m_reload);
+    else if (!shell::showHiddenByAcls(state, session))
+        state->showEmpty(tr("No topics yet"), tr("Create a topic first."), m_topics, u"message"_s);
+    m_stack->showState();
+}
+
+QString ComposePage::originText() const {
+    const auto& draft = m_composer->draft();
+    const auto& origin = *draft.origin;
+    const QString from = tr("%1 on %2, partition %3, offset %4")
+                             .arg(origin.topic, m_services.session->name(), QString::number(origin.partition),
+                                  models::format::count(origin.offset));
+    return origin.isDeadLetter ? tr("From %1. It goes back without its error headers; the dead letter stays.").arg(from)
+                               : tr("From %1. Sending creates a new message; the original stays.").arg(from);
+}
+
+void ComposePage::refreshNote() {
+    const auto& session = *m_services.session;
+    const auto& draft = m_composer->draft();
+    const auto& original = m_composer->original();
+    const auto destination = m_composer->destination();
+    QStringList lines;
+    auto ink = theme::Ink::Secondary;
+    const auto warn = [&](const QString& line, theme::Ink level = theme::Ink::Warn) {
+        lines.append(line);
+        ink = ink == theme::Ink::Bad ? ink : level;
+    };
+    bool canRetry = false;
+    if (session.state() != SessionState::Connected) {
+        warn(session.state() == SessionState::Idle && session.config().local
+                 ? tr("%1 is stopped. Your draft is kept, and you can send it once the cluster runs.")
+                       .arg(session.name())
+                 : tr("%1 is not connected. Your draft is kept.").arg(session.name()));
+    } else if (isTopicMissing()) {
+        warn(tr("The topic %1 does not exist. Your draft is kept: create the topic, or choose another one.")
+                 .arg(draft.topic),
+             theme::Ink::Bad);
+    } else if (const auto& error = m_composer->loadError()) {
+        warn(shell::failureSentence(*error), theme::Ink::Bad);
+        canRetry = true;
+    } else if (m_composer->isSlow()) {
+        warn(tr("The schema registry or the brokers are slow to answer. You can keep writing."));
+    } else if (destination && destination->profile.registryError) {
+        warn(tr("The schema registry could not be read, so the topic's schema is unknown: %1")
+                 .arg(destination->profile.registryError->why));
+        canRetry = true;
+    } else if (destination) {
+        canRetry = destination->value.error || destination->key.error;
+        if (canRetry)
+            warn(tr("The schema could not be loaded. Your draft is kept."));
+    }
+
+    if (draft.origin)
+        lines.append(originText());
+    else if (m_composer->isReadingOriginal())
+        lines.append(tr("Reading the message\u2026"));
+    if (original && !original->problem.isEmpty() && draft.origin)
+        warn(tr("Your changes cannot be listed. %1").arg(original->problem));
+    else if (original && !original->problem.isEmpty())
+        warn(original->problem, theme::Ink::Bad);
+    if (original && draft.origin && original->sentBackMs >= 0)
+        warn(tr("Sent back at %1. Sending it again creates a duplicate.")
+                 .arg(models::format::dateTime(original->sentBackMs)));
+    if (original && draft.origin && !original->whyOnlyBytes.isEmpty())
+        warn(tr("The value cannot be edited field by field. %1").arg(original->whyOnlyBytes));
+
+    const auto left = m_composer->draftFor(m_leftTopic);
+    const bool canMove = left && left->hasUnsentChanges() && m_composer->current().isBlank &&
+                         m_leftTopic != draft.topic && !m_composer->isReadingOriginal();
+    if (canMove)
+        lines.append(tr("Your draft for %1 is kept in this tab.").arg(m_leftTopic));
+    m_note->setText(lines.join(u'\n'));
+    m_note->setInk(ink);
+    m_retryButton->setVisible(canRetry);
+    m_moveButton->setVisible(canMove);
+    m_noteRow->setVisible(!lines.isEmpty());
+}
+
+shell::PageHeader ComposePage::header() const {
+    shell::PageHeader header{tr("Send")};
+    if (!m_composer->draft().topic.isEmpty()) {
+        header.actions = {m_command, m_save};
+        header.quiet = {m_command};
+    }
+    return header;
+}
+
+QStringList ComposePage::status() const {
+    const auto& open = m_composer->current();
+    if (open.holdsOriginals)
+        return {tr("This draft holds masked fields, so it is not saved when you quit.")};
+    if (open.isBlank || open.draft.topic.isEmpty())
+        return {};
+    if (m_composer->savedMs() == 0)
+        return {tr("The draft stays when you quit.")};
+    return {tr("Draft saved at %1. It stays when you quit.")
+                .arg(models::format::clock(m_composer->savedMs(), false).left(5))};
+}
+
+shell::Location ComposePage::location() const {
+    return {m_services.session->key(), u"send"_s, m_composer->draft().topic, m_request};
+}
+
+QWidget* ComposePage::firstFocus() {
+    return m_stack->showsContent() && m_card->tab() <= DraftCard::KeyTab ? m_card->editor() : nullptr;
+}
+
+QString ComposePage::tabTitle() const {
+    const auto& open = m_composer->current();
+    if (!open.name.isEmpty() || open.draft.topic.isEmpty())
+        return open.name;
+    return tr("Send to %1").arg(open.draft.topic);
+}
+
+QString ComposePage::workInProgress() const {
+    return m_composer->hasUnsentDraft() ? tr("draft") : QString();
+}
+
+} // namespace ui::compose

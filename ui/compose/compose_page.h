@@ -1,0 +1,137 @@
+#pragma once
+// The page on which messages are written and sent. The Location's name is the topic. Its view may ask for a draft:
+//
+//     partition, offset, from   a stored message, which is a dead letter of the topic `from` if that is given
+//     subject, version          a sample of this schema
+//     template, history         the ID of a saved draft
+//
+// Such a request never replaces unsent changes, but moves to a new tab. Once it is met, location() no longer has it.
+
+#include "ui/compose/open_draft.h"
+#include "ui/shell/page.h"
+
+class QHBoxLayout;
+
+namespace models::changes {
+class ChangeService;
+}
+namespace models::masking {
+class ClusterMasks;
+}
+namespace models::session {
+class ClusterSession;
+}
+namespace models::store {
+class Database;
+}
+namespace ui::changes {
+class ChangeFlow;
+}
+namespace ui::widgets {
+class Button;
+class PlainLabel;
+class StateStack;
+} // namespace ui::widgets
+
+namespace ui::compose {
+
+class Composer;
+class DraftCard;
+class LibraryPanel;
+class PreviewCard;
+class TargetBar;
+struct Sending;
+
+struct ComposeServices {
+    models::session::ClusterSession* session;
+    models::changes::ChangeService* changes;
+    std::shared_ptr<models::store::Database> database = {};
+    models::masking::ClusterMasks* masks = nullptr;
+};
+
+class ComposePage : public shell::Page {
+    Q_OBJECT
+public:
+    ComposePage(shell::PageContext& context, ComposeServices services, QWidget* parent = nullptr);
+
+    void open(const shell::Location& place) override;
+    [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] QStringList status() const override;
+    [[nodiscard]] shell::Location location() const override;
+    [[nodiscard]] QWidget* firstFocus() override;
+    [[nodiscard]] QString tabTitle() const override;
+    [[nodiscard]] QString workInProgress() const override;
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    // compose_page.cpp
+    void followCluster();
+    [[nodiscard]] QString defaultTopic() const;
+    void showTopic(const QString& topic);
+    void meetRequest();
+    void openMessage(const models::compose::DraftOrigin& origin);
+    void openSubject(const QString& subject, int version);
+    void openSaved(const QString& kind, qint64 id);
+    [[nodiscard]] bool movesToNewTab(const shell::Location& request);
+    void refresh();
+    void refreshState();
+    void refreshNote();
+    [[nodiscard]] QString originText() const;
+    [[nodiscard]] bool isTopicMissing() const;
+    // compose_actions.cpp
+    void makeActions();
+    void refreshActions();
+    [[nodiscard]] QString sendRefusal() const;
+    void send(bool all);
+    void showFirstProblem();
+    void showCommand();
+    void fillFromSchema();
+    void formatText();
+    void openFile();
+    void clear();
+    void moveDraftHere();
+
+    ComposeServices m_services;
+    changes::ChangeFlow* m_flow;
+    Composer* m_composer;
+    widgets::StateStack* m_stack = nullptr;
+    QHBoxLayout* m_columns = nullptr;
+    TargetBar* m_target = nullptr;
+    QWidget* m_noteRow = nullptr;
+    widgets::PlainLabel* m_note = nullptr;
+    widgets::Button* m_retryButton = nullptr;
+    widgets::Button* m_moveButton = nullptr;
+    DraftCard* m_card = nullptr;
+    PreviewCard* m_preview = nullptr;
+    LibraryPanel* m_library = nullptr;
+
+    shell::Action* m_sendOne = nullptr;
+    shell::Action* m_sendAll = nullptr;
+    shell::Action* m_stop = nullptr;
+    shell::Action* m_reload = nullptr;
+    QAction* m_topics = nullptr;
+    shell::Action* m_new = nullptr;
+    shell::Action* m_fill = nullptr;
+    shell::Action* m_format = nullptr;
+    shell::Action* m_shuffle = nullptr;
+    shell::Action* m_startOver = nullptr;
+    shell::Action* m_command = nullptr;
+    shell::Action* m_save = nullptr;
+    shell::Action* m_saveAs = nullptr;
+    shell::Action* m_rename = nullptr;
+    shell::Action* m_delete = nullptr;
+    QList<shell::Action*> m_needTopic;
+
+    QMap<QString, QString> m_request; ///< The view of a Location that still waits for topics, masks or templates.
+    QString m_leftTopic;              ///< The topic that was shown before this one.
+    QString m_topicId;                ///< It tells when the topic was created again, or has other partitions.
+    QStringList m_lastHeader;
+    bool m_schemasChanged = false;
+    bool m_isNarrow = false;
+    std::shared_ptr<const Sending> m_sending; ///< The last send of several messages.
+};
+
+} // namespace ui::compose

@@ -1,0 +1,82 @@
+#include "ui/compose/original_message.h"
+
+#include "models/deadletters/dead_letter.h"
+#include "models/messages/comparison.h"
+#include "models/replay/message_fetch.h"
+#include "models/replay/replay_history.h"
+#include "ui/shell/error_text.h"
+
+#include <QCoreApplication>
+
+namespace ui::compose {
+
+namespace {
+
+constexpr qsizetype kChangeTextMax = 200;
+
+qint64 sentBackTime(const OriginalRequest& request) {
+    const auto& origin = request.origin;
+    if (!origin.isDeadLetter || !request.database)
+        return -1;
+    models::replay::ReplayStore store(request.database);
+    const auto all = models::replay::sentBackFrom(store, request.config, origin.topic);
+    for (const auto& sent : all.value_or(QList<models::replay::SentBack>()))
+        if (sent.range.partition == origin.partition && origin.offset >= sent.range.first &&
+            origin.offset < sent.range.until)
+            return sent.whenMs;
+    return -1;
+}
+
+} // namespace
+
+OriginalMessage readOriginal(const OriginalRequest& request) {
+    const auto& origin = request.origin;
+    OriginalMessage original{.sentBackMs = sentBackTime(request)};
+    if (!request.readsContent)
+        return original;
+    auto record = models::replay::fetchMessage(request.config, origin.topic, origin.partition, origin.offset).result();
+    if (!record) {
+        original.problem = shell::whatFailed(record.error());
+        return original;
+    }
+    if (const auto letter = models::deadletters::deadLetterOf(record->headers); letter && origin.isDeadLetter) {
+        original.problem = models::deadletters::whyNotSendable(*record);
+        if (!original.problem.isEmpty())
+            return original;
+        record->headers.removeIf(
+            [](const models::client::Header& header) { return models::deadletters::isFailureHeader(header.name); });
+        record->partition = letter->partition;
+        if (letter->timestampMs > 0)
+            record->timestampMs = letter->timestampMs;
+    }
+    original.draft =
+        models::compose::draftOf(request.targetTopic, *record, origin, request.decoders, &original.whyOnlyBytes);
+    original.stored = std::make_shared<const models::replay::EditedOriginal>(
+        models::replay::EditedOriginal{origin.topic, origin.partition, *record, request.decoders});
+    return original;
+}
+
+QStringList describeChanges(const models::replay::EditedOriginal& original, const models::client::Record& edited) {
+    auto now = original.record;
+    now.key = edited.key;
+    now.value = edited.value;
+    now.headers = edited.headers;
+    const auto comparison = models::messages::compare(original.record, now, original.decoders, original.decoders);
+    QStringList lines;
+    for (const auto& line : comparison.lines) {
+        if (line.group || line.state == models::messages::ComparedLine::State::Same)
+            continue;
+        const QString before = line.left.left(kChangeTextMax), after = line.right.left(kChangeTextMax);
+        if (before.isEmpty())
+            lines << QCoreApplication::translate("Compose", "%1  new: %2").arg(line.path, after);
+        else if (after.isEmpty())
+            lines << QCoreApplication::translate("Compose", "%1  removed").arg(line.path);
+        else
+            lines << QStringLiteral("%1  %2 \u2192 %3").arg(line.path, before, after);
+    }
+    if (lines.isEmpty() && !comparison.identical)
+        lines << QCoreApplication::translate("Compose", "The bytes differ from those of the original.");
+    return lines;
+}
+
+} // namespace ui::compose

@@ -1,0 +1,31 @@
+#include "ui/compose/page_specs.h"
+
+#include "ui/compose/compose_page.h"
+
+namespace ui::compose {
+
+using namespace Qt::StringLiterals;
+
+QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
+    const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
+        const QString key = session->key();
+        return new ComposePage(context, {session, services.changes(key), services.database, services.masks(key)},
+                               parent);
+    };
+    const auto redirect = [](const shell::Location& place) {
+        return place.view.contains(u"selection"_s) ? shell::Location{place.cluster, u"copy"_s, place.name, place.view}
+                                                   : place;
+    };
+    return {{.kind = u"send"_s,
+             .title = ComposePage::tr("Send"),
+             .make = shell::clusterPage(services, make),
+             .about = shell::kAboutTopic,
+             .requiresName = true,
+             .section = shell::Section::Data,
+             .icon = u"send"_s,
+             .subTab = {u"send"_s, ComposePage::tr("Compose"), 0},
+             .redirect = redirect,
+             .savesWork = true}};
+}
+
+} // namespace ui::compose

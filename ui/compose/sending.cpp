@@ -1,0 +1,92 @@
+#include "ui/compose/sending.h"
+
+#include "models/base/format.h"
+#include "models/base/task.h"
+#include "models/changes/change_service.h"
+#include "models/changes/outcome_text.h"
+#include "models/client/producer.h"
+#include "models/replay/replay_history.h"
+#include "ui/shell/error_text.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace ui::compose {
+
+using models::changes::Applied;
+
+namespace {
+
+shell::Notice sendingNotice(const Sending& sending, const models::operations::Plan& plan,
+                            const models::Result<Applied>& outcome) {
+    const auto& draft = sending.change.draft;
+    const QString arrived = models::format::count(sending.arrived()), wanted = models::format::count(draft.count);
+    if (!outcome) {
+        QString text = shell::failureSentence(outcome.error());
+        if (sending.arrived() > 0)
+            text += u' ' + QCoreApplication::translate("Compose", "At least %1 of %2 arrived.").arg(arrived, wanted);
+        else if (outcome.error().code == models::ErrorCode::TimedOut)
+            text += u' ' + QCoreApplication::translate("Compose", "Messages may have arrived anyway.");
+        return {text, theme::Tone::Bad};
+    }
+    if (sending.arrived() < draft.count)
+        return {QCoreApplication::translate("Compose", "Stopped sending to %1 after %2 of %3")
+                    .arg(draft.topic, arrived, wanted),
+                theme::Tone::Warn};
+    return {models::changes::outcomeText(plan, *outcome), theme::Tone::Good};
+}
+
+shell::Location placeOfSent(const QString& cluster, const models::compose::SendMessages& change) {
+    shell::Location place{cluster, u"messages"_s, change.draft.topic, {}};
+    if (const auto& first = change.firstDelivery; first && first->offset >= 0)
+        place.view = {{u"partition"_s, QString::number(first->partition)},
+                      {u"offset"_s, QString::number(first->offset)}};
+    return place;
+}
+
+} // namespace
+
+shell::TaskProgress Sending::progress() const {
+    const qint64 sent = arrived(), wanted = std::max<qint64>(1, change.draft.count);
+    return {static_cast<double>(sent) / static_cast<double>(wanted),
+            QCoreApplication::translate("Compose", "%1 of %2")
+                .arg(models::format::count(sent), models::format::count(wanted)),
+            isFinished, outcome};
+}
+
+std::shared_ptr<const Sending> startSending(const models::compose::SendMessages& change,
+                                            const models::operations::Plan& plan,
+                                            models::changes::ChangeService* service, shell::PageContext& context,
+                                            const std::shared_ptr<models::store::Database>& database, QObject* page,
+                                            const std::function<void(const Sending&)>& finished) {
+    const auto sending = std::make_shared<Sending>(Sending{change});
+    const auto cluster = service->target().info();
+    const auto deliver = [sending, plan, cluster, database, finished, tab = &context,
+                          alive = QPointer(page)](const models::Result<Applied>& outcome) {
+        sending->outcome = sendingNotice(*sending, plan, outcome);
+        sending->isFinished = true;
+        const auto& origin = sending->change.draft.origin;
+        if (sending->arrived() > 0 && origin && origin->isDeadLetter && database)
+            models::task::start([database, config = cluster.config, letter = *origin] {
+                models::replay::ReplayStore store(database);
+                (void)models::replay::noteSentBack(store, config, letter.topic, letter.partition, letter.offset);
+            });
+        if (!alive)
+            return;
+        if (sending->arrived() > 0) {
+            sending->outcome.actionText = QCoreApplication::translate("Compose", "Show");
+            sending->outcome.action = [alive, tab, place = placeOfSent(cluster.key, sending->change)] {
+                if (alive)
+                    tab->goInNewTab(place);
+            };
+        }
+        finished(*sending);
+    };
+    service->apply(plan, QCoreApplication::instance(), deliver);
+    context.addTask({cluster.key, QCoreApplication::translate("Compose", "Sending to %1").arg(change.draft.topic),
+                     [sending] { return sending->progress(); }, [control = change.control] { control->stop(); }});
+    return sending;
+}
+
+} // namespace ui::compose
