@@ -72,16 +72,14 @@ std::shared_ptr<const Sending> startSending(const models::compose::SendMessages&
                 models::replay::ReplayStore store(database);
                 (void)models::replay::noteSentBack(store, config, letter.topic, letter.partition, letter.offset);
             });
-        if (!alive)
-            return;
         if (sending->arrived() > 0) {
             sending->outcome.actionText = QCoreApplication::translate("Compose", "Show");
-            sending->outcome.action = [alive, tab, place = placeOfSent(cluster.key, sending->change)] {
-                if (alive)
-                    tab->goInNewTab(place);
+            sending->outcome.action = [tab, place = placeOfSent(cluster.key, sending->change)] {
+                tab->goInNewTab(place);
             };
         }
-        finished(*sending);
+        if (alive)
+            finished(*sending);
     };
     service->apply(plan, QCoreApplication::instance(), deliver);
     context.addTask({cluster.key, QCoreApplication::translate("Compose", "Sending to %1").arg(change.draft.topic),

@@ -1,5 +1,5 @@
 #pragma once
-// Applies the approved plan of a SendMessages as a task of the window. It goes on when its page is closed.
+// Applies the approved plan of a SendMessages as a task of the window. It continues after its page is closed.
 
 #include "models/compose/send_messages.h"
 #include "ui/shell/page.h"

@@ -122,8 +122,7 @@ void CodeEditor::insertFromMimeData(const QMimeData* source) {
         return;
     const QString added = source->text();
     const QString before = m_hidden ? QString() : text();
-    const QString after =
-        before.left(textCursor().selectionStart()) + added + before.mid(textCursor().selectionEnd());
+    const QString after = before.left(textCursor().selectionStart()) + added + before.mid(textCursor().selectionEnd());
     if (m_hidden || isTooLongForEditor(after))
         setText(after);
     else
@@ -181,11 +180,12 @@ void CodeEditor::explainProblem() {
     const int index = problemToExplain();
     if (m_hidden) {
         const QString size = locale().toString(m_hidden->size());
-        m_bar->setProblem({.headline = index < 0 ? tr("This text is too long to edit here.") : m_problems[index].headline,
-                           .advice = tr("All of its %1 characters are kept.").arg(size),
-                           .tone = index < 0 ? theme::Tone::Info : m_problems[index].tone,
-                           .fixTitle = isReadOnly() ? QString() : tr("Clear")},
-                          true);
+        m_bar->setProblem(
+            {.headline = index < 0 ? tr("This text is too long to edit here.") : m_problems[index].headline,
+             .advice = tr("All of its %1 characters are kept.").arg(size),
+             .tone = index < 0 ? theme::Tone::Info : m_problems[index].tone,
+             .fixTitle = isReadOnly() ? QString() : tr("Clear")},
+            true);
     } else if (index >= 0) {
         m_bar->setProblem(m_problems[index], m_problemsAreCurrent && !isReadOnly());
     } else {
@@ -248,8 +248,8 @@ void CodeEditor::forEachVisibleLine(const std::function<void(const QTextBlock&, 
     for (; block.isValid() && top <= viewport()->height(); block = block.next()) {
         const qreal height = blockBoundingRect(block).height();
         const int text = qRound(block.layout()->boundingRect().height());
-        visit(block, QRect(0, qRound(top) - EditorLayout::kLeading / 2, viewport()->width(),
-                           text + EditorLayout::kLeading));
+        visit(block,
+              QRect(0, qRound(top) - EditorLayout::kLeading / 2, viewport()->width(), text + EditorLayout::kLeading));
         top += height;
     }
 }

@@ -123,7 +123,8 @@ void CodeEditor::breakLine() {
     const QString before = line.left(cursor.positionInBlock());
     const QString after = line.mid(cursor.positionInBlock()).trimmed();
     const QString newLine = u'\n' + (m_syntax == Syntax::Plain ? QString() : before.left(indentationOf(before)));
-    const bool opens = m_syntax != Syntax::Plain && (before.trimmed().endsWith(u'{') || before.trimmed().endsWith(u'['));
+    const bool opens =
+        m_syntax != Syntax::Plain && (before.trimmed().endsWith(u'{') || before.trimmed().endsWith(u'['));
     cursor.insertText(opens ? newLine + QString(kIndentWidth, u' ') : newLine);
     const int position = cursor.position();
     if (opens && (after.startsWith(u'}') || after.startsWith(u']')))

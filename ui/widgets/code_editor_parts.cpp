@@ -26,11 +26,11 @@ public:
 
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const auto& theme = theme::of(option.widget);
-        return {theme::textWidth(theme.font(theme::Face::Mono), index.data().toString()) +
-                    theme::textWidth(theme.font(theme::Face::Small),
-                                     index.data(Qt::AccessibleDescriptionRole).toString()) +
-                    5 * theme::kGap,
-                theme.rowHeight() - 2};
+        return {
+            theme::textWidth(theme.font(theme::Face::Mono), index.data().toString()) +
+                theme::textWidth(theme.font(theme::Face::Small), index.data(Qt::AccessibleDescriptionRole).toString()) +
+                5 * theme::kGap,
+            theme.rowHeight() - 2};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
