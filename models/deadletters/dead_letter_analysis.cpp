@@ -20,15 +20,22 @@ struct Text {
 constexpr auto kWaitTimeout = 15s;
 constexpr auto kProgressInterval = 400ms;
 constexpr int kShownMax = 160;
+constexpr qint64 kSampleMessages = 1000;
+constexpr qint64 kSampleOfPartitionMin = 20;
 
 class DeadLetterAnalyzer {
 public:
-    void take(const client::Record& record) {
-        const auto letter = deadLetterOf(record.headers);
-        if (!letter) {
-            ++all.others;
+    explicit DeadLetterAnalyzer(const LetterSource& source)
+        : m_reader(source) {}
+
+    void take(const client::Record& stored) {
+        const auto shown = m_reader.read(stored);
+        if (!shown) {
+            ++(m_reader.withheldCount() > all.withheld ? all.withheld : all.others);
             return;
         }
+        const auto* letter = &shown->failure;
+        const auto& record = shown->record;
         ++all.count;
         const QString consumer = letter->connector.isEmpty() ? letter->group : letter->connector;
         const QString id = letter->exception + u'\n' + letter->topic + u'\n' + consumer;
@@ -53,28 +60,32 @@ public:
     Letters all;
 
 private:
+    LetterReader m_reader;
     QHash<QString, int> m_groups;
     QSet<QString> m_messages; ///< thousands of messages fail in the same words
 };
 
-} // namespace
-
-Result<Letters> readLetters(const client::ClientConfig& config, const QString& topic, JobControl& control,
-                            const std::function<void(const Letters&)>& told) {
+Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSource& source, bool newestOnly,
+                            JobControl& control, const std::function<void(const Letters&)>& told) {
+    const QString& topic = source.topic;
     auto reader = TRY(wire::openReader(config, topic, true, false, client::RecordReader::Wait::Long));
     const auto state = TRY(reader->topicState(kWaitTimeout));
     QList<client::RecordReader::Start> starts;
     QHash<int, qint64> ends;
     qint64 total = 0, done = 0;
+    DeadLetterAnalyzer study(source);
+    const qint64 sample =
+        std::max(kSampleOfPartitionMin, kSampleMessages / std::max<qint64>(1, state.partitions.size()));
     for (const auto& partition : state.partitions) {
         const auto extent = TRY(reader->extent(partition.partition, kWaitTimeout));
         if (extent.first >= extent.second)
             continue;
-        starts.append({partition.partition, extent.first});
+        const qint64 first = newestOnly ? std::max(extent.first, extent.second - sample) : extent.first;
+        study.all.sampled = study.all.sampled || first > extent.first;
+        starts.append({partition.partition, first});
         ends.insert(partition.partition, extent.second);
-        total += extent.second - extent.first;
+        total += extent.second - first;
     }
-    DeadLetterAnalyzer study;
     if (starts.isEmpty())
         return study.all;
     TRY(reader->assign(starts));
@@ -108,6 +119,18 @@ Result<Letters> readLetters(const client::ClientConfig& config, const QString& t
         }
     }
     return study.all;
+}
+
+} // namespace
+
+Result<Letters> readLetters(const client::ClientConfig& config, const LetterSource& source, Depth depth,
+                            JobControl& control, const std::function<void(const Letters&)>& told) {
+    if (depth == Depth::NewestFirst) {
+        auto newest = TRY(scanLetters(config, source, true, control, {}));
+        if (!newest.sampled || newest.count + newest.withheld == 0)
+            return newest;
+    }
+    return scanLetters(config, source, false, control, told);
 }
 
 } // namespace models::deadletters

@@ -4,7 +4,7 @@
 
 #include "models/base/job.h"
 #include "models/client/client_config.h"
-#include "models/deadletters/dead_letter.h"
+#include "models/deadletters/letter_reader.h"
 
 #include <QHash>
 #include <functional>
@@ -40,10 +40,17 @@ struct Letters {
     QList<Letter> letters;     ///< at most kListedMax; by partition and offset within it
     qint64 count = 0;          ///< with those that are not listed
     qint64 others = 0;         ///< messages of the topic that say nothing of a failure
+    qint64 withheld = 0;       ///< Dead letters that are not counted or listed, because masking left nothing of them.
+    bool sampled = false;      ///< Only the newest messages were read, and none of them is a dead letter.
+};
+
+enum class Depth {
+    Whole,
+    NewestFirst, ///< The whole topic is read only if its newest messages include a dead letter.
 };
 
 /// Blocking: a job. `told` gets what was found so far a few times a second, on the worker.
-Result<Letters> readLetters(const client::ClientConfig& config, const QString& topic, JobControl& control,
-                            const std::function<void(const Letters&)>& told = {});
+Result<Letters> readLetters(const client::ClientConfig& config, const LetterSource& source, Depth depth,
+                            JobControl& control, const std::function<void(const Letters&)>& told = {});
 
 } // namespace models::deadletters

@@ -133,6 +133,7 @@ QList<QStringList> DeleteRecords::commands() const {
 Result<operations::Plan> DeleteRecords::plan(operations::Context& context) const {
     const QString what = Text::tr("purge %1").arg(topic);
     const auto state = TRY(findTopic(context, topic, what));
+    startLookingForReaders(context);
     if (state.internal)
         return fail(ErrorCode::Refused, what, Text::tr("Kafka keeps its own state in this topic"));
     if (topicSetting(context, topic, u"cleanup.policy"_s) == u"compact"_s)

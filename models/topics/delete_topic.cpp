@@ -54,6 +54,7 @@ QList<QStringList> DeleteTopic::commands() const {
 
 Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
     const auto state = TRY(findTopic(context, topic, Text::tr("delete topic %1").arg(topic)));
+    startLookingForReaders(context);
     operations::Plan plan;
     plan.title = Text::tr("Delete topic %1").arg(topic);
     plan.titleOfMany = [](int count) { return Text::tr("Delete %n topic(s)", nullptr, count); };

@@ -1,10 +1,11 @@
 #include "models/topics/setting_arguments.h"
 
 #include "models/client/config_scope.h"
-#include "models/topics/config_table_model.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/setting_table_model.h"
 #include "models/topics/text.h"
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -89,7 +90,10 @@ operations::Section settingsSection(const client::ConfigResource& resource, cons
                       {u"set"_s, Text::tr("Set here")},
                       {u"readOnly"_s, Text::tr("Read-only"), false, {}, resource.kind == client::ResourceKind::Broker},
                       {u"secret"_s, Text::tr("Secret"), false, {}, false}}};
-    for (const auto& entry : setFirst(resource, entries)) {
+    auto setFirst = entries;
+    std::ranges::stable_partition(setFirst,
+                                  [&resource](const auto& entry) { return client::isSetOn(resource, entry); });
+    for (const auto& entry : std::as_const(setFirst)) {
         if (!all && entry.source == client::ConfigSource::Default)
             continue;
         const bool secret = entry.sensitive || isSecretSetting(entry.name);

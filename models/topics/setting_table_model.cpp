@@ -1,20 +1,44 @@
 #include "models/topics/setting_table_model.h"
 
 #include "models/client/config_scope.h"
-#include "models/topics/config_table_model.h"
 #include "models/topics/setting_guide.h"
 
+#include <QCoreApplication>
 #include <utility>
 
 namespace models::topics {
 
 namespace {
+struct ConfigsText {
+    Q_DECLARE_TR_FUNCTIONS(Configs)
+};
+
 const QString kHidden = QStringLiteral("\u2022\u2022\u2022");
 
 std::pair<int, QString> placeOf(const client::ConfigResource& resource) {
     return {static_cast<int>(resource.kind), resource.name};
 }
 } // namespace
+
+QString sourceText(client::ConfigSource source) {
+    switch (source) {
+    case client::ConfigSource::Topic:
+        return ConfigsText::tr("this topic");
+    case client::ConfigSource::DynamicBroker:
+        return ConfigsText::tr("this broker");
+    case client::ConfigSource::DynamicDefaultBroker:
+        return ConfigsText::tr("the cluster");
+    case client::ConfigSource::StaticBroker:
+        return ConfigsText::tr("server.properties");
+    case client::ConfigSource::Default:
+        return ConfigsText::tr("Kafka's default");
+    case client::ConfigSource::Group:
+        return ConfigsText::tr("this group");
+    case client::ConfigSource::Unknown:
+        return ConfigsText::tr("unknown");
+    }
+    return {};
+}
 
 SettingTableModel::SettingTableModel(QObject* parent)
     : SnapshotTableModel({{QStringLiteral("name"), tr("Setting")}, {QStringLiteral("now"), tr("Now"), true}, {QStringLiteral("new"), tr("New")},
@@ -38,15 +62,7 @@ void SettingTableModel::setResource(const client::ConfigResource& resource, cons
 
 void SettingTableModel::setEntries(const QList<client::ConfigEntry>& entries) {
     const auto shown = pendingEdits().size(); // those of a resource that was left are back once its settings are
-    m_entries.clear();
-    if (m_names.isEmpty()) {
-        m_entries = entries;
-    } else {
-        for (const auto& name : m_names)
-            for (const auto& entry : entries)
-                if (entry.name == name)
-                    m_entries.append(entry);
-    }
+    m_entries = entries;
     // A wish that has come true is none any more.
     bool dropped = false;
     for (const auto& entry : m_entries) {
@@ -136,8 +152,12 @@ QHash<QString, QString> SettingTableModel::values(bool withWishes) const {
 void SettingTableModel::show() {
     QList<SettingRow> rows;
     for (const auto& entry : m_entries) {
-        SettingRow row{entry, client::isSetOn(m_resource, entry), client::valueWithout(m_resource, entry),
-                       m_pendingEdits.contains(entry.name), m_pendingEdits.value(entry.name)};
+        SettingRow row{entry,
+                       client::isSetOn(m_resource, entry),
+                       client::valueWithout(m_resource, entry),
+                       m_pendingEdits.contains(entry.name),
+                       m_pendingEdits.value(entry.name),
+                       m_names.contains(entry.name)};
         rows.append(row);
     }
     setRows(rows);
@@ -156,6 +176,8 @@ QVariant SettingTableModel::cell(const SettingRow& row, int column, int role) co
         return tr("%1, read-only").arg(entry.name);
     if (role != Qt::DisplayRole && role != SortRole)
         return {};
+    if (role == SortRole && column == NameColumn)
+        return QChar(row.setHere ? u'a' : row.featured ? u'b' : u'c') + entry.name;
     switch (column) {
     case NameColumn: return entry.name;
     case NowColumn: return entry.sensitive ? kHidden : entry.value ? settingShown(entry.name, *entry.value) : QString();

@@ -14,6 +14,7 @@ struct SettingRow {
     std::optional<QString> without;     ///< what applies when it is taken back
     bool changes = false;
     std::optional<QString> wanted;      ///< none, and `changes`: taken back
+    bool featured = false;
     bool operator==(const SettingRow&) const = default;
 };
 
@@ -24,8 +25,8 @@ public:
     enum ColumnIndex { NameColumn, NowColumn, NewColumn, SourceColumn, MeaningColumn };
     explicit SettingTableModel(QObject* parent = nullptr);
 
-    /// Each resource keeps its wishes until they are dropped or come true. `names`: only these, in this order; empty =
-    /// all, by name.
+    /// Each resource keeps its edits until they are dropped or applied. Sorted by name, the settings that were set on
+    /// the resource come first, then those in `names`, and then the rest.
     void setResource(const client::ConfigResource& resource, const QStringList& names = {});
     [[nodiscard]] const client::ConfigResource& resource() const { return m_resource; }
     void setEntries(const QList<client::ConfigEntry>& entries);

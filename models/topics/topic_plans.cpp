@@ -5,9 +5,44 @@
 #include "models/operations/shell_text.h"
 #include "models/topics/text.h"
 
+#include <future>
+
 using namespace Qt::StringLiterals;
 
 namespace models::topics {
+namespace {
+
+/// Asks about groups on threads of their own, so that a broker that hangs costs one timeout and not one per question.
+/// Each thread has a copy of the plan's context, which remembers its answers.
+class GroupLookup {
+public:
+    explicit GroupLookup(const operations::Context& context)
+        : m_forReaders(context)
+        , m_forVisibility(context)
+        , m_readers(std::async(std::launch::async, [this] { changes::groupsOf(m_forReaders, {}); }))
+        , m_visibility(std::async(std::launch::async, [this] { changes::groupVisibility(m_forVisibility); })) {}
+
+    QStringList readersOf(const QString& topic) {
+        m_readers.wait();
+        return changes::groupsOf(m_forReaders, topic);
+    }
+    Certainty visibility() {
+        m_visibility.wait();
+        return changes::groupVisibility(m_forVisibility);
+    }
+
+private:
+    operations::Context m_forReaders;
+    operations::Context m_forVisibility;
+    std::future<void> m_readers; ///< The futures come last, because destroying them waits for their threads.
+    std::future<void> m_visibility;
+};
+
+std::shared_ptr<GroupLookup> groupLookup(operations::Context& context) {
+    return context.once(u"topics/group-lookup"_s, [&context] { return std::make_shared<GroupLookup>(context); });
+}
+
+} // namespace
 
 Result<client::TopicState> findTopic(operations::Context& context, const QString& name, const QString& what) {
     const auto metadata = TRY(changes::metadataOf(context));
@@ -27,9 +62,14 @@ std::optional<QString> topicSetting(operations::Context& context, const QString&
     return std::nullopt;
 }
 
+void startLookingForReaders(operations::Context& context) {
+    groupLookup(context);
+}
+
 void warnOfReaders(operations::Context& context, const QString& topic, operations::Plan& plan) {
     constexpr qsizetype kListedMax = 20; // groupsOf() stops there.
-    const auto groups = changes::groupsOf(context, topic);
+    const auto lookup = groupLookup(context);
+    const auto groups = lookup->readersOf(topic);
     const QString names = groups.join(u", ");
     if (groups.size() == 1)
         plan.warnings.append(Text::tr("1 group reads it: %1").arg(names));
@@ -37,7 +77,7 @@ void warnOfReaders(operations::Context& context, const QString& topic, operation
         plan.warnings.append((groups.size() >= kListedMax ? Text::tr("At least %1 groups read it: %2")
                                                           : Text::tr("%1 groups read it: %2"))
                                  .arg(format::count(groups.size()), names));
-    const auto visibility = changes::groupVisibility(context);
+    const auto visibility = lookup->visibility();
     // The assumption breaks when groups become hidden, but not when they become visible.
     const qint64 hidden = visibility.isExact() ? 0 : 1;
     plan.assumptions.append(

@@ -1,13 +1,11 @@
 // What can be done on the page, and what it says where nothing can be shown.
 #include "models/access/alter_acls.h"
-#include "models/access/alter_scram_user.h"
-#include "models/changes/batch_change.h"
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
 #include "ui/access/access_page.h"
+#include "ui/access/part_states.h"
 #include "ui/access/question_panel.h"
 #include "ui/access/rule_dialog.h"
-#include "ui/access/user_dialog.h"
 #include "ui/changes/change_flow.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
@@ -15,9 +13,6 @@
 #include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
-
-#include <QDateTime>
-#include <QLocale>
 
 namespace ui::access {
 
@@ -31,10 +26,10 @@ void AccessPage::makeActions() {
     const QString here = QStringLiteral("access");
     m_export = actions.add({.id = QStringLiteral("access.export"),
                             .text = tr("Export"),
-                            .key = QKeySequence(tr("Ctrl+E")),
+                            .key = QKeySequence(tr("Ctrl+Shift+E")),
                             .context = here,
                             .explanation = tr("Save the listed rows to a file"),
-                            .run = [this] { (m_show->current() == Users ? m_userTable : m_table)->exportRows(); }},
+                            .run = [this] { m_table->exportRows(); }},
                            this);
     m_add = actions.add({.id = QStringLiteral("access.add"),
                          .text = tr("Add ACL"),
@@ -101,7 +96,7 @@ void AccessPage::makeActions() {
                                    .text = tr("Refresh"),
                                    .key = QKeySequence(tr("F5")),
                                    .context = here,
-                                   .explanation = tr("Reload ACLs and users"),
+                                   .explanation = tr("Reload the ACLs"),
                                    .run =
                                        [this] {
                                            if (m_session->state() == SessionState::Failed)
@@ -109,51 +104,6 @@ void AccessPage::makeActions() {
                                            m_access->refresh();
                                        }},
                                   this);
-}
-
-void AccessPage::makeUserActions() {
-    auto& actions = context().actions();
-    const QString here = QStringLiteral("access");
-    m_addUser = actions.add({.id = QStringLiteral("access.addUser"),
-                             .text = tr("Add user"),
-                             .key = QKeySequence(tr("Ctrl+U")),
-                             .context = here,
-                             .safety = shell::Safety::Changes,
-                             .explanation = tr("Create a SCRAM user"),
-                             .run = [this] { editUser(true); }},
-                            this);
-    m_password = actions.add({.id = QStringLiteral("access.password"),
-                              .text = tr("Change password"),
-                              .key = QKeySequence(tr("Ctrl+Shift+Y")),
-                              .context = here,
-                              .safety = shell::Safety::Changes,
-                              .explanation = tr("Change the selected user's password"),
-                              .run = [this] { editUser(false); }},
-                             this);
-    m_deleteUser = actions.add({.id = QStringLiteral("access.deleteUser"),
-                                .text = tr("Delete user"),
-                                .key = QKeySequence(tr("Ctrl+Shift+Del")),
-                                .context = here,
-                                .safety = shell::Safety::Destructive,
-                                .explanation = tr("Remove the selected user's SCRAM credentials"),
-                                .run =
-                                    [this] {
-                                        QList<models::operations::Change> users;
-                                        const auto selected = m_userTable->selectedKeys();
-                                        for (const auto& key :
-                                             selected.isEmpty() ? QStringList{m_userTable->currentKey()} : selected) {
-                                            const int row = m_users->rowOfKey(key);
-                                            if (row < 0)
-                                                continue;
-                                            models::client::ScramUpsert all;
-                                            all.user = m_users->rowAt(row).user.name;
-                                            all.mechanism = models::client::ScramMechanism::Unknown;
-                                            users.append(models::access::AlterScramUser{all});
-                                        }
-                                        if (!users.isEmpty())
-                                            m_flow->start(models::changes::makeBatch(users));
-                                    }},
-                               this);
 }
 
 void AccessPage::editRule(bool fresh) {
@@ -196,21 +146,13 @@ void AccessPage::deleteRules() {
 }
 
 void AccessPage::askAboutRule() {
-    models::access::Question question = m_question->question();
-    if (m_show->current() == Users) {
-        const auto* user = chosenUser();
-        if (!user)
-            return;
-        question.principal = QStringLiteral("User:") + user->name;
-    } else {
-        const auto* rule = chosenRule();
-        if (!rule)
-            return;
-        question = {rule->principal, rule->host == models::access::kWildcard ? QString() : rule->host, rule->resource, rule->name};
-    }
-    m_question->setQuestion(question);
-    if (const auto* rule = chosenRule(); rule && m_show->current() != Users)
-        m_question->setOperation(rule->operation);
+    const auto* chosen = chosenRule();
+    if (chosen == nullptr)
+        return;
+    const AclRule rule = *chosen; // A new question rebuilds the rows.
+    m_question->setQuestion(
+        {rule.principal, rule.host == models::access::kWildcard ? QString() : rule.host, rule.resource, rule.name});
+    m_question->setOperation(rule.operation);
     showRules();
     m_question->focusQuestion();
     emit locationChanged();
@@ -226,29 +168,15 @@ void AccessPage::openResource() {
     else if (rule->pattern == models::client::AclPattern::Prefixed)
         context().go({m_place.cluster, kind, {}, {{QStringLiteral("filter"), rule->name}}});
     else
-        context().go({m_place.cluster, kind, rule->name, {}});
-}
-
-void AccessPage::editUser(bool fresh) {
-    const auto* user = chosenUser();
-    if (!fresh && !user)
-        return;
-    const auto& snapshot = m_access->snapshot();
-    auto* dialog = new UserDialog(m_session->name(), fresh ? models::client::ScramUser{} : *user, snapshot ? snapshot->users : QList<models::client::ScramUser>(), this);
-    connect(dialog, &UserDialog::requested, this, [this](const models::client::ScramUpsert& credential) {
-        m_flow->start(models::access::AlterScramUser{credential}, true, [this] {
-            setShow(Users);
-            emit locationChanged();
-        });
-    });
-    dialog->open();
+        context().go({m_place.cluster,
+                      rule->resource == AclResource::Group ? kind : QStringLiteral("messages"),
+                      rule->name,
+                      {}});
 }
 
 void AccessPage::refresh() {
     const auto refusal = m_changes->refusal();
-    QString reason = refusal ? shell::whatFailed(*refusal) : QString();
-    const bool users = m_show->current() == Users;
-    QString rules = reason;
+    QString rules = refusal ? shell::whatFailed(*refusal) : QString();
     if (rules.isEmpty() && m_access->rulesState() == PartState::Off)
         rules = tr("The cluster has no authorizer");
     else if (rules.isEmpty() && m_access->rulesState() != PartState::Known)
@@ -257,75 +185,23 @@ void AccessPage::refresh() {
     const QString none = tr("Select an ACL first");
     const bool strange = rule && models::access::operationsOf(rule->resource).isEmpty();
     // What is selected is what is meant: only deleting is about several.
-    const bool several = (users ? m_userTable : m_table)->selectedKeys().size() > 1;
-    const QString notOne = !several ? QString() : users ? tr("Select a single user") : tr("Select a single ACL");
+    const QString notOne = m_table->selectedKeys().size() > 1 ? tr("Select a single ACL") : QString();
     m_add->setRefusal(rules);
     m_edit->setRefusal(!rules.isEmpty() ? rules
-                       : users || !rule ? none
+                       : !rule          ? none
                        : strange        ? tr("Samsa does not know this resource type")
                                         : notOne);
-    m_delete->setRefusal(!rules.isEmpty() ? rules : users || !rule ? none : QString());
-    m_open->setRefusal(users || !rule ? none
+    m_delete->setRefusal(!rules.isEmpty() ? rules : !rule ? none : QString());
+    m_open->setRefusal(!rule ? none
                        : rule->resource != AclResource::Topic && rule->resource != AclResource::Group
                            ? tr("This ACL is not for a topic or group")
                            : notOne);
-    if (reason.isEmpty() && m_access->usersState() != PartState::Known)
-        reason = tr("The cluster's users are not known");
-    const QString noUser = tr("Select a user first");
-    m_addUser->setRefusal(reason);
-    m_password->setRefusal(!reason.isEmpty() ? reason : !users || !chosenUser() ? noUser : notOne);
-    m_deleteUser->setRefusal(!reason.isEmpty() ? reason : !users || !chosenUser() ? noUser : QString());
-    m_ask->setRefusal((users ? chosenUser() != nullptr : rule != nullptr) ? notOne : users ? noUser : none);
+    m_ask->setRefusal(rule != nullptr ? notOne : none);
     m_aboutOnly->setRefusal(m_question->isBegun() ? QString() : tr("Enter a principal and a resource first"));
-    m_export->setRefusal((users ? m_users->rowCount() : m_rules->rowCount()) > 0 ? QString() : tr("There is nothing to export"));
+    m_export->setRefusal(m_rules->rowCount() > 0 ? QString() : tr("There is nothing to export"));
     refreshStates();
     emit headerChanged();
 }
-
-namespace {
-
-QString whatNext(const models::Error& error) {
-    // Not the cluster's fault: our own client asks, and does not speak every login.
-    if (error.code == models::ErrorCode::Unsupported && error.kafkaCode == 0)
-        return AccessPage::tr("Samsa reads ACLs and users only over PLAIN, SCRAM or client certificates. Connect with "
-                              "one of these, or use Kafka's tools.");
-    return shell::nextStep(error);
-}
-
-/// What stands in a list's place where it cannot be shown; false where it can.
-bool showState(widgets::StateView* view, PartState state, const std::optional<models::Error>& error, bool haveRows, const QString& cluster, bool users, QAction* again) {
-    switch (state) {
-    case PartState::Known: return false;
-    case PartState::Unknown:
-        view->showLoading(users ? AccessPage::tr("Loading the users of %1").arg(cluster)
-                                : AccessPage::tr("Loading the ACLs of %1").arg(cluster));
-        return true;
-    case PartState::Off:
-        view->showEmpty(AccessPage::tr("%1 has no authorizer").arg(cluster),
-                        AccessPage::tr("Anyone who can connect has full access. To use ACLs, set authorizer.class.name "
-                                       "on the brokers, or start a local cluster with “Secure”."),
-                        nullptr, QStringLiteral("lock"));
-        return true;
-    case PartState::NotAllowed:
-        view->showFailed(
-            users ? AccessPage::tr("You are not allowed to see the users")
-                  : AccessPage::tr("You are not allowed to see the ACLs"),
-            error ? shell::whatFailed(*error) : QString(),
-            users ? AccessPage::tr("This needs the Alter permission on the cluster. Connect as a user who has it.")
-                  : AccessPage::tr("This needs the Describe permission on the cluster. Connect as a user who has it."),
-            again);
-        return true;
-    case PartState::Failed:
-        if (haveRows)
-            return false; // what was known stays, marked with its age
-        view->showFailed(users ? AccessPage::tr("Could not load the users") : AccessPage::tr("Could not load the ACLs"),
-                         error ? shell::whatFailed(*error) : QString(), error ? whatNext(*error) : QString(), again);
-        return true;
-    }
-    return false;
-}
-
-} // namespace
 
 void AccessPage::refreshStates() {
     const auto& snapshot = m_access->snapshot();
@@ -333,15 +209,14 @@ void AccessPage::refreshStates() {
     const bool asked = m_access->rulesState() != PartState::Unknown || m_access->usersState() != PartState::Unknown;
     if (!asked) {
         shell::showNoAnswerYet(m_whole->state(), context().actions(), *m_session,
-                               tr("Loading ACLs and users of %1").arg(name), m_refreshAction);
+                               tr("Loading the ACLs of %1").arg(name), m_refreshAction);
         m_whole->showState();
         return;
     }
     m_whole->showContent();
     const bool rulesKnown = m_access->rulesState() == PartState::Known || (snapshot && !snapshot->rules.isEmpty());
     m_question->setVisible(rulesKnown);
-    if (showState(m_ruleStack->state(), m_access->rulesState(), m_access->rulesError(),
-                  snapshot && !snapshot->rules.isEmpty(), name, false, m_refreshAction)) {
+    if (showPartState(m_ruleStack->state(), *m_access, Part::Rules, name, m_refreshAction)) {
         m_ruleStack->showState();
     } else if (m_rules->rowCount() == 0) {
         m_ruleStack->state()->showEmpty(
@@ -354,37 +229,10 @@ void AccessPage::refreshStates() {
     }
     if (!m_ruleStack->showsContent())
         m_consequence->hide();
-    if (showState(m_userStack->state(), m_access->usersState(), m_access->usersError(), m_users->rowCount() > 0, name,
-                  true, m_refreshAction)) {
-        m_userStack->showState();
-    } else if (m_users->rowCount() == 0) {
-        m_userStack->state()->showEmpty(
-            tr("No SCRAM users"),
-            tr("Kafka lists only SCRAM users, not users from certificates, files or other services."), m_addUser,
-            QStringLiteral("lock"));
-        m_userStack->showState();
-    } else {
-        m_userStack->showContent();
-    }
-    const bool users = m_show->current() == Users;
-    const bool listed = (users ? m_userStack : m_ruleStack)->showsContent();
-    m_search->setVisible(listed);
-    m_aboutButton->setVisible(listed && !users);
-    // Nobody is asked while the cluster does not answer: what was known then is of before, too.
-    const auto part = users ? m_access->usersState() : m_access->rulesState();
-    const bool silent = m_session->state() == SessionState::Stale || m_session->state() == SessionState::Failed;
-    const bool stale = snapshot && (part == PartState::Failed || (part == PartState::Known && silent));
-    m_stale->setVisible(stale);
-    if (stale) {
-        const auto then = QDateTime::fromMSecsSinceEpoch(users ? m_access->usersTakenMs() : m_access->rulesTakenMs());
-        const bool today = then.date() == QDate::currentDate();
-        m_stale->setText(tr("As of %1. Could not refresh: %2")
-                             .arg(today ? QLocale().toString(then.time(), QLocale::ShortFormat)
-                                        : QLocale().toString(then, QLocale::ShortFormat),
-                                  shell::whatFailed(part == PartState::Known
-                                                        ? m_session->stateError()
-                                                        : *(users ? m_access->usersError() : m_access->rulesError()))));
-    }
+    m_search->setVisible(m_ruleStack->showsContent());
+    m_aboutButton->setVisible(m_ruleStack->showsContent());
+    m_stale->setText(staleNote(*m_access, Part::Rules, *m_session));
+    m_stale->setVisible(!m_stale->text().isEmpty());
 }
 
 } // namespace ui::access

@@ -23,14 +23,12 @@
 #include <QPointer>
 #include <QScrollArea>
 #include <QSignalBlocker>
-#include <QStackedWidget>
 
 namespace ui::access {
 
 using models::access::PartState;
 using models::access::Question;
 using models::access::RuleTableModel;
-using models::access::UserTableModel;
 using models::client::AclResource;
 using models::client::AclRule;
 using models::session::SessionState;
@@ -46,16 +44,15 @@ AclResource resourceNamed(const QString& name) {
 
 } // namespace
 
-AccessPage::AccessPage(shell::PageContext& context, models::session::ClusterSession* session, models::changes::ChangeService* changes, QWidget* parent)
+AccessPage::AccessPage(shell::PageContext& context, models::session::ClusterSession* session,
+                       models::changes::ChangeService* changes, QWidget* parent)
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
     , m_access(new models::access::AccessService(session, this))
     , m_flow(new changes::ChangeFlow(changes, context, this))
-    , m_rules(new RuleTableModel(this))
-    , m_users(new UserTableModel(this)) {
+    , m_rules(new RuleTableModel(this)) {
     makeActions();
-    makeUserActions();
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins(0, 0, 0, 0);
     // Question, answer and list are higher than a small window: then the page scrolls.
@@ -66,7 +63,7 @@ AccessPage::AccessPage(shell::PageContext& context, models::session::ClusterSess
     page->addWidget(m_question);
     auto* card = new widgets::Card(content);
     auto* bar = new widgets::FlowLayout(theme::kGap);
-    m_show = new widgets::SegmentedChoice({tr("ACLs by principal"), tr("ACLs by resource"), tr("Users")}, card);
+    m_show = new widgets::SegmentedChoice({tr("By principal"), tr("By resource")}, card);
     m_show->setAccessibleName(tr("List"));
     bar->addWidget(m_show);
     m_aboutButton = new widgets::Button(m_aboutOnly, theme::ButtonKind::Normal, card);
@@ -75,9 +72,7 @@ AccessPage::AccessPage(shell::PageContext& context, models::session::ClusterSess
     bar->addWidget(m_search);
     m_stale = (new widgets::PlainLabel({}, card, theme::Face::Small, theme::Ink::Warn))->shrinkable();
     bar->addWidget(m_stale);
-    m_views = new QStackedWidget(card);
-    m_views->addWidget(makeRules(m_views));
-    m_views->addWidget(makeUsers(m_views));
+    auto* rules = makeRules(card);
     auto* inside = new QWidget(card);
     auto* down = new QVBoxLayout(inside);
     down->setContentsMargins(0, 0, 0, 0);
@@ -86,9 +81,9 @@ AccessPage::AccessPage(shell::PageContext& context, models::session::ClusterSess
     barPlace->setContentsMargins(13, 8, 13, 4);
     barPlace->addLayout(bar);
     down->addLayout(barPlace);
-    down->addWidget(m_views, 1);
+    down->addWidget(rules, 1);
     card->fill(inside);
-    m_views->setMinimumHeight(210);
+    rules->setMinimumHeight(210);
     page->addWidget(card, 1);
     m_whole = new widgets::StateStack(scroll, this);
     m_whole->state()->asCard();
@@ -157,31 +152,6 @@ QWidget* AccessPage::makeRules(QWidget* parent) {
     return view;
 }
 
-QWidget* AccessPage::makeUsers(QWidget* parent) {
-    m_userTable = new widgets::TableView(parent);
-    m_userTable->setSource(m_users);
-    m_userTable->setAccessibleName(tr("Users"));
-    m_userTable->setInitialWidths({{QStringLiteral("name"), 240}, {QStringLiteral("mechanisms"), 472}, {QStringLiteral("rules"), 170}}, QStringLiteral("mechanisms"));
-    m_userTable->setNarrow({{QStringLiteral("name"), 130}, {QStringLiteral("mechanisms"), 472}, {QStringLiteral("rules"), 122}}, {});
-    m_userTable->setEmptyText(tr("No user matches."));
-    m_userTable->setCellStyle([](const QModelIndex& index) {
-        widgets::CellStyle look;
-        if (index.column() == UserTableModel::NameColumn)
-            look.face = theme::Face::Mono;
-        else
-            look.ink = theme::Ink::Secondary;
-        return look;
-    });
-    m_userTable->setRowMenu([this](QMenu* menu, const QString&) {
-        menu->addAction(m_ask);
-        menu->addSeparator();
-        menu->addAction(m_password);
-        menu->addAction(m_deleteUser);
-    });
-    m_userStack = new widgets::StateStack(m_userTable, parent);
-    return m_userStack;
-}
-
 void AccessPage::connectAll() {
     connect(m_access, &models::access::AccessService::changed, this, [this] { takeSnapshot(); });
     connect(m_question, &QuestionPanel::asked, this, [this] {
@@ -200,12 +170,7 @@ void AccessPage::connectAll() {
         setShow(static_cast<Show>(which));
         emit locationChanged();
     });
-    connect(m_search, &widgets::SearchField::searched, this, [this](const QString& text) {
-        m_place.view[QStringLiteral("filter")] = text;
-        refilter();
-        emit locationChanged();
-    });
-    connect(m_search, &widgets::SearchField::leftDown, this, [this] { (m_show->current() == Users ? m_userTable : m_table)->setFocus(); });
+    m_listState.attach(this, m_table, m_search);
     connect(m_table, &widgets::TableView::currentKeyChanged, this, [this] { refresh(); });
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         refresh();
@@ -214,12 +179,6 @@ void AccessPage::connectAll() {
     connect(m_table, &widgets::TableView::rowActivated, this, [this] {
         if (m_edit->isEnabled())
             m_edit->trigger();
-    });
-    connect(m_userTable, &widgets::TableView::currentKeyChanged, this, [this] { refresh(); });
-    connect(m_userTable->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] { refresh(); });
-    connect(m_userTable, &widgets::TableView::rowActivated, this, [this] {
-        if (m_password->isEnabled())
-            m_password->trigger();
     });
     connect(m_table, &widgets::TableView::stateChanged, this, [this] {
         context().setState(m_place, QStringLiteral("columns"), QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
@@ -230,12 +189,16 @@ void AccessPage::connectAll() {
     connect(m_session, &ClusterSession::topicsChanged, this, [this] { takeNames(); });
     connect(m_session, &ClusterSession::groupsChanged, this, [this] { takeNames(); });
     connect(m_session, &ClusterSession::configChanged, this, [this] { takeSuperUsers(); });
-    connect(m_changes, &models::changes::ChangeService::applied, this, [this] { m_access->refresh(); });
+    connect(m_changes, &models::changes::ChangeService::applied, this, [this] {
+        if (isVisible())
+            m_access->refresh();
+    });
 }
 
 void AccessPage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
     m_access->setWatched(true);
+    takeNames();
 }
 
 void AccessPage::hideEvent(QHideEvent* event) {
@@ -259,10 +222,10 @@ void AccessPage::open(const shell::Location& place) {
             if (models::access::nameOf(decision.operation) == value("operation"))
                 m_question->setOperation(decision.operation);
     }
-    m_search->setText(value("filter"));
+    m_listState.restore(place);
     m_onlyIdle = value("only") == QStringLiteral("idle");
     m_aboutOnly->setChecked(value("about") == QStringLiteral("1"));
-    setShow(value("show") == QStringLiteral("users") ? Users : value("show") == QStringLiteral("resource") ? ByResource : ByPrincipal);
+    setShow(value("show") == QStringLiteral("resource") ? ByResource : ByPrincipal);
     takeSnapshot();
 }
 
@@ -282,18 +245,16 @@ shell::Location AccessPage::location() const {
             keep("operation", models::access::nameOf(m_question->operation()));
     }
     if (m_show->current() != ByPrincipal)
-        keep("show", m_show->current() == Users ? QStringLiteral("users") : QStringLiteral("resource"));
+        keep("show", QStringLiteral("resource"));
     keep("about", m_aboutOnly->isChecked() ? QStringLiteral("1") : QString());
-    keep("filter", m_search->text());
     keep("only", m_onlyIdle ? QStringLiteral("idle") : QString());
-    return place;
+    return m_listState.applyTo(place);
 }
 
 QWidget* AccessPage::firstFocus() {
-    const bool users = m_show->current() == Users;
-    if (!m_whole->showsContent() || !(users ? m_userStack : m_ruleStack)->showsContent())
+    if (!m_whole->showsContent() || !m_ruleStack->showsContent())
         return m_show;
-    return users ? m_userTable : m_table;
+    return m_table;
 }
 
 models::access::KnownNames AccessPage::knownNames() const {
@@ -311,6 +272,8 @@ models::access::KnownNames AccessPage::knownNames() const {
 }
 
 void AccessPage::takeNames() {
+    if (!isVisible())
+        return;
     const auto known = knownNames();
     if (known.topics == m_known.topics && known.groups == m_known.groups)
         return;
@@ -336,12 +299,6 @@ void AccessPage::takeSnapshot() {
     m_ruleIndex =
         models::access::RuleIndex::of(snapshot ? snapshot->rules : QList<AclRule>(), namesKnown ? &m_known : nullptr);
     m_question->setRules(m_ruleIndex.evaluator, m_known);
-    QList<models::access::UserRow> users;
-    if (snapshot)
-        for (const auto& user : snapshot->users)
-            users.append({user, m_ruleIndex.rulesOfPrincipal.value(QStringLiteral("User:") + user.name),
-                          m_access->rulesState() == PartState::Known});
-    m_users->setRows(users);
     takeSuperUsers();
     showRules();
     previewRemoval();
@@ -369,24 +326,20 @@ void AccessPage::refilter() {
     } else {
         m_table->setRowFilter(nullptr);
     }
-    m_table->setFilterText(m_search->text());
-    m_userTable->setFilterText(m_search->text());
 }
 
 void AccessPage::setShow(Show show) {
     m_show->setCurrent(show);
-    m_views->setCurrentIndex(show == Users ? 1 : 0);
-    if (show != Users) {
-        // What it is listed by stands first and sorts.
-        auto* header = m_table->horizontalHeader();
-        const int first = show == ByPrincipal ? RuleTableModel::PrincipalColumn : RuleTableModel::ResourceColumn;
-        if (header->logicalIndex(0) == RuleTableModel::PrincipalColumn || header->logicalIndex(0) == RuleTableModel::ResourceColumn) {
-            header->moveSection(header->visualIndex(RuleTableModel::PrincipalColumn), show == ByPrincipal ? 0 : 2);
-            header->moveSection(header->visualIndex(RuleTableModel::ResourceColumn), show == ByPrincipal ? 1 : 0);
+    // The column that the list is sorted by comes first.
+    auto* header = m_table->horizontalHeader();
+    const int first = show == ByPrincipal ? RuleTableModel::PrincipalColumn : RuleTableModel::ResourceColumn;
+    if (header->logicalIndex(0) == RuleTableModel::PrincipalColumn ||
+        header->logicalIndex(0) == RuleTableModel::ResourceColumn) {
+        header->moveSection(header->visualIndex(RuleTableModel::PrincipalColumn), show == ByPrincipal ? 0 : 2);
+        header->moveSection(header->visualIndex(RuleTableModel::ResourceColumn), show == ByPrincipal ? 1 : 0);
         }
         m_table->sortByColumn(first, Qt::AscendingOrder);
-    }
-    refresh();
+        refresh();
 }
 
 /// Judged by everything that is known, on a thread of its own: a rule for everybody on a large cluster takes a while.
@@ -416,16 +369,10 @@ const AclRule* AccessPage::chosenRule() const {
     return row >= 0 ? &m_rules->rowAt(row).rule : nullptr;
 }
 
-const models::client::ScramUser* AccessPage::chosenUser() const {
-    const int row = m_users->rowOfKey(widgets::chosenKey(m_userTable));
-    return row >= 0 ? &m_users->rowAt(row).user : nullptr;
-}
-
 shell::PageHeader AccessPage::header() const {
     shell::PageHeader header;
     header.title = tr("Access");
     const auto& snapshot = m_access->snapshot();
-    const bool users = m_show->current() == Users;
     if (snapshot && m_access->rulesState() != PartState::Off && m_access->rulesState() != PartState::NotAllowed) {
         header.pills.append({tr("%Ln ACL(s)", nullptr, static_cast<int>(snapshot->rules.size()))});
         header.pills.append({tr("%Ln principal(s)", nullptr, static_cast<int>(m_ruleIndex.rulesOfPrincipal.size()))});
@@ -441,21 +388,11 @@ shell::PageHeader AccessPage::header() const {
     }
     if (m_access->rulesState() == PartState::Off)
         header.pills.append({tr("no authorizer"), theme::Tone::Warn});
-    if (users)
-        header.actions = {m_export, m_deleteUser, m_password, m_addUser};
-    else
-        header.actions = {m_export, m_delete, m_edit, m_addUser, m_add};
-    header.quiet = users ? QList<shell::Action*>{m_export, m_deleteUser} : QList<shell::Action*>{m_export, m_delete};
-    if ((users ? m_userStack : m_ruleStack)->showsContent()) // an empty list has the button in its middle
-        header.primary = users ? m_addUser : m_add;
+    header.actions = {m_export, m_delete, m_edit, m_add};
+    header.quiet = {m_export, m_delete};
+    if (m_ruleStack->showsContent()) // An empty list has the button in its middle.
+        header.primary = m_add;
     return header;
-}
-
-QStringList AccessPage::status() const {
-    const auto& snapshot = m_access->snapshot();
-    if (!snapshot || m_access->usersState() != PartState::Known)
-        return {};
-    return {tr("%Ln SCRAM user(s)", nullptr, static_cast<int>(snapshot->users.size()))};
 }
 
 } // namespace ui::access

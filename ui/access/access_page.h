@@ -1,14 +1,12 @@
 #pragma once
-// Who may do what on one cluster: a question and its answer, the rules by principal or by resource, and the users that log in by SCRAM.
+// Who may do what on one cluster: a question and its answer, and the ACLs by principal or by resource.
 //
-// Location: name = the principal that is asked about; view: host, resource ("Topic"), of (the resource's name), operation, show ("principal", "resource",
-// "users"), about ("1": only rules about the question), filter.
+// The Location's name is the principal that is asked about. The view's keys: host, resource ("Topic"), of (the
+// resource's name), operation, show ("resource"), about ("1" lists only related ACLs), filter and selected.
 
 #include "models/access/access_service.h"
 #include "models/access/rule_rows.h"
-#include "ui/shell/page.h"
-
-class QStackedWidget;
+#include "ui/changes/list_state.h"
 
 namespace models::changes {
 class ChangeService;
@@ -37,7 +35,6 @@ public:
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
-    [[nodiscard]] QStringList status() const override;
     [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QWidget* firstFocus() override;
 
@@ -46,12 +43,10 @@ protected:
     void hideEvent(QHideEvent* event) override;
 
 private:
-    enum Show { ByPrincipal, ByResource, Users };
+    enum Show { ByPrincipal, ByResource };
     QWidget* makeRules(QWidget* parent);
-    QWidget* makeUsers(QWidget* parent);
     void connectAll();
     void makeActions();
-    void makeUserActions();
     void takeSnapshot(); ///< new rules or users
     void takeSuperUsers();
     void takeNames();    ///< other topics or groups exist now
@@ -65,9 +60,7 @@ private:
     void deleteRules();
     void askAboutRule();
     void openResource();
-    void editUser(bool fresh);
     [[nodiscard]] const models::client::AclRule* chosenRule() const;
-    [[nodiscard]] const models::client::ScramUser* chosenUser() const;
     [[nodiscard]] models::access::KnownNames knownNames() const;
 
     models::session::ClusterSession* m_session;
@@ -75,7 +68,6 @@ private:
     models::access::AccessService* m_access;
     changes::ChangeFlow* m_flow;
     models::access::RuleTableModel* m_rules;
-    models::access::UserTableModel* m_users;
     models::access::RuleIndex m_ruleIndex;
     models::access::KnownNames m_known;
     bool m_onlyIdle = false; ///< only rules that match nothing are listed
@@ -85,12 +77,9 @@ private:
     widgets::SegmentedChoice* m_show = nullptr;
     widgets::SearchField* m_search = nullptr;
     QWidget* m_aboutButton = nullptr;
-    QStackedWidget* m_views = nullptr;
     widgets::StateStack* m_whole = nullptr;
     widgets::StateStack* m_ruleStack = nullptr;
-    widgets::StateStack* m_userStack = nullptr;
     widgets::TableView* m_table = nullptr;
-    widgets::TableView* m_userTable = nullptr;
     widgets::PlainLabel* m_consequence = nullptr;
     widgets::PlainLabel* m_stale = nullptr;
     shell::Action* m_add = nullptr;
@@ -100,10 +89,8 @@ private:
     shell::Action* m_open = nullptr;
     shell::Action* m_aboutOnly = nullptr;
     shell::Action* m_export = nullptr;
-    shell::Action* m_addUser = nullptr;
-    shell::Action* m_password = nullptr;
-    shell::Action* m_deleteUser = nullptr;
     shell::Action* m_refreshAction = nullptr;
+    changes::ListState m_listState;
     shell::Location m_place;
 };
 

@@ -1,18 +1,36 @@
 #include "ui/access/page_specs.h"
 
 #include "ui/access/access_page.h"
+#include "ui/access/users_page.h"
 
 namespace ui::access {
 
 using namespace Qt::StringLiterals;
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
+    const auto redirect = [](shell::Location place) { // The users used to be a view of this page.
+        if (place.view.value(u"show"_s) == u"users") {
+            place.kind = u"users"_s;
+            place.view.remove(u"show"_s);
+        }
+        return place;
+    };
     return {{.kind = u"access"_s,
              .title = AccessPage::tr("Access"),
              .make = shell::clusterPage<AccessPage>(services),
              .commands = {{u"access.add"_s, AccessPage::tr("Add ACL")},
-                          {u"access.addUser"_s, AccessPage::tr("Add user")},
-                          {u"access.question"_s, AccessPage::tr("Check access")}}}};
+                          {u"access.question"_s, AccessPage::tr("Check access")}},
+             .section = shell::Section::Cluster,
+             .icon = u"access"_s,
+             .subTab = {u"access"_s, AccessPage::tr("ACLs"), 0},
+             .redirect = redirect},
+            {.kind = u"users"_s,
+             .title = {},
+             .make = shell::clusterPage<UsersPage>(services),
+             .commands = {{u"access.addUser"_s, UsersPage::tr("Add user")}},
+             .section = shell::Section::Cluster,
+             .icon = u"access"_s,
+             .subTab = {u"access"_s, UsersPage::tr("Users"), 1}}};
 }
 
 } // namespace ui::access

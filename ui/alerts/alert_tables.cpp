@@ -1,4 +1,5 @@
 #include "ui/alerts/alert_tables.h"
+#include "models/base/format.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -26,10 +27,6 @@ QString deliveryText(const Event& event) {
         break;
     }
     return HistoryTable::tr("failed: %1").arg(event.deliveryError);
-}
-
-QString timeText(qint64 ms, QStringView pattern) {
-    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(ms), pattern);
 }
 
 } // namespace
@@ -77,7 +74,7 @@ QVariant RuleTable::cell(const RuleRow& row, int column, int role) const {
     default:
         if (row.silencedUntilMs == 0)
             return row.reading;
-        return tr("Silenced until %1 · %2").arg(timeText(row.silencedUntilMs, u"d MMM HH:mm"), row.reading);
+        return tr("Silenced until %1 · %2").arg(models::format::dayAndClock(row.silencedUntilMs, false), row.reading);
     }
 }
 
@@ -108,7 +105,7 @@ QVariant HistoryTable::cell(const Event& row, int column, int role) const {
     case AlertColumn:
         return titleOf(row.rule);
     case TimeColumn:
-        return role == models::SortRole ? QVariant(row.timeMs) : timeText(row.timeMs, u"d MMM HH:mm:ss");
+        return role == models::SortRole ? QVariant(row.timeMs) : models::format::dayAndClock(row.timeMs);
     case DetailColumn:
         return row.text;
     default:

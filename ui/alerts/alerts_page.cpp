@@ -40,6 +40,7 @@ AlertsPage::AlertsPage(shell::PageContext& context, AlertTools tools, QWidget* p
     connect(m_tools.webhook, &SavedWebhook::changed, this, &AlertsPage::refreshWebhook);
     // Queued: the current row also changes in the middle of an update of the rows.
     connect(m_ruleView, &widgets::TableView::currentKeyChanged, this, &AlertsPage::refresh, Qt::QueuedConnection);
+    m_listState.attach(this, m_ruleView);
     refresh();
     refreshWebhook();
 }
@@ -209,14 +210,15 @@ void AlertsPage::refreshWebhook() {
 
 void AlertsPage::open(const shell::Location& place) {
     m_place = place;
-    if (!place.name.isEmpty())
+    m_listState.restore(place);
+    if (!place.name.isEmpty() && !place.view.contains(u"selected"_s))
         m_ruleView->selectKey(place.name);
     refresh();
 }
 
 shell::PageHeader AlertsPage::header() const {
     shell::PageHeader header{
-        .title = tr("Alerts"), .actions = {m_edit, m_silence, m_add}, .primary = m_add, .quiet = {m_edit}};
+        .title = tr("Activity"), .actions = {m_edit, m_silence, m_add}, .primary = m_add, .quiet = {m_edit}};
     for (const auto& [status, text] :
          {std::pair(Status::Firing, tr("%1 firing")), std::pair(Status::Pending, tr("%1 pending")),
           std::pair(Status::Unknown, tr("%1 unknown"))})

@@ -2,6 +2,7 @@
 // A cluster's alert rules with their status, its webhook, and the history of what fired.
 
 #include "ui/alerts/webhook_dialog.h"
+#include "ui/changes/list_state.h"
 #include "ui/shell/page.h"
 
 namespace ui::widgets {
@@ -25,7 +26,8 @@ public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QStringList status() const override;
-    [[nodiscard]] shell::Location location() const override { return m_place; }
+    [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(m_place); }
+    [[nodiscard]] QString tabTitle() const override { return tr("Alerts"); }
     [[nodiscard]] QWidget* firstFocus() override;
 
 private:
@@ -57,6 +59,7 @@ private:
     shell::Action* m_remove = nullptr;
     shell::Action* m_silence = nullptr;
     shell::Action* m_webhook = nullptr;
+    changes::ListState m_listState;
 };
 
 } // namespace ui::alerts

@@ -157,7 +157,11 @@ AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* par
     makeActions();
     connect(m_model, &AuditTableModel::answered, this, [this] {
         // What was looked at stays while others come; another question begins at its newest change.
-        if ((std::exchange(m_asked, false) || m_table->currentKey().isEmpty()) && m_model->rowCount() > 0)
+        const QString entry = std::exchange(m_entryOfPlace, {});
+        const bool wasAsked = std::exchange(m_asked, false);
+        if (m_model->find(entry) != nullptr)
+            m_table->selectKey(entry);
+        else if ((wasAsked || m_table->currentKey().isEmpty()) && m_model->rowCount() > 0)
             m_table->selectRow(0);
         refresh();
     });
@@ -168,12 +172,11 @@ AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* par
     });
     if (m_tools.log)
         connect(m_tools.log, &models::audit::AuditLog::changed, this, [this] { fillChoices(); });
-    auto* poll = new QTimer(this); // Commands write to the log, too.
-    connect(poll, &QTimer::timeout, this, [this] {
-        if (m_tools.log && isVisible())
-            m_tools.log->checkForChanges();
-    });
-    poll->start(1000);
+    m_poll = new QTimer(this);
+    m_poll->setInterval(1000);
+    if (m_tools.log)
+        connect(m_poll, &QTimer::timeout, this, [this] { m_tools.log->checkForChanges(); });
+    m_listState.attach(this, m_table);
     context.onTick(this, [this] { // clusters connect and are locked elsewhere
         if (const auto* entry = chosen())
             m_undo->setRefusal(undoProblem(*entry));
@@ -204,7 +207,7 @@ void AuditPage::makeActions() {
     m_export =
         actions.add({.id = u"audit.export"_s,
                      .text = tr("Export…"),
-                     .key = QKeySequence(tr("Ctrl+E")),
+                     .key = QKeySequence(tr("Ctrl+Shift+E")),
                      .context = kHere,
                      .icon = u"export"_s,
                      .explanation = tr("Save the changes in the list as CSV or JSON, with all values and commands"),
@@ -221,8 +224,10 @@ void AuditPage::makeActions() {
 }
 
 void AuditPage::open(const shell::Location& place) {
-    const bool other = m_place.isEmpty() || m_place.cluster != place.cluster || !(m_place.view == place.view);
-    m_place = place;
+    auto question = place;
+    const QString entry = question.view.take(u"selected"_s);
+    const bool other = m_place.isEmpty() || m_place.cluster != place.cluster || m_place.view != question.view;
+    m_place = question;
     if (const auto state = context().state({{}, kHere, {}, {}}, u"columns"_s).toByteArray(); !state.isEmpty())
         m_table->restoreState(QJsonDocument::fromJson(state).object());
     if (other) {
@@ -243,7 +248,9 @@ void AuditPage::open(const shell::Location& place) {
         want(m_kind, place.view.value(u"kind"_s),
              models::audit::kindText(m_tools.registry, place.view.value(u"kind"_s)));
         search();
+        m_entryOfPlace = entry;
     }
+    m_listState.restore(place);
     fillChoices();
     refresh();
     emit headerChanged();
@@ -251,8 +258,14 @@ void AuditPage::open(const shell::Location& place) {
 
 void AuditPage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
+    m_poll->start();
     if (!m_place.isEmpty())
         m_model->refresh(); // the command line writes there, too
+}
+
+void AuditPage::hideEvent(QHideEvent* event) {
+    Page::hideEvent(event);
+    m_poll->stop();
 }
 
 void AuditPage::fillChoices() {
@@ -408,7 +421,7 @@ void AuditPage::exportFile() {
 
 shell::PageHeader AuditPage::header() const {
     shell::PageHeader header;
-    header.title = tr("Audit log");
+    header.title = tr("Activity");
     header.tools = m_search;
     header.actions = {m_copy, m_export, m_undo};
     header.quiet = {m_copy};

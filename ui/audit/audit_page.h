@@ -6,12 +6,14 @@
 // `time`.
 
 #include "models/audit/audit_log.h"
+#include "ui/changes/list_state.h"
 #include "ui/shell/page.h"
 
 #include <QPointer>
 
 class QComboBox;
 class QScrollArea;
+class QTimer;
 
 namespace models::audit {
 class AuditTableModel;
@@ -56,11 +58,13 @@ public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QStringList status() const override;
-    [[nodiscard]] shell::Location location() const override { return m_place; }
+    [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(m_place); }
+    [[nodiscard]] QString tabTitle() const override { return tr("Audit log"); }
     [[nodiscard]] QWidget* firstFocus() override;
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
 
 private:
     void makeActions();
@@ -84,13 +88,16 @@ private:
     widgets::Card* m_card;
     QScrollArea* m_scroll;
     EntryView* m_entry;
+    QTimer* m_poll; ///< Commands write to the log, too.
     shell::Action* m_undo = nullptr;
     shell::Action* m_copy = nullptr;
     shell::Action* m_export = nullptr;
     shell::Action* m_again = nullptr;
     shell::Location m_place;
     models::audit::AuditChoices m_choices;
+    QString m_entryOfPlace; ///< It is selected when the answer arrives.
     bool m_asked = false; ///< another question, whose answer has not come yet
+    changes::ListState m_listState;
 };
 
 } // namespace ui::audit

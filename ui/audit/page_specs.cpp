@@ -25,7 +25,13 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         return new AuditPage(
             context, {services.audit.get(), changes, connectTo, servers, &models::workbench::allOperations()}, parent);
     };
-    return {{.kind = u"audit"_s, .title = AuditPage::tr("Audit log"), .make = make}};
+    return {{.kind = u"audit"_s,
+             .title = {},
+             .make = make,
+             .section = shell::Section::Cluster,
+             .icon = u"activity"_s,
+             .subTab = {u"activity"_s, AuditPage::tr("Audit log"), 1},
+             .needsConnection = false}};
 }
 
 } // namespace ui::audit

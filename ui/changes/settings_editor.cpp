@@ -63,8 +63,6 @@ SettingsEditor::SettingsEditor(shell::PageContext& context, models::changes::Cha
         menu->addAction(tr("Undo edit"), this, [this, name] { m_model->drop(name); })
             ->setEnabled(setting != nullptr && setting->changes);
     });
-    connect(m_search, &widgets::SearchField::searched, m_table, [this](const QString& text) { m_table->setFilterText(text); });
-    connect(m_search, &widgets::SearchField::leftDown, m_table, [this] { m_table->setFocus(); });
     connect(m_table, &widgets::TableView::rowActivated, this, [this](const QString& name) { edit(name); });
     m_stack = new widgets::StateStack(m_table, m_card);
     m_card->body()->addWidget(m_stack, 1);

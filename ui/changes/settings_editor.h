@@ -31,7 +31,7 @@ class SettingsEditor : public QWidget {
 public:
     SettingsEditor(shell::PageContext& context, models::changes::ChangeService* service, ChangeFlow* flow, QWidget* parent = nullptr);
 
-    /// `of`: "Of the topic orders." `names`: only these; empty = all.
+    /// `of`: "Of the topic orders." The settings in `names` are listed right after those that were set.
     void setResource(const models::client::ConfigResource& resource, const QString& of, const QStringList& names = {});
     /// What the cluster says now; null: not known yet, or `error` says why not.
     void setEntries(const QList<models::client::ConfigEntry>* entries, const models::Error* error = nullptr);
@@ -42,6 +42,8 @@ public:
 
     [[nodiscard]] models::topics::SettingTableModel* model() const { return m_model; }
     [[nodiscard]] widgets::TableView* table() const { return m_table; }
+    /// The page connects it to the table, with a ListState.
+    [[nodiscard]] widgets::SearchField* search() const { return m_search; }
     [[nodiscard]] int pendingEditCount() const { return static_cast<int>(m_model->pendingEdits().size()); }
     /// Why it cannot be applied now; empty = it can.
     [[nodiscard]] QString refusal() const;

@@ -1,5 +1,7 @@
 // A chart as a file: what it shows as a picture, and its numbers.
 #include "models/base/csv.h"
+#include "models/base/format.h"
+#include "models/base/time_zone.h"
 #include "ui/charts/chart_legend.h"
 #include "ui/charts/chart_table.h"
 #include "ui/charts/time_chart.h"
@@ -30,7 +32,8 @@ QString fileNameOf(const QString& title, qint64 timeMs) {
     QString name = title.toLower().replace(others, QStringLiteral("-")).left(60);
     while (name.endsWith(u'-'))
         name.chop(1);
-    return name + (name.isEmpty() ? QString() : QStringLiteral("-")) + QDateTime::fromMSecsSinceEpoch(timeMs).toString(QStringLiteral("yyyy-MM-dd-HHmm"));
+    return name + (name.isEmpty() ? QString() : QStringLiteral("-")) +
+           models::zone::at(timeMs).toString(QStringLiteral("yyyy-MM-dd-HHmm"));
 }
 
 } // namespace
@@ -63,8 +66,10 @@ QImage TimeChart::picture() {
     const int titleWidth = painter.fontMetrics().horizontalAdvance(m_title);
     painter.setFont(t.font(theme::Face::Small));
     painter.setPen(t.ink2);
-    const QString when = tr("%1 to %2").arg(QLocale().toString(QDateTime::fromMSecsSinceEpoch(m_axis->fromMs()), QStringLiteral("d MMM yyyy HH:mm:ss")),
-        momentLabel(m_axis->toMs(), m_axis->fromMs()));
+    const QString when = tr("%1 to %2")
+                             .arg(models::format::day(models::zone::at(m_axis->fromMs()).date(), true) + u' ' +
+                                      models::format::clock(m_axis->fromMs(), false),
+                                  momentLabel(m_axis->toMs(), m_axis->fromMs()));
     painter.drawText(head.adjusted(titleWidth + 14, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, when);
     // Names from the right end on, as far as there is room beside the title.
     int right = head.right();
@@ -92,7 +97,9 @@ QString TimeChart::csv() const {
     QString text = cells.join(u',') + u'\n';
     const auto all = rows();
     for (auto row = all.crbegin(); row != all.crend(); ++row) { // a file begins with the oldest
-        cells = {QDateTime::fromMSecsSinceEpoch(row->timeMs).toOffsetFromUtc(QDateTime::fromMSecsSinceEpoch(row->timeMs).offsetFromUtc()).toString(Qt::ISODateWithMs)};
+        cells = {models::zone::at(row->timeMs)
+                     .toOffsetFromUtc(models::zone::at(row->timeMs).offsetFromUtc())
+                     .toString(Qt::ISODateWithMs)};
         for (const double value : row->values)
             cells.append(std::isnan(value) ? QString() : QString::number(value, 'g', 12));
         text += cells.join(u',') + u'\n';

@@ -11,7 +11,7 @@ namespace {
 constexpr int kDash = 10;
 constexpr int kDashGap = 6;
 constexpr int kEntryGap = 18;
-constexpr int kNameMax = 150, kNameMin = 56;
+constexpr int kNameMax = 170, kNameMin = 130; ///< A name that is cut further cannot be recognized.
 } // namespace
 
 ChartLegend::ChartLegend(QWidget* parent) : QWidget(parent) { setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); }

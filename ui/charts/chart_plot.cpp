@@ -1,5 +1,6 @@
 #include "ui/charts/chart_plot.h"
 
+#include "models/base/time_zone.h"
 #include "ui/theme/style.h"
 
 #include <QDateTime>
@@ -49,7 +50,7 @@ public:
             labels->clear();
         const auto from = static_cast<qint64>(range.lower * 1000);
         const auto to = static_cast<qint64>(range.upper * 1000);
-        const qint64 offset = QDateTime::fromMSecsSinceEpoch(to).offsetFromUtc() * 1000LL;
+        const qint64 offset = models::zone::at(to).offsetFromUtc() * 1000LL;
         const auto all = timeTicks(from, to, widthPx, distancePx, offset);
         for (const auto time : all.timesMs) {
             // A label that would be cut at the edge is left out.

@@ -1,6 +1,7 @@
 #include "ui/charts/chart_points.h"
 
 #include "models/base/format.h"
+#include "models/base/time_zone.h"
 #include "ui/charts/text.h"
 
 #include <QDateTime>
@@ -125,18 +126,20 @@ TimeTicks timeTicks(qint64 fromMs, qint64 toMs, int widthPx, int minDistancePx, 
 }
 
 QString timeLabel(qint64 timeMs, qint64 stepMs, const QLocale& locale) {
-    const auto time = QDateTime::fromMSecsSinceEpoch(timeMs);
+    const auto time = models::zone::at(timeMs);
     if (stepMs >= 86'400'000)
-        return locale.toString(time.date(), QStringLiteral("d MMM"));
+        return models::format::day(time.date(), false, locale);
     return time.toString(stepMs >= 60'000 ? QStringLiteral("HH:mm") : QStringLiteral("HH:mm:ss"));
 }
 
 QString momentLabel(qint64 timeMs, qint64 nowMs, const QLocale& locale) {
-    const auto moment = QDateTime::fromMSecsSinceEpoch(timeMs);
-    const auto today = QDateTime::fromMSecsSinceEpoch(nowMs).date();
+    const auto moment = models::zone::at(timeMs);
+    const auto today = models::zone::at(nowMs).date();
     if (moment.date() == today)
         return models::format::clock(timeMs, false);
-    return locale.toString(moment, moment.date().year() == today.year() ? QStringLiteral("d MMM HH:mm:ss") : QStringLiteral("d MMM yyyy HH:mm"));
+    if (moment.date().year() == today.year())
+        return models::format::dayAndClock(timeMs, true, locale);
+    return models::format::day(moment.date(), true, locale) + moment.toString(u" HH:mm");
 }
 
 } // namespace ui::charts

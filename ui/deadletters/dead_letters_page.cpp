@@ -2,15 +2,16 @@
 
 #include "models/base/format.h"
 #include "models/base/task.h"
+#include "models/deadletters/dead_letter_topics.h"
+#include "models/masking/cluster_masks.h"
+#include "models/messages/topic_decoding.h"
 #include "models/replay/message_fetch.h"
 #include "models/serdes/decode.h"
 #include "models/session/cluster_session.h"
+#include "ui/deadletters/letter_details.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
-#include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
-#include "ui/widgets/fields.h"
-#include "ui/widgets/label.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
@@ -19,12 +20,13 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QMenu>
-#include <QPlainTextEdit>
 #include <QSet>
 #include <QSplitter>
 
 namespace ui::deadletters {
 
+using namespace Qt::StringLiterals;
+using models::deadletters::Depth;
 using models::deadletters::Letter;
 using models::deadletters::Letters;
 using models::replay::SentBack;
@@ -32,10 +34,6 @@ using models::session::SessionState;
 namespace format = models::format;
 
 namespace {
-
-constexpr qsizetype kTraceMax = 200'000; ///< characters
-constexpr qsizetype kSaidMax = 600;
-constexpr int kTabSpaces = 4;
 
 struct Found {
     Letters letters;
@@ -115,12 +113,15 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     });
     m_listCard->fill(m_letterView);
     below->addWidget(m_listCard);
-    below->addWidget(makeDetails());
+    m_details = new LetterDetails(m_copy, below);
+    below->addWidget(m_details);
+    below->setSizes({600, 500});
     below->setStretchFactor(0, 3);
     below->setStretchFactor(1, 2);
     split->addWidget(below);
     split->setStretchFactor(0, 1);
     split->setStretchFactor(1, 3);
+    split->setSizes({170, 560});
     m_stack = new widgets::StateStack(split, this);
     m_stack->state()->asCard();
     page->addWidget(m_stack, 1);
@@ -135,8 +136,11 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     keep(m_letterView, QStringLiteral("letters"));
     connect(m_groupView->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] { fillLetters(); });
     connect(m_letterView->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        if (!m_letterView->selectedKeys().isEmpty())
+            m_wantedLetter.clear();
         showDetails();
         refresh();
+        emit locationChanged();
     });
     connect(m_rows, &LetterTable::rowsUpdated, this, [this] { // long lists come a moment later
         showDetails();
@@ -144,11 +148,23 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     });
     connect(m_letterView, &widgets::TableView::rowActivated, this, [this] { m_open->trigger(); });
     connect(session, &models::session::ClusterSession::stateChanged, this, [this] {
-        if (m_session->state() == SessionState::Connected && m_read != m_place.name && !m_reading &&
-            !m_place.name.isEmpty())
+        if (isVisible() && m_read != m_place.name && !m_reading)
             read();
         refresh();
     });
+    connect(session, &models::session::ClusterSession::topicsChanged, this, [this] {
+        if (isVisible() && !m_stack->showsContent() && !m_reading)
+            refresh();
+    });
+    if (m_tools.masks != nullptr)
+        connect(m_tools.masks, &models::masking::ClusterMasks::changed, this, [this] {
+            if (m_tools.masks->current() == m_source.masks && !m_source.topic.isEmpty())
+                return;
+            forget();
+            if (isVisible())
+                read();
+        });
+    showDetails();
     refresh();
 }
 
@@ -157,130 +173,101 @@ DeadLettersPage::~DeadLettersPage() {
         m_job->cancel();
 }
 
-QWidget* DeadLettersPage::makeDetails() {
-    auto* card = new widgets::Card(tr("Why it failed"), {}, this);
-    card->head()->addWidget((new widgets::Button(m_copy, tr("Copy"), theme::ButtonKind::Quiet, card))->small());
-    m_exception = new widgets::PlainLabel({}, card, theme::Face::Mono);
-    m_exception->setWordWrap(true);
-    m_exception->setAccessibleName(tr("Exception"));
-    card->body()->addWidget(m_exception);
-    m_said = new widgets::PlainLabel({}, card);
-    m_said->setWordWrap(true);
-    m_said->setAccessibleName(tr("Error message"));
-    card->body()->addWidget(m_said);
-    m_facts = new widgets::PlainLabel({}, card, theme::Face::Small, theme::Ink::Secondary);
-    m_facts->setWordWrap(true);
-    card->body()->addWidget(m_facts);
-    m_trace = new QPlainTextEdit(card);
-    m_trace->setReadOnly(true);
-    m_trace->setTabChangesFocus(true);
-    m_trace->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_trace->setAccessibleName(tr("Stack trace"));
-    widgets::setMono(m_trace);
-    m_trace->setTabStopDistance(kTabSpaces *
-                                QFontMetricsF(theme::of(this).font(theme::Face::Mono)).horizontalAdvance(u' '));
-    card->body()->addWidget(m_trace, 1);
-    return card;
-}
-
-void DeadLettersPage::makeActions() {
-    auto& actions = context().actions();
-    const QString here = QStringLiteral("deadletters");
-    m_send =
-        actions.add({.id = QStringLiteral("deadletters.send"),
-                     .text = tr("Send back"),
-                     .key = QKeySequence(tr("Ctrl+R")),
-                     .context = here,
-                     .explanation = tr(
-                         "Send the selected messages back to their original topic and partition, unchanged or edited"),
-                     .run = [this] { sendBack(); }},
-                    this);
-    m_edit = actions.add({.id = QStringLiteral("deadletters.edit"),
-                          .text = tr("Edit and send"),
-                          .key = QKeySequence(tr("Ctrl+E")),
-                          .context = here,
-                          .explanation = tr("Edit this message and send it back to its original topic"),
-                          .run = [this] { editAndSend(); }},
-                         this);
-    m_open = actions.add({.id = QStringLiteral("deadletters.open"),
-                          .text = tr("Show message"),
-                          .key = QKeySequence(tr("Ctrl+M")),
-                          .context = here,
-                          .explanation = tr("Show the message with all its fields, and compare it with others"),
-                          .run =
-                              [this] {
-                                  if (const auto* letter = current())
-                                      context().go({m_place.cluster,
-                                                    QStringLiteral("messages"),
-                                                    m_place.name,
-                                                    {{QStringLiteral("partition"), QString::number(letter->partition)},
-                                                     {QStringLiteral("offset"), QString::number(letter->offset)},
-                                                     {QStringLiteral("partitions"), QStringLiteral("all")}}});
-                              }},
-                         this);
-    m_copy = actions.add(
-        {.id = QStringLiteral("deadletters.copy"),
-         .text = tr("Copy stack trace"),
-         .key = QKeySequence(tr("Ctrl+Shift+C")),
-         .context = here,
-         .explanation = tr("Copy the exception, its message and the stack trace"),
-         .run =
-             [this] {
-                 context().copy(QStringList{m_exception->text(), m_said->text(), m_trace->toPlainText()}.join(u'\n'),
-                                tr("the stack trace"));
-             }},
-        this);
-    m_again = actions.add({.id = QStringLiteral("deadletters.again"),
-                           .text = tr("Refresh"),
-                           .key = QKeySequence(tr("F5")),
-                           .context = here,
-                           .explanation = tr("Read the topic again"),
-                           .run =
-                               [this] {
-                                   if (m_session->state() == SessionState::Failed)
-                                       m_session->refresh();
-                                   else
-                                       read();
-                               }},
-                          this);
-}
-
 void DeadLettersPage::open(const shell::Location& place) {
     const bool other = place.name != m_place.name;
     if (m_place.isEmpty())
-        for (const auto& [view, name] :
-             {std::pair{m_groupView, QStringLiteral("groups")}, std::pair{m_letterView, QStringLiteral("letters")}})
+        for (const auto& [view, name] : {std::pair{m_groupView, u"groups"_s}, std::pair{m_letterView, u"letters"_s}})
             view->restoreState(
                 QJsonDocument::fromJson(context().state({place.cluster, place.kind, {}, {}}, name).toByteArray())
                     .object());
     m_place = place;
-    if (other || m_error)
+    {
+        const QSignalBlocker halfOpened(this);
+        if (other) {
+            m_readsAll = false;
+            forget();
+        }
+        m_wantedLetter = place.view.value(u"selected"_s);
+        catchUp();
+    }
+    emit headerChanged();
+}
+
+shell::Location DeadLettersPage::location() const {
+    auto place = m_place;
+    place.view.remove(u"selected"_s);
+    if (const auto* letter = current(); letter != nullptr || !m_wantedLetter.isEmpty())
+        place.view.insert(u"selected"_s, m_wantedLetter.isEmpty() ? LetterTable::keyOf(*letter) : m_wantedLetter);
+    return place;
+}
+
+void DeadLettersPage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
+    catchUp();
+}
+
+void DeadLettersPage::catchUp() {
+    if (!isVisible() || m_reading || m_place.name.isEmpty())
+        refresh();
+    else if (m_read != m_place.name || m_error)
         read();
     else
-        readMarks(); // some may have been sent back meanwhile
-    emit headerChanged();
+        readMarks(); // Another tab may have sent some back.
+}
+
+void DeadLettersPage::forget() {
+    if (m_job)
+        m_job->cancel();
+    ++m_run;
+    m_reading = false;
+    m_read.clear();
+    m_error.reset();
+    m_source = {};
+    m_letterView->selectionModel()->clear();
+    m_groupView->selectionModel()->clear();
+    setLetters({}, {});
+    showDetails();
+}
+
+/// The payload is decoded as the Messages sub-tab was told to decode this topic.
+models::deadletters::LetterSource DeadLettersPage::sourceNow() const {
+    const shell::Location messages{m_place.cluster, u"messages"_s, {}, {}};
+    auto config = m_session->config().client;
+    if (const QString url = context().state(messages, u"registry"_s).toString();
+        m_session->config().local && !url.isEmpty())
+        config.set(u"schema.registry.url"_s, url);
+    models::messages::TopicDecoding decoding;
+    decoding.open(
+        config, m_place.name,
+        QJsonDocument::fromJson(context().state(messages, u"decoding/"_s + m_place.name).toByteArray()).object());
+    return {m_place.name, m_tools.masks != nullptr ? m_tools.masks->current() : models::masking::Masks(),
+            decoding.decoder(true), decoding.decoder(false)};
+}
+
+bool DeadLettersPage::waitsForMasks() const {
+    return m_tools.masks != nullptr && !m_tools.masks->isLoaded();
 }
 
 void DeadLettersPage::read() {
     if (m_job)
         m_job->cancel();
-    if (m_read != m_place.name) {
-        m_letters = {};
-        m_marks = SentMarks();
-        m_groups->setRows({});
-    }
     m_error.reset();
     const quint64 number = ++m_run;
-    m_reading = m_tools.jobs != nullptr && !m_place.name.isEmpty() && m_session->state() == SessionState::Connected;
+    m_reading = m_tools.jobs != nullptr && !m_place.name.isEmpty() && m_session->state() == SessionState::Connected &&
+                !waitsForMasks();
     if (!m_reading) {
         refresh();
         return;
     }
     const QString topic = m_place.name;
+    m_source = sourceNow();
+    // Every topic has this sub-tab, so a click on it must not read a large ordinary topic from its start.
+    const auto depth = m_readsAll || models::deadletters::isNamedForFailures(topic) ? Depth::Whole : Depth::NewestFirst;
+    m_stack->state()->showLoading(tr("Reading %1").arg(topic));
     const QPointer<DeadLettersPage> self(this);
     m_job = m_tools.jobs->start<Found>(
         tr("Read the dead letters in %1").arg(topic),
-        [self, number, topic, config = m_session->config().client,
+        [self, number, topic, depth, source = m_source, config = m_session->config().client,
          database = m_tools.database](models::JobControl& control) -> models::Result<Found> {
             const auto sent = sentOf(database, config, topic);
             const auto tell = [self, number, sent](const Letters& letters) {
@@ -292,7 +279,7 @@ void DeadLettersPage::read() {
                     },
                     Qt::QueuedConnection);
             };
-            auto letters = TRY(models::deadletters::readLetters(config, topic, control, tell));
+            auto letters = TRY(models::deadletters::readLetters(config, source, depth, control, tell));
             return Found{std::move(letters), sent};
         },
         this,
@@ -316,9 +303,9 @@ void DeadLettersPage::readMarks() {
         [database = m_tools.database, config = m_session->config().client, topic = m_place.name] {
             return sentOf(database, config, topic);
         },
-        [this, topic = m_place.name](const QList<SentBack>& sent) {
-            if (topic == m_place.name)
-                setLetters(m_letters, sent);
+        [this, number = m_run](const QList<SentBack>& sent) {
+            if (number == m_run)
+                setLetters(Letters(m_letters), sent);
         });
 }
 
@@ -331,9 +318,21 @@ void DeadLettersPage::setLetters(const Letters& letters, const QList<SentBack>& 
     for (const auto& letter : letters.letters)
         rows[letter.group].sent += m_marks.whenMs(letter) >= 0 ? 1 : 0;
     m_groups->setRows(rows);
-    if (!rows.isEmpty() && m_groupView->selectedKeys().isEmpty())
+    const auto wanted = m_wantedLetter.isEmpty()
+                            ? letters.letters.end()
+                            : std::ranges::find(letters.letters, m_wantedLetter,
+                                                [](const Letter& letter) { return LetterTable::keyOf(letter); });
+    const QString wantedKey = m_wantedLetter;
+    if (wanted != letters.letters.end())
+        m_groupView->selectKey(QString::number(wanted->group));
+    else if (!rows.isEmpty() && m_groupView->selectedKeys().isEmpty())
         m_groupView->selectKey(m_groupView->model()->index(0, 0).data(models::KeyRole).toString());
     fillLetters();
+    if (wanted != letters.letters.end()) {
+        m_wantedLetter.clear();
+        m_letterView->selectKey(wantedKey);
+    }
+    refresh();
 }
 
 void DeadLettersPage::fillLetters() {
@@ -350,11 +349,8 @@ void DeadLettersPage::fillLetters() {
 
 const Letter* DeadLettersPage::current() const {
     const QStringList keys = m_letterView->selectedKeys();
-    const QString key = keys.contains(m_letterView->currentKey()) ? m_letterView->currentKey() : keys.value(0);
-    for (const auto& row : m_rows->rows())
-        if (key.isEmpty() || LetterTable::keyOf(row.letter) == key)
-            return &row.letter; // without a selection the first one speaks for its group
-    return nullptr;
+    const int row = keys.size() == 1 ? m_rows->rowOfKey(keys.first()) : -1;
+    return row < 0 ? nullptr : &m_rows->rowAt(row).letter;
 }
 
 QList<Letter> DeadLettersPage::chosen() const {
@@ -368,92 +364,60 @@ QList<Letter> DeadLettersPage::chosen() const {
 }
 
 void DeadLettersPage::showDetails() {
+    using models::deadletters::DeadLetter;
+    using models::deadletters::Payload;
     const auto* letter = current();
+    const QString key = letter == nullptr ? QString() : LetterTable::keyOf(*letter);
+    if (letter != nullptr && key == m_detailsOf)
+        return;
+    m_detailsOf = key;
     const quint64 number = ++m_request;
+    m_copy->setRefusal(tr("Select a single message first"));
     if (letter == nullptr) {
-        showLetter({});
+        m_details->showNone(tr("Select a single message"), tr("Its error, payload and stack trace appear here."));
         return;
     }
-    models::replay::fetchMessage(m_session->config().client, m_place.name, letter->partition, letter->offset)
-        .then(this, [this, number](const models::Result<models::client::Record>& record) {
+    m_details->showLoading();
+    auto fetched =
+        models::replay::fetchMessage(m_session->config().client, m_place.name, letter->partition, letter->offset);
+    fetched.then(this, [this, number](const models::Result<models::client::Record>& record) {
+        if (number != m_request)
+            return;
+        if (!record) {
+            m_details->showNone(tr("The message could not be read"), shell::whatFailed(record.error()));
+            return;
+        }
+        const auto decode = [source = m_source, stored = *record] {
+            models::deadletters::LetterReader reader(source);
+            const auto shown = reader.read(stored);
+            return shown ? std::pair(shown->failure, reader.payloadOf(shown->record))
+                         : std::pair(DeadLetter(), Payload{{}, tr("The message at this offset cannot be shown.")});
+        };
+        const auto show = [this, number](const std::pair<DeadLetter, Payload>& details) {
             if (number != m_request)
                 return;
-            showLetter(record.value_or(models::client::Record()));
-            if (!record)
-                m_facts->setText(shell::whatFailed(record.error()));
-        });
-}
-
-void DeadLettersPage::showLetter(const models::client::Record& record) {
-    const auto letter = models::deadletters::deadLetterOf(record.headers).value_or(models::deadletters::DeadLetter());
-    m_exception->setText(models::serdes::safeText(letter.exception));
-    const QString said = models::serdes::safeText(letter.message, true);
-    m_said->setText(said.size() <= kSaidMax ? said : said.left(kSaidMax) + QChar(0x2026));
-    m_said->setToolTip(said.size() <= kSaidMax ? QString() : said.left(20 * kSaidMax).toHtmlEscaped());
-    QStringList facts;
-    if (!letter.topic.isEmpty()) {
-        facts << tr("From %1").arg(models::serdes::safeText(letter.topic));
-        if (letter.partition >= 0)
-            facts << tr("partition %1").arg(letter.partition);
-        if (letter.offset >= 0)
-            facts << tr("offset %1").arg(format::count(letter.offset));
-        if (letter.timestampMs > 0)
-            facts << format::dateTime(letter.timestampMs);
-        if (!letter.connector.isEmpty())
-            facts << tr("connector %1").arg(models::serdes::safeText(letter.connector));
-        else if (!letter.group.isEmpty())
-            facts << tr("consumer group %1").arg(models::serdes::safeText(letter.group));
-        if (letter.attempts > 0)
-            facts << tr("%n attempt(s)", nullptr, letter.attempts);
-        facts << tr("written by %1").arg(models::deadletters::nameOf(letter.source));
-    }
-    m_facts->setText(facts.join(QStringLiteral(", ")));
-    m_trace->setPlainText(models::serdes::safeText(letter.stackTrace.left(kTraceMax), true));
-    m_trace->setPlaceholderText(letter.topic.isEmpty() ? QString() : tr("The headers have no stack trace."));
-    m_copy->setRefusal(letter.exception.isEmpty() && letter.stackTrace.isEmpty() ? tr("Select a message first")
-                                                                                 : QString());
-}
-
-void DeadLettersPage::sendBack() {
-    const auto letters = chosen();
-    if (letters.isEmpty() || m_tools.selections == nullptr)
-        return;
-    models::replay::Selection selection;
-    selection.topic = m_place.name;
-    selection.deadLetters = true;
-    selection.messages = letters.size();
-    selection.what = tr("%1 dead letter(s)", nullptr, widgets::many(letters.size())).arg(format::count(letters.size()));
-    for (const auto& letter : letters)
-        selection.ranges.append({letter.partition, letter.offset, letter.offset + 1});
-    selection.ranges = models::replay::joined(selection.ranges);
-    context().go({m_place.cluster,
-                  QStringLiteral("send"),
-                  m_place.name,
-                  {{QStringLiteral("selection"), m_tools.selections->put(selection)}}});
-}
-
-void DeadLettersPage::editAndSend() {
-    const auto* letter = current();
-    if (letter == nullptr || letter->group >= m_letters.groups.size()) // a long list is a moment behind
-        return;
-    context().go({m_place.cluster,
-                  QStringLiteral("send"),
-                  m_letters.groups[letter->group].topic,
-                  {{QStringLiteral("partition"), QString::number(letter->partition)},
-                   {QStringLiteral("offset"), QString::number(letter->offset)},
-                   {QStringLiteral("from"), m_place.name}}});
+            m_details->showLetter(details.first, details.second);
+            m_copy->setRefusal(m_details->traceText().isEmpty() ? tr("There is no stack trace") : QString());
+        };
+        models::task::run(this, decode, show, models::task::Lane::Blocking);
+    });
 }
 
 void DeadLettersPage::refresh() {
     const auto count = chosen().size();
     const bool none = current() == nullptr;
-    const QString select = tr("Select a message first");
+    const QString select = tr("Select a single message first");
     m_send->setText(count > 0 ? tr("Send %1 back").arg(format::count(count)) : tr("Send back"));
-    m_send->setRefusal(m_tools.selections == nullptr || none ? select
+    m_send->setRefusal(m_tools.selections == nullptr || m_rows->rowCount() == 0
+                           ? tr("There are no messages to send back")
                        : count == 0 ? tr("All of these have been sent back. Select any you want to send again.")
                                     : QString());
     m_edit->setRefusal(none ? select : QString());
     m_open->setRefusal(none ? select : QString());
+    const auto related = relatedTopics();
+    m_related->setText(related.size() == 1 ? tr("Open %1").arg(related.first()) : tr("Open a dead-letter topic"));
+    m_related->setRefusal(related.isEmpty() ? tr("No topic is named as this topic's dead-letter topic") : QString());
+    m_readAll->setRefusal(m_letters.sampled && !m_reading ? QString() : tr("The whole topic is already covered"));
     auto* state = m_stack->state();
     if (!m_letters.groups.isEmpty()) {
         m_stack->showContent();
@@ -465,26 +429,55 @@ void DeadLettersPage::refresh() {
         shell::showNoAnswerYet(state, context().actions(), *m_session, tr("Connecting to %1").arg(m_session->name()),
                                m_again);
         m_stack->showState();
-    } else if (m_reading) {
-        if (m_stack->showsContent() || m_read != m_place.name)
-            state->showLoading(tr("Reading %1").arg(m_place.name));
-        m_stack->showState();
     } else {
-        state->showEmpty(tr("No dead letters"),
-                         tr("No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams "
-                            "or a share group.")
-                             .arg(m_place.name),
-                         nullptr, QStringLiteral("message"));
+        if (m_read == m_place.name && !m_reading && !m_read.isEmpty())
+            showNoLetters(related);
+        else if (!m_reading)
+            state->showLoading(tr("Reading %1").arg(m_place.name));
         m_stack->showState();
     }
     emit headerChanged();
 }
 
+void DeadLettersPage::showNoLetters(const QStringList& related) {
+    auto* state = m_stack->state();
+    if (m_letters.withheld > 0) {
+        state->showEmpty(tr("The dead letters are withheld"),
+                         tr("They could not be masked, or the masking rules cover their error headers. %1")
+                             .arg(m_source.masks.problem)
+                             .trimmed(),
+                         nullptr, u"masked"_s);
+        return;
+    }
+    QString text =
+        m_letters.sampled
+            ? tr("None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.")
+                  .arg(format::count(m_letters.others))
+            : tr("No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share "
+                 "group.")
+                  .arg(m_place.name);
+    if (!related.isEmpty())
+        text += u' ' + tr("Judging by the names, its failed messages go to %1.")
+                           .arg(QLocale().createSeparatedList(related.mid(0, 6)));
+    state->showEmpty(
+        (m_letters.sampled ? tr("No recent dead letters in %1") : tr("No dead letters in %1")).arg(m_place.name), text,
+        !related.isEmpty()  ? m_related
+        : m_letters.sampled ? m_readAll
+                            : nullptr,
+        u"message"_s);
+    if (!related.isEmpty() && m_letters.sampled)
+        state->setOther(m_readAll);
+}
+
 shell::PageHeader DeadLettersPage::header() const {
     shell::PageHeader header;
     header.title = m_place.name;
-    header.crumb = tr("Dead letters");
-    header.crumbLocation = {m_place.cluster, QStringLiteral("messages"), m_place.name, {}};
+    header.actions = header.quiet = {m_again};
+    if (m_letters.withheld > 0)
+        header.pills.append({tr("%1 withheld").arg(format::count(m_letters.withheld)), theme::Tone::Warn,
+                             tr("These dead letters could not be masked, so they are not listed.")});
+    if (m_letters.groups.isEmpty())
+        return header;
     if (m_letters.count > 0)
         header.pills.append(
             {tr("%1 dead letter(s)", nullptr, widgets::many(m_letters.count)).arg(format::count(m_letters.count))});

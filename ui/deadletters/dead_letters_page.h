@@ -1,6 +1,7 @@
 #pragma once
 // Messages that a consumer could not process: what went wrong, how often, and since when; the stack trace of each; and
-// the way back to where they came from. The Location's name is the topic.
+// the way back to where they came from. The Location's name is the topic, and the view's key "selected" is a
+// letter's partition and offset, as in "0:17".
 
 #include "models/base/job.h"
 #include "models/replay/selection.h"
@@ -9,25 +10,28 @@
 
 #include <QPointer>
 
-class QPlainTextEdit;
-
+namespace models::masking {
+class ClusterMasks;
+}
 namespace models::session {
 class ClusterSession;
 }
 namespace ui::widgets {
 class Card;
-class PlainLabel;
 class StateStack;
 class TableView;
 } // namespace ui::widgets
 
 namespace ui::deadletters {
 
+class LetterDetails;
+
 /// What app/ gives. Without selections nothing is sent back, without a database nothing is marked.
 struct DeadLettersTools {
     models::JobRunner* jobs = nullptr;
     models::replay::SelectionStore* selections = nullptr;
     std::shared_ptr<models::store::Database> database;
+    models::masking::ClusterMasks* masks = nullptr;
 };
 
 class DeadLettersPage : public shell::Page {
@@ -40,25 +44,37 @@ public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QStringList status() const override;
-    [[nodiscard]] shell::Location location() const override { return m_place; }
+    [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QWidget* firstFocus() override;
 
     /// What was read, and which of it was sent back.
     void setLetters(const models::deadletters::Letters& letters, const QList<models::replay::SentBack>& sent);
 
+    /// Reloads which letters were sent back.
+    void readMarks();
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
 private:
     void makeActions();
-    QWidget* makeDetails();
+    void catchUp();
+    /// Drops everything that was read, because the topic or the masking rules have changed.
+    void forget();
     void read();
-    void readMarks();
+    [[nodiscard]] models::deadletters::LetterSource sourceNow() const;
+    [[nodiscard]] bool waitsForMasks() const;
+    [[nodiscard]] QStringList relatedTopics() const;
+    void openRelated();
+    void showNoLetters(const QStringList& related);
     void refresh();
     void fillLetters();
     void showDetails();
-    void showLetter(const models::client::Record& record);
     void sendBack();
     void editAndSend();
     [[nodiscard]] QList<models::deadletters::Letter>
     chosen() const; ///< the selected messages, or those of the selected groups that were not sent back
+    /// Returns null unless exactly one letter is selected.
     [[nodiscard]] const models::deadletters::Letter* current() const;
 
     models::session::ClusterSession* m_session;
@@ -72,10 +88,9 @@ private:
     widgets::TableView* m_letterView;
     widgets::Card* m_listCard;
     widgets::StateStack* m_stack;
-    widgets::PlainLabel* m_exception = nullptr;
-    widgets::PlainLabel* m_said = nullptr;
-    widgets::PlainLabel* m_facts = nullptr;
-    QPlainTextEdit* m_trace = nullptr;
+    LetterDetails* m_details = nullptr;
+    shell::Action* m_readAll = nullptr;
+    shell::Action* m_related = nullptr;
     shell::Action* m_send = nullptr;
     shell::Action* m_edit = nullptr;
     shell::Action* m_open = nullptr;
@@ -84,6 +99,10 @@ private:
     QPointer<models::Job> m_job;
     std::optional<models::Error> m_error;
     QString m_read; ///< the topic that the letters are of
+    models::deadletters::LetterSource m_source; ///< How the listed letters were read.
+    QString m_detailsOf;                        ///< The key of the letter that m_details shows or waits for.
+    QString m_wantedLetter;                     ///< It is selected as soon as it has been read.
+    bool m_readsAll = false;
     bool m_reading = false;
     quint64 m_run = 0;     ///< of reading: what an older one still tells is dropped
     quint64 m_request = 0; ///< a newer message drops an older answer

@@ -1,5 +1,7 @@
 #include "ui/deadletters/page_specs.h"
 
+#include "models/base/format.h"
+#include "models/deadletters/dead_letter_topics.h"
 #include "ui/deadletters/dead_letters_page.h"
 
 namespace ui::deadletters {
@@ -8,12 +10,31 @@ using namespace Qt::StringLiterals;
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
-        return new DeadLettersPage(context, session, {&services.jobs, &services.selections, services.database}, parent);
+        auto* page = new DeadLettersPage(
+            context, session, {&services.jobs, &services.selections, services.database, services.masks(session->key())},
+            parent);
+        QObject::connect(services.changes(session->key()), &models::changes::ChangeService::applied, page, [page] {
+            if (page->isVisible()) // A replay that another tab started may have finished.
+                page->readMarks();
+        });
+        return page;
+    };
+    const auto count = [&services](const QString& cluster, const QString& name) {
+        const auto* session = services.session(cluster);
+        if (session == nullptr || !session->topics())
+            return QString();
+        const auto letters = models::deadletters::deadLetterCount(*session->topics(), name);
+        return letters.value > 0 ? models::qualifiedShort(models::format::count(letters.value), letters.certainty)
+                                 : QString();
     };
     return {{.kind = u"deadletters"_s,
              .title = {},
              .make = shell::clusterPage(services, make),
-             .about = shell::kAboutTopic}};
+             .about = shell::kAboutTopic,
+             .requiresName = true,
+             .section = shell::Section::Data,
+             .icon = u"message"_s,
+             .subTab = {u"topic"_s, DeadLettersPage::tr("Dead letters"), 1, count}}};
 }
 
 } // namespace ui::deadletters

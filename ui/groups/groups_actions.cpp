@@ -105,7 +105,7 @@ void GroupsPage::makeActions() {
                  const QModelIndex current = m_partitionTable->sourceIndex(m_partitionTable->currentIndex());
                  if (current.isValid())
                      context().go({m_place.cluster,
-                                   QStringLiteral("topics"),
+                                   QStringLiteral("partitions"),
                                    current.siblingAtColumn(GroupPartitionTableModel::TopicColumn).data().toString(),
                                    {}});
              }},

@@ -69,14 +69,14 @@ widgets::CellStyle healthStyle(GroupHealth standing) {
 
 } // namespace
 
-GroupsPage::GroupsPage(
-    shell::PageContext& context, models::session::ClusterSession* session, models::changes::ChangeService* changes, models::groups::AlertService* alerts, QWidget* parent)
+GroupsPage::GroupsPage(shell::PageContext& context, models::session::ClusterSession* session,
+                       models::changes::ChangeService* changes, models::groups::AlertService* alerts, QWidget* parent)
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
     , m_alerts(alerts)
     , m_flow(new changes::ChangeFlow(changes, context, this))
-    , m_model(new GroupTableModel(session, this))
+    , m_model(new GroupTableModel(nullptr, this)) // takeGroups() fills it, and only while the page is visible.
     , m_partitions(new GroupPartitionTableModel(session, this))
     , m_members(new GroupMemberTableModel(session, this))
     , m_axis(new charts::TimeAxis(this)) {
@@ -91,13 +91,28 @@ GroupsPage::GroupsPage(
     makeActions();
     makeProtocolActions();
     charts::addChartCommands(context, this, QStringLiteral("groups"));
-    connect(session, &models::session::ClusterSession::groupsChanged, this, [this] { refresh(); });
-    connect(session, &models::session::ClusterSession::stateChanged, this, [this] { refresh(); });
+    const auto follow = [this] {
+        if (isVisible())
+            takeGroups();
+    };
+    connect(session, &models::session::ClusterSession::groupsChanged, this, follow);
+    connect(session, &models::session::ClusterSession::stateChanged, this, follow);
     connect(alerts, &models::groups::AlertService::changed, this, [this] { refresh(); });
     connect(alerts, &models::groups::AlertService::failed, this, [this](const models::Error& error) {
         this->context().notify({tr("Could not save the lag alert: %1").arg(error.why), theme::Tone::Bad});
     });
     connect(session, &models::session::ClusterSession::readOnlyChanged, this, [this] { refresh(); });
+}
+
+void GroupsPage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
+    takeGroups();
+}
+
+void GroupsPage::takeGroups() {
+    if (const auto groups = m_session->groups())
+        m_model->setRows(groups->groups);
+    refresh();
 }
 
 QWidget* GroupsPage::makeList() {
@@ -123,9 +138,9 @@ QWidget* GroupsPage::makeList() {
                         {QStringLiteral("state"), 100},
                         {QStringLiteral("behind"), 126},
                         {QStringLiteral("verdict"), 112},
-                        {QStringLiteral("reason"), 180}},
-                       {QStringLiteral("partitions"), QStringLiteral("members"), QStringLiteral("trend"),
-                        QStringLiteral("reason"), QStringLiteral("state")});
+                        {QStringLiteral("reason"), 300}},
+                       {QStringLiteral("partitions"), QStringLiteral("protocol"), QStringLiteral("trend"),
+                        QStringLiteral("members"), QStringLiteral("state"), QStringLiteral("behind")});
     m_table->setCellStyle([](const QModelIndex& index) {
         if (index.column() == GroupTableModel::VerdictColumn)
             return healthStyle(static_cast<GroupHealth>(index.data(GroupTableModel::HealthRole).toInt()));
@@ -152,12 +167,7 @@ QWidget* GroupsPage::makeList() {
     connect(m_table, &widgets::TableView::stateChanged, this, [this] {
         context().setState(m_place, QStringLiteral("columns"), QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
     });
-    connect(m_search, &widgets::SearchField::searched, this, [this](const QString& text) {
-        m_table->setFilterText(text);
-        m_place.view[QStringLiteral("filter")] = text;
-        emit locationChanged();
-    });
-    connect(m_search, &widgets::SearchField::leftDown, m_table, [this] { m_table->setFocus(); });
+    m_listState.attach(this, m_table, m_search);
     m_list = new widgets::StateStack(m_table, card);
     card->fill(m_list);
     page->addWidget(card, 1);
@@ -282,9 +292,7 @@ void GroupsPage::open(const shell::Location& place) {
     if (first)
         m_table->restoreState(QJsonDocument::fromJson(context().state(place, QStringLiteral("columns")).toByteArray()).object());
     if (place.name.isEmpty()) {
-        const QString filter = place.view.value(QStringLiteral("filter"));
-        m_search->setText(filter);
-        m_table->setFilterText(filter);
+        m_listState.restore(place);
         if (onlyBehind())
             m_table->setRowFilter([this](int row) {
                 return isBehind(
@@ -300,7 +308,7 @@ void GroupsPage::open(const shell::Location& place) {
         m_lag->setLines({{place.name, {models::metrics::Quantity::Lag, models::metrics::Scope::Group, place.name}}});
         m_views->setCurrentIndex(1);
     }
-    refresh();
+    takeGroups();
 }
 
 bool GroupsPage::onlyBehind() const {

@@ -1,6 +1,7 @@
 #pragma once
 // The consumer groups of one cluster: a list; a name in the Location opens that group with its partitions and members.
 
+#include "ui/changes/list_state.h"
 #include "ui/shell/page.h"
 
 class QStackedWidget;
@@ -45,10 +46,16 @@ public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QStringList status() const override;
-    [[nodiscard]] shell::Location location() const override { return m_place; }
+    [[nodiscard]] shell::Location location() const override {
+        return m_place.name.isEmpty() ? m_listState.applyTo(m_place) : m_place;
+    }
     [[nodiscard]] QWidget* firstFocus() override;
 
+protected:
+    void showEvent(QShowEvent* event) override;
+
 private:
+    void takeGroups();
     QWidget* makeList();
     QWidget* makeGroup();
     QWidget* makeLag(QWidget* parent);
@@ -97,6 +104,7 @@ private:
     shell::Action* m_removeMember = nullptr;
     shell::Action* m_details = nullptr;
     shell::Location m_place;
+    changes::ListState m_listState;
 };
 
 } // namespace ui::groups

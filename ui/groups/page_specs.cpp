@@ -21,7 +21,11 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .make = shell::clusterPage(services, make),
              .count = count,
              .commands = {{u"groups.reset"_s, GroupsPage::tr("Reset offsets"), true},
-                          {u"groups.delete"_s, GroupsPage::tr("Delete group"), true}}}};
+                          {u"groups.delete"_s, GroupsPage::tr("Delete group"), true}},
+             .section = shell::Section::Pipelines,
+             .icon = u"group"_s,
+             .subTab = {u"groups"_s, GroupsPage::tr("Groups"), 0,
+                        [count](const QString& cluster, const QString&) { return count(cluster); }}}};
 }
 
 } // namespace ui::groups

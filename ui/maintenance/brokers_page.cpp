@@ -45,6 +45,7 @@ BrokersPage::BrokersPage(shell::PageContext& context, models::session::ClusterSe
     card->fill(m_brokers);
     cards()->addWidget(card, 2);
     watch(m_brokers, {m_move, m_balance, m_assign, m_reassign, m_unregister});
+    m_listState.attach(this, m_brokers);
     makeDetails();
     connect(session, &models::session::ClusterSession::brokersChanged, this, &BrokersPage::takeBrokerStates);
     takeBrokerStates();
@@ -177,6 +178,7 @@ void BrokersPage::showTab(int tab) {
 void BrokersPage::open(const shell::Location& place) {
     showTab(std::max(0, static_cast<int>(kTabs.indexOf(place.view.value(u"show"_s)))));
     PolledPage::open(place);
+    m_listState.restore(place);
 }
 
 void BrokersPage::showAnswer(const models::operations::Answer& answer) {

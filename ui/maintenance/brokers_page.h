@@ -4,6 +4,7 @@
 
 #include "models/maintenance/broker_tables.h"
 #include "models/maintenance/queries.h"
+#include "ui/changes/list_state.h"
 #include "ui/changes/polled_page.h"
 
 class QStackedWidget;
@@ -25,6 +26,7 @@ public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QStringList status() const override;
+    [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(PolledPage::location()); }
     [[nodiscard]] QWidget* firstFocus() override { return m_brokers; }
 
 private:
@@ -65,6 +67,7 @@ private:
     shell::Action* m_cancelSelected = nullptr;
     shell::Action* m_throttle = nullptr;
     shell::Action* m_unthrottle = nullptr;
+    changes::ListState m_listState;
 };
 
 } // namespace ui::maintenance

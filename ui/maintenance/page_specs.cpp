@@ -9,22 +9,38 @@ namespace ui::maintenance {
 using namespace Qt::StringLiterals;
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
+    const auto count = [&services](const QString& cluster) {
+        const auto* session = services.session(cluster);
+        return session != nullptr && session->brokers() ? models::format::count(session->brokers()->brokers.size())
+                                                        : QString();
+    };
     return {{.kind = u"quotas"_s,
-             .title = QuotasPage::tr("Quotas"),
+             .title = {},
              .make = shell::clusterPage<QuotasPage>(services),
-             .commands = {{u"quotas.add"_s, QuotasPage::tr("Add quota")}}},
+             .commands = {{u"quotas.add"_s, QuotasPage::tr("Add quota")}},
+             .section = shell::Section::Cluster,
+             .icon = u"access"_s,
+             .subTab = {u"access"_s, QuotasPage::tr("Quotas"), 2}},
             {.kind = u"brokers"_s,
              .title = BrokersPage::tr("Brokers"),
              .make = shell::clusterPage<BrokersPage>(services),
+             .count = count,
              .commands = {{u"brokers.move"_s, BrokersPage::tr("Move partitions")},
                           {u"brokers.assign"_s, BrokersPage::tr("Place replicas by hand")},
                           {u"brokers.reassign"_s, BrokersPage::tr("Reassign from a file")},
                           {u"brokers.balance"_s, BrokersPage::tr("Balance by size")},
-                          {u"brokers.elect"_s, BrokersPage::tr("Elect preferred leaders")}}},
+                          {u"brokers.elect"_s, BrokersPage::tr("Elect preferred leaders")}},
+             .section = shell::Section::Cluster,
+             .icon = u"brokers"_s,
+             .subTab = {u"brokers"_s, BrokersPage::tr("Brokers"), 0,
+                        [count](const QString& cluster, const QString&) { return count(cluster); }}},
             {.kind = u"transactions"_s,
-             .title = TransactionsPage::tr("Transactions"),
+             .title = {},
              .make = shell::clusterPage<TransactionsPage>(services),
-             .commands = {{u"transactions.abort"_s, TransactionsPage::tr("Abort transaction"), true}}}};
+             .commands = {{u"transactions.abort"_s, TransactionsPage::tr("Abort transaction"), true}},
+             .section = shell::Section::Pipelines,
+             .icon = u"group"_s,
+             .subTab = {u"groups"_s, TransactionsPage::tr("Transactions"), 1}}};
 }
 
 } // namespace ui::maintenance

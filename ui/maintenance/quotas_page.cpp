@@ -38,9 +38,13 @@ QuotasPage::QuotasPage(shell::PageContext& context, models::session::ClusterSess
     watch(m_table, {m_edit, m_remove});
     connect(m_table, &widgets::TableView::rowActivated, m_edit, &QAction::trigger);
     m_search->hide(); // the header shows it
-    connect(m_search, &widgets::SearchField::searched, m_table, &widgets::TableView::setFilterText);
-    connect(m_search, &widgets::SearchField::leftDown, m_table, [this] { m_table->setFocus(); });
+    m_listState.attach(this, m_table, m_search);
     makeCheck();
+}
+
+void QuotasPage::open(const shell::Location& place) {
+    PolledPage::open(place);
+    m_listState.restore(place);
 }
 
 void QuotasPage::makeCheck() {
@@ -115,7 +119,7 @@ void QuotasPage::updateActions() {
 }
 
 shell::PageHeader QuotasPage::header() const {
-    auto header = headerTitled(tr("Quotas"));
+    auto header = headerTitled(tr("Access"));
     header.tools = m_search;
     header.actions = {m_remove, m_edit, m_add};
     header.quiet = {m_remove};

@@ -2,6 +2,7 @@
 // The client quotas of a cluster, and which of them apply to a given client.
 
 #include "models/client/admin_types.h"
+#include "ui/changes/list_state.h"
 #include "ui/changes/polled_page.h"
 
 class QLineEdit;
@@ -20,6 +21,9 @@ public:
 
     void setContent(const QList<models::client::Quota>& quotas);
     [[nodiscard]] shell::PageHeader header() const override;
+    void open(const shell::Location& place) override;
+    [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(PolledPage::location()); }
+    [[nodiscard]] QString tabTitle() const override { return tr("Quotas"); }
     [[nodiscard]] QWidget* firstFocus() override { return m_table; }
 
 private:
@@ -40,6 +44,7 @@ private:
     shell::Action* m_add;
     shell::Action* m_edit;
     shell::Action* m_remove;
+    changes::ListState m_listState;
 };
 
 } // namespace ui::maintenance

@@ -31,7 +31,6 @@ TransactionsPage::TransactionsPage(shell::PageContext& context, models::session:
                         {u"timeout"_s, u"epoch"_s, u"producer"_s});
         card->body()->addWidget(view, 1);
         cards()->addWidget(card, 1);
-        connect(m_search, &widgets::SearchField::searched, view, &widgets::TableView::setFilterText);
         return view;
     };
     m_transactions = add(tr("Open transactions"), tr("read_committed consumers wait for them"), m_content.transactions);
@@ -40,7 +39,14 @@ TransactionsPage::TransactionsPage(shell::PageContext& context, models::session:
     m_transactions->sortByColumn(2, Qt::DescendingOrder); // oldest first
     watch(m_transactions, {m_abort});
     m_search->hide(); // the header shows it
-    connect(m_search, &widgets::SearchField::leftDown, m_transactions, [this] { m_transactions->setFocus(); });
+    m_listState.attach(this, m_transactions, m_search);
+    connect(m_search, &widgets::SearchField::searched, m_producers, &widgets::TableView::setFilterText);
+}
+
+void TransactionsPage::open(const shell::Location& place) {
+    PolledPage::open(place);
+    m_listState.restore(place);
+    m_producers->setFilterText(m_search->text());
 }
 
 void TransactionsPage::showAnswer(const models::operations::Answer& answer) {
@@ -78,7 +84,7 @@ void TransactionsPage::updateActions() {
 }
 
 shell::PageHeader TransactionsPage::header() const {
-    auto header = headerTitled(tr("Transactions"));
+    auto header = headerTitled(tr("Groups"));
     header.tools = m_search;
     header.actions = {m_abort};
     if (!hasContent())

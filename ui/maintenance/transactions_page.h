@@ -2,6 +2,7 @@
 // Open and hanging transactions, and the producers that the partitions remember.
 
 #include "models/maintenance/queries.h"
+#include "ui/changes/list_state.h"
 #include "ui/changes/polled_page.h"
 
 namespace ui::widgets {
@@ -20,6 +21,9 @@ public:
     void setContent(const Content& content);
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QStringList status() const override;
+    void open(const shell::Location& place) override;
+    [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(PolledPage::location()); }
+    [[nodiscard]] QString tabTitle() const override { return tr("Transactions"); }
     [[nodiscard]] QWidget* firstFocus() override { return m_transactions; }
 
 private:
@@ -32,6 +36,7 @@ private:
     widgets::PlainTableView* m_transactions;
     widgets::PlainTableView* m_producers;
     shell::Action* m_abort;
+    changes::ListState m_listState;
 };
 
 } // namespace ui::maintenance

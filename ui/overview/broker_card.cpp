@@ -73,11 +73,12 @@ BrokerCard::BrokerCard(int id, QWidget* parent) : Card(parent) {
     row->setContentsMargins(0, 10, 0, 0);
     row->setSpacing(6);
     m_start = addButton(row, tr("Start"), tr("Start broker %1"), theme::ButtonKind::Primary, BrokerCommand::Start);
-    m_kill = addButton(row, tr("Kill"), tr("Kill broker %1"), theme::ButtonKind::Danger, BrokerCommand::Kill);
     m_resume = addButton(row, tr("Resume"), tr("Resume broker %1"), theme::ButtonKind::Primary, BrokerCommand::Resume);
     m_pause = addButton(row, tr("Pause"), tr("Pause broker %1"), theme::ButtonKind::Normal, BrokerCommand::Pause);
     m_restart =
         addButton(row, tr("Restart"), tr("Restart broker %1"), theme::ButtonKind::Normal, BrokerCommand::Restart);
+    // Kill comes last, so that it never appears under a pointer that has just clicked Start.
+    m_kill = addButton(row, tr("Kill"), tr("Kill broker %1"), theme::ButtonKind::Danger, BrokerCommand::Kill);
     m_lastLines = addButton(row, tr("Last log lines"), tr("Last log lines of broker %1"), theme::ButtonKind::Quiet,
                             BrokerCommand::Log);
     row->addStretch(1);

@@ -37,14 +37,33 @@ QStringList steadyTop(const QStringList& shown, const QStringList& ranked, int c
 
 QStringList withoutIdleGroups(const QStringList& ranked, const models::session::GroupsSnapshot& groups,
                               QSet<QString>& active) {
-    QSet<QString> stillActive;
-    for (const auto& group : groups.groups)
-        if (!group.isIdle() || active.contains(group.id))
-            stillActive.insert(group.id);
-    active = stillActive;
+    const QSet<QString> measured(ranked.begin(), ranked.end());
+    active.intersect(measured);
+    QSet<QString> listed;
+    for (const auto& group : groups.groups) {
+        listed.insert(group.id);
+        if (!group.isIdle())
+            active.insert(group.id);
+    }
     QStringList reading = ranked;
-    reading.removeIf([&active](const QString& id) { return !active.contains(id); });
+    reading.removeIf([&](const QString& id) {
+        return !active.contains(id) || (groups.completeness.isExact() && !listed.contains(id));
+    });
     return reading.isEmpty() ? ranked : reading;
+}
+
+QStringList withInterruptedLines(QStringList ranked, const QStringList& shown,
+                                 const models::metrics::MetricsStore& store, Quantity quantity, Scope scope) {
+    constexpr qint64 kInterruptionMaxMs = 120'000;
+    for (const auto& name : shown) {
+        const auto* series = store.series({quantity, scope, name});
+        if (series != nullptr && std::isnan(series->last()) &&
+            series->lastMs() - series->lastValueMs() < kInterruptionMaxMs) {
+            ranked.removeOne(name);
+            ranked.prepend(name);
+        }
+    }
+    return ranked;
 }
 
 ChartRow::ChartRow(shell::PageContext& context, models::session::ClusterSession* session, charts::TimeAxis* axis, shell::Page* page)
@@ -139,7 +158,7 @@ void ChartRow::placeLegend(widgets::Card* card, QWidget* legend) {
             widget != nullptr && widget != legend && !widget->isHidden())
             room -= widget->sizeHint().width() + head->spacing();
     const bool beside = head->indexOf(legend) >= 0;
-    const bool fits = legend->sizeHint().width() * 3 / 4 <= room; // shortened a little they can still be read
+    const bool fits = legend->sizeHint().width() <= room;
     if (beside == fits)
         return;
     if (fits) {
@@ -170,14 +189,15 @@ void ChartRow::refresh(qint64 nowMs) {
         QStringList ranked = store->entities(quantity, scope);
         // Kafka's own topics are no traffic of the user's.
         if (scope == Scope::Topic)
-            ranked.removeIf([](const QString& name) { return name.startsWith(QLatin1String("__")); });
+            ranked.removeIf(
+                [](const QString& name) { return name.startsWith(QLatin1String("__")) || name == u"_schemas"; });
         if (const auto groups = m_session->groups(); groups && scope == Scope::Group)
             ranked = withoutIdleGroups(ranked, *groups.data, m_activeGroups);
         QStringList shown;
         for (const auto& line : chart->lines())
             if (line.key.quantity == quantity && line.key.scope == scope)
                 shown.append(line.key.entity);
-        QStringList top = steadyTop(shown, ranked);
+        QStringList top = steadyTop(shown, withInterruptedLines(ranked, shown, *store, quantity, scope));
         if (scope == Scope::Broker)
             std::sort(top.begin(), top.end(), [](const QString& a, const QString& b) { return a.toInt() < b.toInt(); });
         QList<charts::ChartLine> all;

@@ -66,6 +66,12 @@ private:
 QStringList withoutIdleGroups(const QStringList& ranked, const models::session::GroupsSnapshot& groups,
                               QSet<QString>& active);
 
+/// Puts the shown lines whose readings have recently stopped at the front of `ranked`. The chart then shows a gap for a
+/// group whose coordinator has died, instead of dropping it.
+QStringList withInterruptedLines(QStringList ranked, const QStringList& shown,
+                                 const models::metrics::MetricsStore& store, models::metrics::Quantity quantity,
+                                 models::metrics::Scope scope);
+
 /// The five largest, in an order that does not change while they stay large: `shown` before, all `ranked` by value.
 QStringList steadyTop(const QStringList& shown, const QStringList& ranked, int countMax = 5);
 

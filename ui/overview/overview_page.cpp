@@ -94,7 +94,7 @@ OverviewPage::OverviewPage(shell::PageContext& context, models::session::Cluster
         emit locationChanged();
     });
     connect(m_happened, &EventsCard::topicWanted, this, [this](const QString& topic) {
-        this->context().go({m_place.cluster, QStringLiteral("topics"), topic, {}});
+        this->context().go({m_place.cluster, QStringLiteral("partitions"), topic, {}});
     });
 
     // Several snapshots a second may come; one look at them is enough.

@@ -11,7 +11,12 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         return new OverviewPage(context, session, services.changes(session->key()), &services.local,
                                 models::workbench::Services::localName(session->key()), parent);
     };
-    return {{.kind = u"overview"_s, .title = OverviewPage::tr("Overview"), .make = shell::clusterPage(services, make)}};
+    return {{.kind = u"overview"_s,
+             .title = OverviewPage::tr("Overview"),
+             .make = shell::clusterPage(services, make),
+             .section = shell::Section::Top,
+             .icon = u"overview"_s,
+             .needsConnection = false}};
 }
 
 } // namespace ui::overview

@@ -8,8 +8,11 @@ using namespace Qt::StringLiterals;
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     return {{.kind = u"settings"_s,
-             .title = SettingsPage::tr("Settings"),
-             .make = shell::clusterPage<SettingsPage>(services)}};
+             .title = {},
+             .make = shell::clusterPage<SettingsPage>(services),
+             .section = shell::Section::Cluster,
+             .icon = u"brokers"_s,
+             .subTab = {u"brokers"_s, SettingsPage::tr("Settings"), 1}}};
 }
 
 } // namespace ui::settings

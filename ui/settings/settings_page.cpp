@@ -38,6 +38,7 @@ SettingsPage::SettingsPage(shell::PageContext& context, ClusterSession* session,
     page->addLayout(row);
     m_editor = new changes::SettingsEditor(context, service, m_flow, this);
     page->addWidget(m_editor, 1);
+    m_listState.attach(this, m_editor->table(), m_editor->search());
 
     auto& actions = context.actions();
     const QString here = QStringLiteral("settings");
@@ -87,7 +88,10 @@ SettingsPage::SettingsPage(shell::PageContext& context, ClusterSession* session,
     m_changeable->setCheckable(true);
     connect(m_scope, &QComboBox::activated, this, [this] { this->context().go({m_place.cluster, QStringLiteral("settings"), m_scope->currentData().toString(), {}}); });
     connect(m_editor, &changes::SettingsEditor::changed, this, [this] { refresh(); });
-    connect(m_editor, &changes::SettingsEditor::applied, this, [this] { m_session->refreshConfigs(asked()); });
+    connect(m_editor, &changes::SettingsEditor::applied, this, [this] {
+        if (isVisible())
+            m_session->refreshConfigs(asked());
+    });
     connect(session, &ClusterSession::brokersChanged, this, [this] {
         fillScopes();
         takeConfigs();
@@ -110,6 +114,13 @@ void SettingsPage::open(const shell::Location& place) {
     m_editor->setResource({ResourceKind::Broker, place.name}, place.name.isEmpty()
                                                                   ? tr("All brokers without their own value.")
                                                                   : tr("Broker %1 only.").arg(place.name));
+    m_listState.restore(place);
+    takeConfigs();
+    refresh();
+}
+
+void SettingsPage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
     takeConfigs();
 }
 
@@ -144,7 +155,7 @@ void SettingsPage::fillScopes() {
 }
 
 void SettingsPage::takeConfigs() {
-    if (m_place.isEmpty())
+    if (m_place.isEmpty() || !isVisible()) // Asking the session for settings makes it reload old ones.
         return;
     const auto resource = asked();
     int differing = 0;
@@ -189,12 +200,7 @@ void SettingsPage::refresh() {
 
 shell::PageHeader SettingsPage::header() const {
     shell::PageHeader header;
-    header.title = tr("Settings");
-    if (!m_place.name.isEmpty()) {
-        header.crumb = tr("Settings");
-        header.crumbLocation = {m_place.cluster, QStringLiteral("settings"), {}, {}};
-        header.title = tr("Broker %1").arg(m_place.name);
-    }
+    header.title = tr("Brokers");
     int set = 0, readOnly = 0;
     for (const auto& row : m_editor->model()->rows()) {
         set += row.setHere ? 1 : 0;

@@ -2,6 +2,7 @@
 // Settings of all brokers of a cluster, or of one. The Location's name is the broker's id; empty = all brokers.
 
 #include "models/client/kafka_types.h"
+#include "ui/changes/list_state.h"
 #include "ui/shell/page.h"
 
 class QComboBox;
@@ -30,8 +31,12 @@ public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QStringList status() const override;
-    [[nodiscard]] shell::Location location() const override { return m_place; }
+    [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(m_place); }
+    [[nodiscard]] QString tabTitle() const override { return tr("Broker settings"); }
     [[nodiscard]] QWidget* firstFocus() override;
+
+protected:
+    void showEvent(QShowEvent* event) override;
 
 private:
     void fillScopes();
@@ -49,6 +54,7 @@ private:
     shell::Action* m_again = nullptr;
     shell::Action* m_changeable = nullptr;
     shell::Location m_place;
+    changes::ListState m_listState;
 };
 
 } // namespace ui::settings

@@ -1,19 +1,65 @@
 #include "ui/topics/page_specs.h"
 
 #include "ui/shell/sidebar_health.h"
-#include "ui/topics/compaction_page.h"
+#include "ui/topics/consumers_page.h"
+#include "ui/topics/partitions_page.h"
+#include "ui/topics/topic_settings_page.h"
 #include "ui/topics/topics_page.h"
 
 namespace ui::topics {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// topics/NAME used to show the topic's partitions.
+shell::Location redirectFromTopics(shell::Location place) {
+    if (place.name.isEmpty())
+        return place;
+    place.kind = u"partitions"_s;
+    if (place.view.contains(u"partition"_s))
+        place.view.insert(u"selected"_s, place.name + u'-' + place.view.take(u"partition"_s));
+    return place;
+}
+
+shell::Location redirectFromCompaction(shell::Location place) {
+    if (place.name.isEmpty())
+        return {place.cluster, u"topics"_s, {}, {}};
+    place.kind = u"topic-settings"_s;
+    place.view.insert(u"compaction"_s, u"1"_s);
+    return place;
+}
+
+shell::PageSpec topicSubTab(const QString& kind, const shell::PageSpec::Factory& make, const shell::SubTab& subTab) {
+    return {.kind = kind,
+            .title = {},
+            .make = make,
+            .about = shell::kAboutTopic,
+            .requiresName = true,
+            .section = shell::Section::Data,
+            .icon = u"topic"_s,
+            .subTab = subTab};
+}
+
+} // namespace
+
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto count = [&services](const QString& cluster) {
         const auto* session = services.session(cluster);
         return session != nullptr ? shell::topicCount(*session) : QString();
     };
-    const auto makeCompaction = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
+    const auto partitions = [&services](const QString& cluster, const QString& name) {
+        const auto* session = services.session(cluster);
+        const auto* topic = session != nullptr && session->topics() ? session->topics()->find(name) : nullptr;
+        return topic == nullptr || topic->partitions.isEmpty() ? QString()
+                                                               : models::format::count(topic->partitions.size());
+    };
+    const auto consumers = [&services](const QString& cluster, const QString& name) {
+        const auto* session = services.session(cluster);
+        return session != nullptr && session->groups() ? consumerCount(*session->groups(), name) : QString();
+    };
+    const auto settings = shell::clusterPage(services, [&services](shell::PageContext& context, auto* session,
+                                                                   QWidget* parent) {
         const auto logDirectories = [&services, name = models::workbench::Services::localName(session->key())] {
             QMap<int, QStringList> directories;
             if (const auto local = services.local.cluster(name))
@@ -21,24 +67,28 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                     directories.insert(node.id, node.logDirectories);
             return directories;
         };
-        return new CompactionPage(context, session, services.changes(session->key()), {&services.jobs, logDirectories},
-                                  parent);
-    };
+        return new TopicSettingsPage(context, session, services.changes(session->key()),
+                                     {&services.jobs, logDirectories}, parent);
+    });
     return {{.kind = u"topics"_s,
              .title = TopicsPage::tr("Topics"),
              .make = shell::clusterPage<TopicsPage>(services),
-             .about = shell::kAboutTopic,
              .count = count,
              .commands = {{u"topics.create"_s, TopicsPage::tr("Create topic")},
                           {u"topics.setting"_s, TopicsPage::tr("Change a setting"), true},
                           {u"topics.partitions"_s, TopicsPage::tr("Add partitions"), true},
                           {u"topics.purgeAll"_s, TopicsPage::tr("Purge all messages"), true},
                           {u"topics.clone"_s, TopicsPage::tr("Clone topic"), true},
-                          {u"topics.delete"_s, TopicsPage::tr("Delete topic"), true}}},
-            {.kind = u"compaction"_s,
-             .title = {},
-             .make = shell::clusterPage(services, makeCompaction),
-             .about = shell::kAboutTopic}};
+                          {u"topics.delete"_s, TopicsPage::tr("Delete topic"), true}},
+             .section = shell::Section::Data,
+             .icon = u"topic"_s,
+             .redirect = redirectFromTopics},
+            topicSubTab(u"partitions"_s, shell::clusterPage<PartitionsPage>(services),
+                        {u"topic"_s, TopicsPage::tr("Partitions"), 2, partitions}),
+            topicSubTab(u"consumers"_s, shell::clusterPage<ConsumersPage>(services),
+                        {u"topic"_s, TopicsPage::tr("Consumers"), 3, consumers}),
+            topicSubTab(u"topic-settings"_s, settings, {u"topic"_s, TopicsPage::tr("Settings"), 4}),
+            {.kind = u"compaction"_s, .title = {}, .make = {}, .redirect = redirectFromCompaction}};
 }
 
 } // namespace ui::topics

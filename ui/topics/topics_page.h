@@ -1,15 +1,18 @@
 #pragma once
-// The topics of one cluster: a list with a filter; a name in the Location opens that topic beside its partitions and settings.
+// The list of a cluster's topics. A row opens that topic's page.
+//
+// The view's keys: filter, selected, prefix, internal and grouped ("1" or "0"), and only ("faulty", "under-min-isr" or
+// "favorites").
 
-#include "ui/shell/page.h"
+#include "ui/changes/list_state.h"
 
 #include <QSet>
 
-class QMenu;
-class QStackedWidget;
-
 namespace models::changes {
 class ChangeService;
+}
+namespace models::operations {
+struct Plan;
 }
 namespace models::session {
 class ClusterSession;
@@ -17,77 +20,72 @@ class ClusterSession;
 namespace models::topics {
 class TopicTableModel;
 }
-
 namespace ui::changes {
 class ChangeFlow;
 }
 namespace ui::widgets {
 class PlainTableView;
-class SearchField;
 class StateStack;
-class TableView;
 } // namespace ui::widgets
 
 namespace ui::topics {
 
-class TopicView;
+class TopicActions;
 
 class TopicsPage : public shell::Page {
     Q_OBJECT
 public:
-    TopicsPage(shell::PageContext& context, models::session::ClusterSession* session, models::changes::ChangeService* changes, QWidget* parent = nullptr);
+    TopicsPage(shell::PageContext& context, models::session::ClusterSession* session,
+               models::changes::ChangeService* changes, QWidget* parent = nullptr);
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QStringList status() const override;
-    [[nodiscard]] shell::Location location() const override;
+    [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(m_place); }
     [[nodiscard]] QWidget* firstFocus() override;
 
+protected:
+    void showEvent(QShowEvent* event) override;
+
 private:
-    void makeActions();
-    void makeSelectionActions();
-    void toggleFavorites();
-    void movePartitions();
-    void addReplicationFactors(QMenu* menu);
-    void refreshPrefixes();
+    // topics_page.cpp
+    void takeTopics();
     void refresh();
-    void requestRetention();
+    void refreshPrefixes();
     void filterRows();
     /// Whether only topics with a problem are listed, internal ones included.
     [[nodiscard]] bool listsProblems() const;
+    // topics_page_table.cpp
+    void setUpTable();
+    void requestRetention();
+    void reloadRetention(const models::operations::Plan& applied);
+    /// The recent write rate, from 0 to 1.
+    [[nodiscard]] QList<double> recent(const QString& topic) const;
+    // topics_page_actions.cpp
+    void makeActions();
+    void refreshActions();
+    void loadFavorites();
+    void toggleFavorites();
     void createTopic();
-    [[nodiscard]] QList<double> recent(const QString& topic) const; ///< what was written of late, 0..1
-    [[nodiscard]] QStringList targets() const;                      ///< all that are selected
-    [[nodiscard]] QString
-    target() const; ///< the topic that an action is about: the one shown, or the row that is chosen
+    [[nodiscard]] QStringList targets() const;
 
     models::session::ClusterSession* m_session;
-    models::changes::ChangeService* m_changes;
     changes::ChangeFlow* m_flow;
     models::topics::TopicTableModel* m_model;
-    QStackedWidget* m_views;
     widgets::StateStack* m_list;
     widgets::SearchField* m_search;
     widgets::TableView* m_table;
-    TopicView* m_topic;
-    shell::Action* m_create;
-    shell::Action* m_delete;
-    shell::Action* m_messages;
-    shell::Action* m_compaction = nullptr;
-    shell::Action* m_partitions;
-    shell::Action* m_access = nullptr;
-    shell::Action* m_again = nullptr;
-    shell::Action* m_internal;
-    shell::Action* m_purge = nullptr;
-    shell::Action* m_purgeAll = nullptr;
-    shell::Action* m_setting = nullptr;
-    shell::Action* m_move = nullptr;
-    shell::Action* m_clone = nullptr;
-    shell::Action* m_favorite = nullptr;
-    shell::Action* m_grouped = nullptr;
     QWidget* m_prefixCard;
     widgets::PlainTableView* m_prefixes;
+    TopicActions* m_actions = nullptr;
+    QList<shell::Action*> m_links; ///< They open the selected topic.
+    shell::Action* m_create = nullptr;
+    shell::Action* m_again = nullptr;
+    shell::Action* m_internal = nullptr;
+    shell::Action* m_favorite = nullptr;
+    shell::Action* m_grouped = nullptr;
     QSet<QString> m_favorites;
+    changes::ListState m_listState;
     shell::Location m_place;
 };
 

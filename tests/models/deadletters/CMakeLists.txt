@@ -1,1 +1,1 @@
-samsa_test(models_deadletters_test LABEL unit SOURCES dead_letter_test.cpp LIBS models_deadletters)
+samsa_test(models_deadletters_test LABEL unit SOURCES dead_letter_test.cpp letter_reader_test.cpp LIBS models_deadletters)

@@ -4,7 +4,6 @@
 #include "models/session/cluster_session.h"
 #include "models/session/cluster_view.h"
 #include "models/session/event_diff.h"
-#include "models/topics/config_table_model.h"
 #include "models/topics/topic_table_model.h"
 #include "tests/support/test_registry.h"
 
@@ -376,31 +375,17 @@ private slots:
         QCOMPARE(lagGrowth(turned), -30.0);
     }
 
-    void configsSpeak() {
-        QCOMPARE(topics::configMeaning(QStringLiteral("retention.ms"), QStringLiteral("604800000")), QStringLiteral("7 days"));
-        QCOMPARE(topics::configMeaning(QStringLiteral("retention.bytes"), QStringLiteral("-1")), QStringLiteral("no limit"));
-        QCOMPARE(topics::configMeaning(QStringLiteral("cleanup.policy"), QStringLiteral("delete")), QString());
-        client::ConfigEntry entry;
-        entry.name = QStringLiteral("retention.ms");
-        entry.value = QStringLiteral("1000");
-        entry.isDefault = false;
-        entry.source = client::ConfigSource::Topic;
-        entry.synonyms = {{entry.name, QStringLiteral("1000"), client::ConfigSource::Topic}, {QStringLiteral("log.retention.ms"), QStringLiteral("9"), client::ConfigSource::StaticBroker}};
-        QCOMPARE(topics::configDefault(entry).value(), QStringLiteral("9"));
-    }
-
     /// Models without a session are empty and sound; with one they follow it.
     void modelsAreSound() {
         ClusterSession session({});
         topics::TopicTableModel topicRows(&session);
         topics::PartitionTableModel partitionRows(&session);
-        topics::ConfigTableModel configRows(&session);
         groups::GroupTableModel groupRows(&session);
         groups::GroupPartitionTableModel groupPartitions(&session);
         groups::GroupMemberTableModel members(&session);
         topics::TopicTableModel alone(nullptr);
         for (QAbstractItemModel* model : std::initializer_list<QAbstractItemModel*>{
-                 &topicRows, &partitionRows, &configRows, &groupRows, &groupPartitions, &members, &alone}) {
+                 &topicRows, &partitionRows, &groupRows, &groupPartitions, &members, &alone}) {
             QAbstractItemModelTester tester(model, QAbstractItemModelTester::FailureReportingMode::QtTest);
             QCOMPARE(model->rowCount(), 0);
             QVERIFY(model->columnCount() > 0);

@@ -68,19 +68,26 @@ private slots:
         const QList<ConfigEntry> entries{readOnly, entry("retention.ms", "604800000", ConfigSource::Topic, {synonym("604800000", ConfigSource::Topic), synonym("3600000", ConfigSource::Default)}),
             entry("other", "1", ConfigSource::Default)};
         model.setEntries(entries);
-        QCOMPARE(model.rowCount(), 2); // only those that are wanted, in their order
-        QCOMPARE(model.keyAt(0), QStringLiteral("retention.ms"));
+        QCOMPARE(model.rowCount(), 3);
+        const auto rank = [&model](const char* name) {
+            return model.index(model.rowOfKey(QLatin1String(name)), 0).data(SortRole).toString();
+        };
+        QVERIFY(rank("retention.ms") < rank("cleanup.policy") && rank("cleanup.policy") < rank("other"));
         pendingEdits.clear();
         QVERIFY(model.stageEdit(QStringLiteral("retention.ms"), QStringLiteral("86400000")));
         QVERIFY(!model.stageEdit(QStringLiteral("cleanup.policy"), QStringLiteral("compact"))); // read-only
         QVERIFY(!model.stageEdit(QStringLiteral("no.such"), QStringLiteral("1")));
         QCOMPARE(pendingEdits.size(), 1);
-        QCOMPARE(model.index(0, SettingTableModel::NowColumn).data().toString(), QStringLiteral("7 days"));
-        QCOMPARE(model.index(0, SettingTableModel::NewColumn).data().toString(), QStringLiteral("1 day"));
+        QCOMPARE(model.index(1, SettingTableModel::NowColumn).data().toString(), QStringLiteral("7 days"));
+        QCOMPARE(model.index(1, SettingTableModel::NewColumn).data().toString(), QStringLiteral("1 day"));
         // Said once for all, and to who points at it: not in each row.
-        QVERIFY(model.index(1, SettingTableModel::NewColumn).data().toString().isEmpty());
-        QVERIFY(model.index(1, SettingTableModel::NameColumn).data(Qt::ToolTipRole).toString().startsWith(QStringLiteral("Read-only")));
-        QCOMPARE(model.index(1, SettingTableModel::NameColumn).data(Qt::AccessibleTextRole).toString(), QStringLiteral("cleanup.policy, read-only"));
+        QVERIFY(model.index(0, SettingTableModel::NewColumn).data().toString().isEmpty());
+        QVERIFY(model.index(0, SettingTableModel::NameColumn)
+                    .data(Qt::ToolTipRole)
+                    .toString()
+                    .startsWith(QStringLiteral("Read-only")));
+        QCOMPARE(model.index(0, SettingTableModel::NameColumn).data(Qt::AccessibleTextRole).toString(),
+                 QStringLiteral("cleanup.policy, read-only"));
         QCOMPARE(model.values(false)[QStringLiteral("retention.ms")], QStringLiteral("604800000"));
         QCOMPARE(model.values(true)[QStringLiteral("retention.ms")], QStringLiteral("86400000"));
         QCOMPARE(model.pendingEdits().size(), 1);

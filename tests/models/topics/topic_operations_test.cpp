@@ -7,6 +7,7 @@
 #include "tests/support/test_registry.h"
 
 #include <QJsonArray>
+#include <QSemaphore>
 
 using namespace models;
 using namespace models::topics;
@@ -14,6 +15,25 @@ using namespace Qt::StringLiterals;
 using operations::Safety;
 
 namespace {
+
+/// Its offsets arrive only once the groups have been requested, as if one broker kept both waiting.
+class OverlappingAdmin : public wire::AdminClient {
+public:
+    using AdminClient::AdminClient;
+    bool overlapped = false;
+
+    Result<QList<client::OffsetResult>> offsetsQuickly(const QList<client::OffsetQuery>& queries) override {
+        overlapped = overlapped || m_groupsRequested.tryAcquire(1, 20'000);
+        return AdminClient::offsetsQuickly(queries);
+    }
+    Result<QList<client::GroupListing>> groups() override {
+        m_groupsRequested.release();
+        return AdminClient::groups();
+    }
+
+private:
+    QSemaphore m_groupsRequested;
+};
 
 /// Partition 1 of every topic has no leader, and a group reads the topic "read".
 class OfflineAdmin : public wire::AdminClient {
@@ -122,6 +142,14 @@ private slots:
         QVERIFY(m_rig->write(u"empty"_s, 1));
         QVERIFY(m_rig->apply(plan).error().code == ErrorCode::ChangedMeanwhile);
         QVERIFY(m_rig->query(u"topic describe", {{"topic", "empty"}}));
+    }
+
+    void aDeletionAsksForOffsetsAndGroupsAtOnce() {
+        QVERIFY(m_rig->create(u"overlap"_s));
+        const auto admin = std::make_shared<OverlappingAdmin>(m_rig->cluster.config);
+        m_rig->provide<wire::AdminClient>(admin);
+        QVERIFY(m_rig->plan(DeleteTopic{u"overlap"_s}));
+        QVERIFY(admin->overlapped);
     }
 
     void anOfflineTopicIsNotWaitedForOrCalledEmpty() {

@@ -41,17 +41,20 @@ struct Seat {
     std::unique_ptr<changes::ChangeService> service;
     AccessContext context;
     QWidget window;
-    ui::access::AccessPage* page = nullptr;
+    ui::shell::Page* page = nullptr;
 
-    Seat(const client::ClientConfig& config, audit::AuditLog* audit) {
+    Seat(const client::ClientConfig& config, audit::AuditLog* audit, const QString& kind = u"access"_s) {
         session::SessionConfig wanted;
         wanted.key = wanted.name = u"secure"_s;
         wanted.client = config;
         wanted.cadence = session::Cadence::local();
         session = std::make_unique<session::ClusterSession>(wanted);
         service = std::make_unique<changes::ChangeService>(models::workbench::targetOf(session.get()), audit);
-        page = new ui::access::AccessPage(context, session.get(), service.get(), &window);
-        page->open({u"secure"_s, u"access"_s, {}, {}});
+        if (kind == u"users")
+            page = new ui::access::UsersPage(context, session.get(), service.get(), &window);
+        else
+            page = new ui::access::AccessPage(context, session.get(), service.get(), &window);
+        page->open({u"secure"_s, kind, {}, {}});
         auto* layout = new QVBoxLayout(&window);
         layout->addWidget(page);
         window.resize(1200, 800);
@@ -65,8 +68,9 @@ struct Seat {
             return false;
         if (!typed.isEmpty())
             dialogOver(window)->findChild<QLineEdit*>()->setText(typed);
-        const auto before = context.notices.size();
-        return press(*dialogOver(window), button) && QTest::qWaitFor([&] { return context.notices.size() > before && !dialogOver(window); }, 20'000);
+        const auto before = context.posted.size();
+        return press(*dialogOver(window), button) &&
+               QTest::qWaitFor([&] { return context.posted.size() > before && !dialogOver(window); }, 20'000);
     }
 };
 
@@ -150,8 +154,8 @@ private slots:
         QVERIFY(admin.approve(u"Delete ACL of User:alice"_s, u"Delete ACL"_s));
         QTRY_VERIFY_WITH_TIMEOUT(!seesOrders(u"alice"_s), 20'000);
 
-        QCOMPARE(admin.context.notices.last().actionText, u"Undo"_s);
-        admin.context.notices.last().action();
+        QCOMPARE(admin.context.posted.last().actionText, u"Undo"_s);
+        admin.context.posted.last().action();
         QVERIFY(admin.approve(u"Undo “Change ACLs”: Add ACL for User:alice"_s, u"Add ACL"_s));
         QTRY_VERIFY_WITH_TIMEOUT(seesOrders(u"alice"_s), 20'000);
         const auto rows = m_audit->newest({}, 10).result().value();
@@ -169,7 +173,7 @@ private slots:
     }
 
     void aUserLogsInUntilDeleted() {
-        Seat admin(as(u"admin"_s, m_passwords[u"admin"_s]), m_audit.get());
+        Seat admin(as(u"admin"_s, m_passwords[u"admin"_s]), m_audit.get(), u"users"_s);
         QTRY_VERIFY_WITH_TIMEOUT(admin.access()->usersState() == models::access::PartState::Known, 30'000);
         QTRY_VERIFY_WITH_TIMEOUT(admin.context.registry.find(u"access.addUser"_s)->isEnabled(), 10'000);
         QVERIFY(trigger(admin.context, "access.addUser"));
@@ -186,7 +190,6 @@ private slots:
         QVERIFY(wrong.acls(5s).error().code == ErrorCode::AuthenticationFailed);
 
         auto* users = fieldNamed<ui::widgets::TableView>(*admin.page, u"Users"_s);
-        admin.page->open({u"secure"_s, u"access"_s, {}, {{u"show"_s, u"users"_s}}});
         QTRY_VERIFY_WITH_TIMEOUT(users->selectKey(u"bob"_s), 20'000);
         QVERIFY(trigger(admin.context, "access.deleteUser"));
         QVERIFY(admin.approve(u"Delete user bob"_s, u"Delete user"_s, u"bob"_s));

@@ -1,6 +1,8 @@
 // The page on rules that are made up: questions and answers, forms and plans, and what it says where nothing can be shown.
+#include "models/access/client_settings.h"
 #include "models/access/effects.h"
 #include "models/audit/audit_log.h"
+#include "models/client/properties_file.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/ruled_cluster.h"
 #include "tests/support/session_filler.h"
@@ -51,9 +53,11 @@ struct Rig {
     std::unique_ptr<changes::ChangeService> service;
     AccessContext context;
     QWidget window;
-    ui::access::AccessPage* page = nullptr;
+    ui::shell::Page* page = nullptr;
+    QString kind;
 
-    Rig() {
+    explicit Rig(const QString& pageKind = u"access"_s)
+        : kind(pageKind) {
         session::SessionConfig config;
         config.key = u"7"_s;
         config.name = u"payments"_s;
@@ -70,7 +74,10 @@ struct Rig {
         target.connected = [] { return true; };
         target.backends = [backends] { return backends; };
         service = std::make_unique<changes::ChangeService>(target, &audit);
-        page = new ui::access::AccessPage(context, session.get(), service.get(), &window);
+        if (kind == u"users")
+            page = new ui::access::UsersPage(context, session.get(), service.get(), &window);
+        else
+            page = new ui::access::AccessPage(context, session.get(), service.get(), &window);
         access()->setSource(
             [this](const client::ClientConfig&, const std::function<void(models::access::AccessResults)>& answer) {
                 answer({cluster->acls(), cluster->scramUsers()});
@@ -93,7 +100,7 @@ struct Rig {
         SessionFiller::setState(*session, session::SessionState::Connected);
     }
     bool show() {
-        page->open({u"7"_s, u"access"_s, {}, {}});
+        page->open({u"7"_s, kind, {}, {}});
         window.show();
         connectNow();
         return QTest::qWaitFor([this] { return access()->rulesState() != models::access::PartState::Unknown; }, 5000);
@@ -161,7 +168,7 @@ private slots:
         Rig other;
         other.cluster->rules = rig.cluster->rules;
         QVERIFY(other.show());
-        QSignalSpy moved(other.page, &ui::access::AccessPage::locationChanged);
+        QSignalSpy moved(other.page, &ui::shell::Page::locationChanged);
         other.page->open(place);
         QCOMPARE(moved.size(), 0); // Back leads to where the reader came from
         QCOMPARE(other.page->findChild<ui::access::QuestionPanel*>()->answer(), panel->answer());
@@ -224,12 +231,12 @@ private slots:
         QVERIFY(trigger(rig.context, "access.delete"));
         QTRY_VERIFY(dialogOver(rig.window));
         auto* plan = dialogOver(rig.window);
-        rig.context.notices.clear();
+        rig.context.posted.clear();
         QVERIFY(press(*plan, u"Delete ACL"_s));
         QTRY_VERIFY(rig.cluster->acls()->isEmpty());
-        QTRY_VERIFY(!rig.context.notices.isEmpty());
-        QCOMPARE(rig.context.notices.last().actionText, u"Undo"_s);
-        rig.context.notices.last().action();
+        QTRY_VERIFY(!rig.context.posted.isEmpty());
+        QCOMPARE(rig.context.posted.last().actionText, u"Undo"_s);
+        rig.context.posted.last().action();
         QTRY_VERIFY(dialogOver(rig.window));
         QVERIFY(press(*dialogOver(rig.window), u"Add ACL"_s));
         QTRY_COMPARE(rig.cluster->acls()->size(), 1);
@@ -254,7 +261,7 @@ private slots:
     }
 
     void aUserIsAddedAndThePasswordForgotten() {
-        Rig rig;
+        Rig rig(u"users"_s);
         QVERIFY(rig.show());
         QVERIFY(trigger(rig.context, "access.addUser"));
         auto* form = dialogOver(rig.window);
@@ -274,15 +281,37 @@ private slots:
         QVERIFY(press(*dialogOver(rig.window), u"Add user"_s));
         QTRY_COMPARE(rig.cluster->scramUsers()->size(), 1);
         QCOMPARE(rig.cluster->password, QByteArray("canary"));
+        QTRY_COMPARE(rig.page->location().view.value(u"selected"_s), u"bob"_s);
+        QTRY_VERIFY(!dialogOver(rig.window));
+        QTRY_VERIFY(trigger(rig.context, "users.clientSettings"));
+        QVERIFY(press(*dialogOver(rig.window), u"Copy"_s));
+        QVERIFY2(rig.context.copied.contains(u"username=\"bob\" password=\"YOUR_PASSWORD\""),
+                 qPrintable(rig.context.copied));
+    }
+
+    void clientSettingsReadBackAsThatUser() {
+        client::ClientConfig connection;
+        connection.bootstrapServers = u"localhost:19092"_s;
+        connection.set(u"security.protocol"_s, u"SASL_SSL"_s);
+        connection.set(u"sasl.password"_s, u"secret-of-admin"_s);
+        for (const auto& [library, name] : {std::pair(models::access::ClientLibrary::Java, u"j\u00f6rg \"a\\b\""_s),
+                                            {models::access::ClientLibrary::Librdkafka, u"bob"_s}}) {
+            const QString text =
+                models::access::clientSettings(connection, {name, {{client::ScramMechanism::Sha256, 8192}}}, library);
+            QVERIFY(!text.contains(u"secret-of-admin"));
+            const auto read = client::readProperties(text).config;
+            QCOMPARE(read.bootstrapServers, connection.bootstrapServers);
+            QCOMPARE(read.properties.value(u"sasl.username"_s), name);
+            QVERIFY(text.contains(u"sasl.mechanism=SCRAM-SHA-256\n") && text.contains(u"=SASL_SSL\n"));
+        }
     }
 
     /// Kafka has a password for each mechanism.
     void anOldPasswordThatStillWorksIsTold() {
-        Rig rig;
+        Rig rig(u"users"_s);
         rig.cluster->users = {
             {u"bob"_s, {{client::ScramMechanism::Sha256, 8192}, {client::ScramMechanism::Sha512, 8192}}}};
         QVERIFY(rig.show());
-        rig.page->open({u"7"_s, u"access"_s, {}, {{u"show"_s, u"users"_s}}});
         QVERIFY(rig.table(u"Users"_s)->selectKey(u"bob"_s));
         QVERIFY(trigger(rig.context, "access.password"));
         auto* form = dialogOver(rig.window);
@@ -335,7 +364,11 @@ private slots:
         rig.access()->take({fail(ErrorCode::Unsupported, u"ACLs"_s, u"No Authorizer is configured."_s, 54), QList<client::ScramUser>()});
         QCOMPARE(rig.stateTitle(), u"payments has no authorizer"_s);
         QVERIFY(!trigger(rig.context, "access.add"));
-        QVERIFY(rig.context.registry.find(u"access.addUser"_s)->isEnabled()); // users do not need one
+        Rig users(u"users"_s);
+        QVERIFY(users.show());
+        users.access()->take({fail(ErrorCode::Unsupported, u"ACLs"_s, u"No Authorizer is configured."_s, 54),
+                              QList<client::ScramUser>()});
+        QVERIFY(users.context.registry.find(u"access.addUser"_s)->isEnabled()); // Users need no authorizer.
         rig.access()->take({fail(ErrorCode::NotAuthorized, u"ACLs"_s, u"Cluster authorization failed."_s, 31), fail(ErrorCode::NotAuthorized, u"users"_s, u"Cluster authorization failed."_s, 31)});
         QCOMPARE(rig.stateTitle(), u"You are not allowed to see the ACLs"_s);
         rig.access()->take({fail(ErrorCode::TimedOut, u"ACLs"_s, u"timed out"_s), fail(ErrorCode::TimedOut, u"users"_s, u"timed out"_s)});

@@ -5,7 +5,9 @@
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
+#include "tests/support/fake_page_context.h"
 #include "ui/access/access_page.h"
+#include "ui/access/users_page.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/dialog.h"
 
@@ -16,19 +18,11 @@
 
 namespace tests {
 
-class AccessContext : public ui::shell::PageContext {
+/// It keeps whole notices, so that tests can press their Undo.
+class AccessContext : public FakePageContext {
 public:
-    void go(const ui::shell::Location& place) override { went = place; }
-    ui::shell::ActionRegistry& actions() override { return registry; }
-    void notify(const ui::shell::Notice& notice) override { notices.append(notice); }
-    void copy(const QString&, const QString&) override {}
-    QVariant state(const ui::shell::Location&, const QString&) const override { return {}; }
-    void setState(const ui::shell::Location&, const QString&, const QVariant&) override {}
-    QObject* tickSource() override { return nullptr; }
-    void onTick(QWidget*, std::function<void()>) override {}
-    ui::shell::ActionRegistry registry;
-    ui::shell::Location went;
-    QList<ui::shell::Notice> notices;
+    void notify(const ui::shell::Notice& notice) override { posted.append(notice); }
+    QList<ui::shell::Notice> posted;
 };
 
 /// The dialog that is open over `window`; null = none. A dismissed one that is not deleted yet does not count.

@@ -8,6 +8,7 @@
 #include "tests/support/test_registry.h"
 #include "ui/deadletters/dead_letters_page.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
 #include <QPlainTextEdit>
@@ -15,6 +16,7 @@
 #include <QTest>
 
 using namespace models;
+using namespace Qt::StringLiterals;
 using ui::deadletters::DeadLettersPage;
 
 namespace {
@@ -93,25 +95,36 @@ private slots:
         QCOMPARE(cell(groups, 1, 2), QStringLiteral("orders-sink"));
         QTRY_COMPARE(letters->model()->rowCount(), 3);
         QCOMPARE(cell(letters, 1, 2), QStringLiteral("1 · 41"));
-        auto* trace = page.findChild<QPlainTextEdit*>();
+        const auto text = [&page](const QString& name) {
+            const auto all = page.findChildren<QPlainTextEdit*>();
+            return *std::ranges::find(all, name, &QWidget::accessibleName);
+        };
+        auto* trace = text(u"Stack trace"_s);
+        auto* payload = text(u"Payload"_s);
+        // No letter is selected, so none is shown or edited.
+        QVERIFY(!payload->isVisible() && trace->toPlainText().isEmpty());
+        for (const auto& id : {u"deadletters.edit"_s, u"deadletters.open"_s, u"deadletters.copy"_s})
+            QVERIFY(!context.registry.find(id)->isEnabled());
+        auto* send = context.registry.find(u"deadletters.send"_s);
+        QCOMPARE(send->text(), u"Send 3 back"_s);
+        letters->selectKey(u"0:1"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(payload->toPlainText().contains(u"\"amount\": -1"), kWaitMs);
+        QCOMPARE(page.location().view.value(u"selected"_s), u"0:1"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(trace->toPlainText().contains(QStringLiteral("Billing.java:41")),
                                   qPrintable(trace->toPlainText()), kWaitMs);
         context.registry.find(QStringLiteral("deadletters.copy"))->trigger();
         QVERIFY(
             context.copied.startsWith(QLatin1String("java.lang.IllegalStateException\namount must not be negative\n")));
 
-        auto* send = context.registry.find(QStringLiteral("deadletters.send"));
-        QCOMPARE(send->text(), QStringLiteral("Send 3 back"));
-        letters->selectKey(QStringLiteral("0:1"));
         QTRY_COMPARE(send->text(), QStringLiteral("Send 1 back"));
         send->trigger();
-        QCOMPARE(context.went.kind, QStringLiteral("send"));
-        const auto selection = shelf.find(context.went.view.value(QStringLiteral("selection")));
+        QCOMPARE(context.wentInNewTab.kind, QStringLiteral("copy"));
+        const auto selection = shelf.find(context.wentInNewTab.view.value(QStringLiteral("selection")));
         QVERIFY(selection && selection->deadLetters);
         QCOMPARE(selection->ranges, (QList<replay::Range>{{0, 1, 2}}));
         context.registry.find(QStringLiteral("deadletters.edit"))->trigger();
-        QCOMPARE(context.went.name, QStringLiteral("orders"));
-        QCOMPARE(context.went.view.value(QStringLiteral("from")), QStringLiteral("orders.DLT"));
+        QCOMPARE(context.wentInNewTab.name, QStringLiteral("orders"));
+        QCOMPARE(context.wentInNewTab.view.value(QStringLiteral("from")), QStringLiteral("orders.DLT"));
 
         // What went back by itself is known from then on, whoever asks.
         replay::ReplayStore store(database);
@@ -121,6 +134,29 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(cell(groups, 0, 4), QStringLiteral("1"), kWaitMs);
         QTRY_VERIFY(!cell(letters, 1, 5).isEmpty());
         QVERIFY(cell(letters, 0, 5).isEmpty());
+
+        // An ordinary topic is only sampled, and points to its dead-letter topic.
+        QVERIFY(failed.topic("orders", 50));
+        for (int i = 0; i < 21; ++i)
+            QVERIFY(failed.send("orders", "one-key", "{}", i == 0 ? Failed::connect("old", 0, 1) : Failed::Headers()));
+        page.open({u"here"_s, u"deadletters"_s, u"orders"_s, {}});
+        QCOMPARE(letters->model()->rowCount(), 0);
+        QVERIFY(!send->isEnabled() && payload->toPlainText().isEmpty());
+        const auto says = [&page](const QString& words) {
+            return std::ranges::any_of(page.findChildren<ui::widgets::PlainLabel*>(), [&words](const auto* label) {
+                return label->isVisible() && label->text().contains(words);
+            });
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(says(u"None of its newest 20 messages"_s) && says(u"go to orders.DLT"_s), kWaitMs);
+        context.registry.find(u"deadletters.related"_s)->trigger();
+        QCOMPARE(context.went.name, u"orders.DLT"_s);
+        context.registry.find(u"deadletters.readAll"_s)->trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(letters->model()->rowCount(), 1, kWaitMs);
+
+        // A restored tab selects its letter, in whichever group that is.
+        page.open({u"here"_s, u"deadletters"_s, u"orders.DLT"_s, {{u"selected"_s, u"0:3"_s}}});
+        QTRY_VERIFY_WITH_TIMEOUT(trace->toPlainText().contains(u"no schema"), kWaitMs);
+        QCOMPARE(letters->selectedKeys(), QStringList{u"0:3"_s});
     }
 };
 

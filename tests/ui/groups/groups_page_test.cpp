@@ -10,7 +10,9 @@
 #include "ui/groups/groups_page.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/table_view.h"
 
+#include <QHeaderView>
 #include <QTest>
 
 using namespace models;
@@ -22,6 +24,24 @@ class GroupsPageTest : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
+
+    void aNarrowListKeepsWhy() {
+        tests::FakePageContext context;
+        session::ClusterSession session({});
+        changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
+        groups::AlertService alerts(&session, nullptr);
+        session::GroupsSnapshot groups;
+        groups.groups.emplaceBack().id = u"billing"_s;
+        SessionFiller::show(session, {}, {}, groups, 1);
+        ui::groups::GroupsPage page(context, &session, &changes, &alerts);
+        page.resize(1100 - 200, 600);
+        page.open({u"here"_s, u"groups"_s, {}, {{u"selected"_s, u"billing"_s}}});
+        page.show();
+        const auto* table = qobject_cast<ui::widgets::TableView*>(page.firstFocus());
+        QTRY_VERIFY(table->columnWidth(groups::GroupTableModel::ReasonColumn) >= 300);
+        QVERIFY(table->horizontalHeader()->length() <= table->viewport()->width());
+        QCOMPARE(table->currentKey(), u"billing"_s);
+    }
 
     void saysNothingOfAGroupThatNobodyWasAskedFor() {
         tests::FakePageContext context;

@@ -253,6 +253,30 @@ private slots:
         QCOMPARE(steadyTop(names("a b c d e"), names("f g h i a b c d e")), names("a b c d f"));
     }
 
+    void aGroupWithoutACoordinatorKeepsItsLine() {
+        using models::metrics::Quantity;
+        using models::metrics::Scope;
+        const QStringList billing{QStringLiteral("billing")};
+        models::metrics::MetricsStore store;
+        const models::metrics::SeriesKey key{Quantity::Lag, Scope::Group, billing[0]};
+        store.addRound(1'000'000, {{key, 5.0}});
+        store.addRound(1'005'000, {});
+        const QStringList others = QStringLiteral("a b c d e f g h i").split(u' ');
+        const auto top = [&] {
+            return steadyTop(billing, withInterruptedLines(others, billing, store, Quantity::Lag, Scope::Group));
+        };
+        QVERIFY(top().contains(billing[0]));
+        store.addRound(1'200'000, {}); // By now it was probably deleted.
+        QVERIFY(!top().contains(billing[0]));
+
+        models::session::GroupsSnapshot groups;
+        groups.groups.emplaceBack().id = others[0];
+        groups.groups[0].members.resize(1);
+        groups.completeness = models::Certainty::atLeast({});
+        QSet<QString> active{billing[0]};
+        QCOMPARE(withoutIdleGroups(others.mid(0, 1) + billing, groups, active), others.mid(0, 1) + billing);
+    }
+
     void idleGroupsDoNotTakeOverTheLagChart() {
         const QStringList ranked{QStringLiteral("abandoned"), QStringLiteral("billing")};
         models::session::GroupsSnapshot groups;

@@ -9,6 +9,7 @@
 #include "tests/support/test_registry.h"
 #include "ui/shell/header_bar.h"
 #include "ui/theme/style.h"
+#include "ui/topics/partitions_page.h"
 #include "ui/topics/topics_page.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/pill.h"
@@ -39,7 +40,6 @@ class TopicsPageTest : public QObject {
         return texts.join(u'\n');
     }
 
-    /// The list, not a table of a topic's own page.
     ui::widgets::TableView* list() const {
         for (auto* one : m_page->findChildren<ui::widgets::TableView*>())
             if (one->accessibleName() == u"Topics")
@@ -179,8 +179,11 @@ private slots:
         topics.rowOfName.insert(topic.name, 0);
         topics.topics.append(topic);
         SessionFiller::show(*m_session, {}, topics, {}, 1);
-        m_page->open({u"payments"_s, u"topics"_s, u"odd"_s, {}});
-        const auto pills = m_page->header().pills;
+        m_page->open({u"payments"_s, u"topics"_s, {}, {}});
+        auto* partitions = new ui::topics::PartitionsPage(*m_context, m_session.get(), m_changes.get(), m_page.get());
+        partitions->open({u"payments"_s, u"partitions"_s, u"odd"_s, {}});
+        partitions->show();
+        const auto pills = partitions->header().pills;
         QCOMPARE(pills.size(), 1);
         QCOMPARE(pills[0].text, u"cannot be read"_s);
         QVERIFY2(said().contains(u"The partitions could not be read"_s), qPrintable(said()));
@@ -211,6 +214,35 @@ private slots:
         QCOMPARE(table->selectedKeys(), QStringList{u"old"_s});
         m_context->registry.find(u"topics.messages"_s)->trigger();
         QCOMPARE(m_context->went.name, u"old"_s);
+    }
+
+    void eachTabKeepsItsFilterAndRow() {
+        const ui::shell::Location place{
+            u"payments"_s, u"topics"_s, {}, {{u"filter"_s, u"ord"_s}, {u"selected"_s, u"orders.eu"_s}}};
+        m_page->open(place);
+        QCOMPARE(m_page->location(), place); // The row has not arrived yet.
+        TopicsPage other(*m_context, m_session.get(), m_changes.get());
+        other.open({u"payments"_s, u"topics"_s, {}, {}});
+        session::TopicsSnapshot topics;
+        for (const auto& name : {u"logs"_s, u"orders"_s, u"orders.eu"_s}) {
+            topics.rowOfName.insert(name, static_cast<int>(topics.topics.size()));
+            topics.topics.emplaceBack().name = name;
+        }
+        SessionFiller::show(*m_session, {}, topics, {}, 1);
+        QTRY_COMPARE(list()->shownCount(), 2);
+        QTRY_COMPARE(list()->currentKey(), u"orders.eu"_s);
+        QSignalSpy moved(m_page.get(), &TopicsPage::locationChanged);
+        list()->selectKey(u"orders"_s);
+        QCOMPARE(moved.size(), 1);
+        QCOMPARE(m_page->location().view.value(u"selected"_s), u"orders"_s);
+        QVERIFY(other.location().view.isEmpty());
+        QTest::keyClick(list(), Qt::Key_Return);
+        QCOMPARE(m_context->went, (ui::shell::Location{u"payments"_s, u"messages"_s, u"orders"_s, {}}));
+
+        const auto* hiddenRows = other.findChild<models::topics::TopicTableModel*>();
+        QCOMPARE(hiddenRows->rowCount(), 0);
+        other.show();
+        QCOMPARE(hiddenRows->rowCount(), 3);
     }
 
     void aLockedVaultSaysSo() {

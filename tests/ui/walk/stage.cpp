@@ -10,7 +10,7 @@
 #include "tests/support/session_filler.h"
 #include "tests/support/subject_filler.h"
 #include "tests/ui/walk/maintenance_states.h"
-#include "ui/topics/compaction_page.h"
+#include "ui/topics/topic_settings_page.h"
 #include "ui/widgets/table_view.h"
 
 #include <QCoreApplication>
@@ -338,8 +338,8 @@ void Stage::fillBrokerConfigs() {
 }
 
 void Stage::fillCompaction() {
-    auto* page = qobject_cast<ui::topics::CompactionPage*>(main().page());
-    if (page == nullptr || m_state != State::Full || page->study()->survey() != nullptr)
+    auto* page = qobject_cast<ui::topics::TopicSettingsPage*>(main().page());
+    if (page == nullptr || m_state != State::Full || page->analysis()->survey() != nullptr)
         return;
     compaction::TopicSurvey survey;
     survey.topic = u"orders"_s;
@@ -375,8 +375,8 @@ void Stage::fillCompaction() {
         survey.partitions.append(one);
     }
     survey.fromFiles = true;
-    QSignalSpy reckoned(page->study(), &compaction::CompactionAnalysis::forecastChanged);
-    page->study()->take(survey);
+    QSignalSpy reckoned(page->analysis(), &compaction::CompactionAnalysis::forecastChanged);
+    page->analysis()->take(survey);
     if (!tests::heard(reckoned, 30'000))
         qFatal("the forecast did not come");
 }

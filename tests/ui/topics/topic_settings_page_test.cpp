@@ -1,4 +1,5 @@
-// The page of what cleaning would do: it reads no large topic unasked, and a setting that is only wished changes the picture and nothing else.
+// The page of what cleaning would do: it reads no large topic unasked, and a setting that is only wished changes the
+// picture and nothing else.
 #include "models/changes/change_service.h"
 #include "models/compaction/forecast_table_model.h"
 #include "models/session/cluster_session.h"
@@ -10,7 +11,7 @@
 #include "tests/support/test_registry.h"
 #include "ui/changes/settings_editor.h"
 #include "ui/theme/style.h"
-#include "ui/topics/compaction_page.h"
+#include "ui/topics/topic_settings_page.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
@@ -21,7 +22,7 @@
 using namespace models;
 using compaction::ForecastTableModel;
 using session::SessionFiller;
-using ui::topics::CompactionPage;
+using ui::topics::TopicSettingsPage;
 
 namespace {
 
@@ -67,13 +68,13 @@ compaction::TopicSurvey survey() {
 
 } // namespace
 
-class CompactionPageTest : public QObject {
+class TopicSettingsPageTest : public QObject {
     Q_OBJECT
     tests::FakePageContext m_context;
     JobRunner m_jobs;
     std::unique_ptr<session::ClusterSession> m_session;
     std::unique_ptr<changes::ChangeService> m_changes;
-    std::unique_ptr<CompactionPage> m_page;
+    std::unique_ptr<TopicSettingsPage> m_page;
 
     void showSize(qint64 bytes, int generation) {
         session::TopicsSnapshot topics;
@@ -85,7 +86,9 @@ class CompactionPageTest : public QObject {
         topics.rowOfName = {{kTopic, 0}};
         SessionFiller::show(*m_session, {}, topics, {}, generation);
     }
-    void show(qint64 bytes, bool settings = true) {
+    void show(qint64 bytes, bool settings = true,
+              const QMap<QString, QString>& view = {{QStringLiteral("compaction"), QStringLiteral("1")}},
+              const char* policy = "compact") {
         session::SessionConfig config;
         config.key = config.name = QStringLiteral("here");
         config.client.bootstrapServers = QStringLiteral("127.0.0.1:1");
@@ -100,7 +103,7 @@ class CompactionPageTest : public QObject {
             !settings
                 ? Answer(fail(ErrorCode::NotAuthorized, kTopic, QStringLiteral("Topic authorization failed."), 29))
                 : Answer(QList<client::ConfigEntry>{
-                      entry("cleanup.policy", "compact", client::ConfigSource::Topic),
+                      entry("cleanup.policy", policy, client::ConfigSource::Topic),
                       entry("min.compaction.lag.ms", "86400000", client::ConfigSource::Topic),
                       entry("min.cleanable.dirty.ratio", "0.5", client::ConfigSource::Default),
                       entry("segment.bytes", "1073741824", client::ConfigSource::Default),
@@ -108,9 +111,10 @@ class CompactionPageTest : public QObject {
             1);
         showSize(bytes, 1);
         m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), nullptr);
-        m_page = std::make_unique<CompactionPage>(m_context, m_session.get(), m_changes.get(), ui::topics::CompactionTools{&m_jobs, {}});
+        m_page = std::make_unique<TopicSettingsPage>(m_context, m_session.get(), m_changes.get(),
+                                                     ui::topics::CompactionTools{&m_jobs, {}});
         m_page->resize(1200, 800);
-        m_page->open({QStringLiteral("here"), QStringLiteral("compaction"), kTopic, {}});
+        m_page->open({QStringLiteral("here"), QStringLiteral("topic-settings"), kTopic, view});
         m_page->show();
     }
     [[nodiscard]] QString said() const {
@@ -121,8 +125,8 @@ class CompactionPageTest : public QObject {
         return texts.join(u'\n');
     }
     void take() {
-        QSignalSpy told(m_page->study(), &compaction::CompactionAnalysis::forecastChanged);
-        m_page->study()->take(survey());
+        QSignalSpy told(m_page->analysis(), &compaction::CompactionAnalysis::forecastChanged);
+        m_page->analysis()->take(survey());
         QVERIFY(tests::heard(told, kWaitMs));
     }
 
@@ -136,14 +140,14 @@ private slots:
 
     void aLargeTopicIsReadWhenAskedTo() {
         show(300'000'000'000);
-        QCOMPARE(m_page->study()->state(), compaction::CompactionAnalysis::State::Idle);
+        QCOMPARE(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Idle);
         QVERIFY2(said().contains(QStringLiteral("Not analyzed yet")), qPrintable(said()));
         QVERIFY2(said().contains(QStringLiteral("300 GB")), qPrintable(said()));
         QVERIFY(m_context.registry.find(QStringLiteral("compaction.measure"))->isEnabled());
         m_context.registry.find(QStringLiteral("compaction.measure"))->trigger();
-        QCOMPARE(m_page->study()->state(), compaction::CompactionAnalysis::State::Measuring);
+        QCOMPARE(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Measuring);
         // Nobody is there to be read: a reason, and the button to try again.
-        QTRY_COMPARE_WITH_TIMEOUT(m_page->study()->state(), compaction::CompactionAnalysis::State::Failed, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Failed, kWaitMs);
         QVERIFY2(said().contains(QStringLiteral("Could not analyze")), qPrintable(said()));
     }
 
@@ -157,7 +161,37 @@ private slots:
 
     void aSmallTopicIsMeasuredAtOnce() {
         show(1'000'000);
-        QVERIFY(m_page->study()->state() != compaction::CompactionAnalysis::State::Idle);
+        QVERIFY(m_page->analysis()->state() != compaction::CompactionAnalysis::State::Idle);
+    }
+
+    void settingsThatWereSetComeFirst() {
+        show(300'000'000'000);
+        const auto* rows = m_page->findChild<ui::changes::SettingsEditor*>()->table()->model();
+        QStringList names;
+        for (int row = 0; row < rows->rowCount(); ++row)
+            names.append(rows->index(row, 0).data().toString());
+        QCOMPARE(names.join(u' '),
+                 QStringLiteral("cleanup.policy min.compaction.lag.ms min.cleanable.dirty.ratio segment.bytes other"));
+    }
+
+    void aTopicThatIsNotCompactedIsNotRead() {
+        show(1'000'000, true, {}, "delete");
+        const auto* card = m_page->findChild<ui::topics::CompactionCard*>();
+        QVERIFY(!card->isVisible());
+        QCOMPARE(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Idle);
+        auto* settings = m_page->findChild<ui::changes::SettingsEditor*>()->model();
+        QVERIFY(settings->stageEdit(QStringLiteral("cleanup.policy"), QStringLiteral("compact")));
+        QVERIFY(card->isVisible());
+        QVERIFY(m_page->analysis()->state() != compaction::CompactionAnalysis::State::Idle);
+    }
+
+    void aHiddenPageReadsNothingUntilItIsShown() {
+        show(-1);
+        m_page->hide();
+        showSize(1'000'000, 2);
+        QCOMPARE(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Idle);
+        m_page->show();
+        QVERIFY(m_page->analysis()->state() != compaction::CompactionAnalysis::State::Idle);
     }
 
     void aWishChangesThePictureAndNothingElse() {
@@ -175,8 +209,8 @@ private slots:
         QCOMPARE(goes(), QStringLiteral("nothing")); // too young
         QCOMPARE(m_page->header().pills.size(), 1);
         auto* editor = m_page->findChild<ui::changes::SettingsEditor*>();
-        QCOMPARE(editor->model()->rowCount(), 4); // of those that matter here, as far as the cluster tells them
-        QSignalSpy told(m_page->study(), &compaction::CompactionAnalysis::forecastChanged);
+        QCOMPARE(editor->model()->rowCount(), 5);
+        QSignalSpy told(m_page->analysis(), &compaction::CompactionAnalysis::forecastChanged);
         QVERIFY(editor->model()->stageEdit(QStringLiteral("min.compaction.lag.ms"), QStringLiteral("0")));
         QVERIFY(tests::heard(told, kWaitMs));
         QCOMPARE(goes(), QStringLiteral("1.5 MB now"));
@@ -205,11 +239,11 @@ private slots:
     void anotherTopicForgetsTheOneBefore() {
         show(300'000'000'000);
         take();
-        m_page->open({QStringLiteral("here"), QStringLiteral("compaction"), QStringLiteral("other"), {}});
-        QVERIFY(m_page->study()->survey() == nullptr);
+        m_page->open({QStringLiteral("here"), QStringLiteral("topic-settings"), QStringLiteral("other"), {}});
+        QVERIFY(m_page->analysis()->survey() == nullptr);
         QVERIFY2(said().contains(QStringLiteral("There is no topic other")), qPrintable(said()));
     }
 };
 
-SAMSA_TEST(CompactionPageTest)
-#include "compaction_page_test.moc"
+SAMSA_TEST(TopicSettingsPageTest)
+#include "topic_settings_page_test.moc"

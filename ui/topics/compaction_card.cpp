@@ -1,16 +1,12 @@
-#include "ui/topics/compaction_page.h"
+#include "ui/topics/compaction_card.h"
 
 #include "models/base/format.h"
-#include "models/changes/change_service.h"
 #include "models/compaction/forecast_table_model.h"
 #include "models/compaction/survey_estimator.h"
 #include "models/session/cluster_session.h"
-#include "ui/changes/change_flow.h"
 #include "ui/changes/settings_editor.h"
 #include "ui/shell/error_text.h"
-#include "ui/shell/unreachable.h"
 #include "ui/widgets/button.h"
-#include "ui/widgets/card.h"
 #include "ui/widgets/flow_layout.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/many.h"
@@ -22,11 +18,11 @@
 #include <QJsonDocument>
 #include <QPainter>
 #include <QProgressBar>
-#include <QSplitter>
 #include <QVBoxLayout>
 
 namespace ui::topics {
 
+using namespace Qt::StringLiterals;
 using models::compaction::CompactionAnalysis;
 using models::compaction::CompactionSettings;
 using models::compaction::ForecastTableModel;
@@ -35,20 +31,24 @@ using models::session::ClusterSession;
 namespace format = models::format;
 
 namespace {
-constexpr int kRowsAtLeast = 2 * theme::kFieldHeight - 8, kStateAtLeast = 170;
-constexpr int kRoomForLines = 640;
+constexpr int kRowsAtLeast = 2 * theme::kFieldHeight - 8, kStateAtLeast = 130;
+constexpr int kRoomForLines = 340; ///< A lower card shows its caveats in one line.
 
-constexpr qint64 kAutoMeasureBytesMax = 256LL << 20; ///< larger topics are read only when somebody wants it
+constexpr qint64 kAutoMeasureBytesMax = 256LL << 20; ///< A larger topic is read only after a click on Analyze.
 constexpr qint64 kMeasureAgainMs = 5000;
 constexpr int kBarSteps = 1000;
-constexpr theme::Tone kTones[] = {theme::Tone::Good, theme::Tone::Warn, theme::Tone::Bad, theme::Tone::Neutral, theme::Tone::Info};
+constexpr theme::Tone kTones[] = {theme::Tone::Good, theme::Tone::Warn, theme::Tone::Bad, theme::Tone::Neutral,
+                                  theme::Tone::Info};
 constexpr int kRemovable = 2;
-constexpr int kPictureShare = 380, kSettingsShare = 330; ///< six partitions and nine settings in a window of usual height
 
-/// What a part of the bars looks like.
+/// The sample of one color in the legend.
 class Swatch : public QWidget {
 public:
-    Swatch(theme::Tone tone, bool hatched, QWidget* parent) : QWidget(parent), m_part{1, tone, hatched} { setFixedSize(16, 10); }
+    Swatch(theme::Tone tone, bool hatched, QWidget* parent)
+        : QWidget(parent)
+        , m_part{1, tone, hatched} {
+        setFixedSize(16, 10);
+    }
 
 protected:
     void paintEvent(QPaintEvent*) override {
@@ -60,11 +60,11 @@ private:
     widgets::StackPart m_part;
 };
 
-/// As high as its lines become when they break: a splitter does not ask.
+/// Keeps the height that its wrapped rows need, because a splitter ignores heightForWidth().
 class Lines : public QWidget {
 public:
     using QWidget::QWidget;
-    std::function<void()> onHeight; ///< another number of lines is needed
+    std::function<void()> onHeight; ///< It is called when the number of rows changes.
 
 protected:
     bool event(QEvent* event) override {
@@ -79,68 +79,59 @@ protected:
     }
 };
 
-QString bytesText(double bytes) { return format::bytes(static_cast<qint64>(bytes + 0.5)); }
+/// The table's columns are kept under the kind of page that it used to have.
+shell::Location columnsPlace(const shell::Location& place) {
+    return {place.cluster, u"compaction"_s, {}, {}};
+}
+
+QString bytesText(double bytes) {
+    return format::bytes(static_cast<qint64>(bytes + 0.5));
+}
 
 } // namespace
 
-CompactionPage::CompactionPage(shell::PageContext& context, ClusterSession* session,
-                               models::changes::ChangeService* changes, CompactionTools tools, QWidget* parent)
-    : Page(context, parent)
+CompactionCard::CompactionCard(shell::PageContext& context, ClusterSession* session, CompactionTools tools,
+                               changes::SettingsEditor* editor, QWidget* page)
+    : Card(tr("What compaction removes"), {}, page)
+    , m_context(context)
     , m_session(session)
     , m_tools(std::move(tools))
-    , m_flow(new changes::ChangeFlow(changes, context, this))
+    , m_editor(editor)
     , m_analysis(new CompactionAnalysis(m_tools.jobs, this))
     , m_model(new ForecastTableModel(this)) {
-    makeActions();
-    auto* page = widgets::pageLayout(this);
-    auto* split = new QSplitter(Qt::Vertical, this);
-    split->setChildrenCollapsible(false);
-    split->setHandleWidth(theme::kCardGap);
-    split->addWidget(makePicture());
-    m_editor = new changes::SettingsEditor(context, changes, m_flow, split);
-    split->addWidget(m_editor);
-    split->setStretchFactor(0, 1);
-    split->setStretchFactor(1, 1);
-    split->setSizes({kPictureShare, kSettingsShare});
-    page->addWidget(split, 1);
-
-    connect(m_editor, &changes::SettingsEditor::changed, this, [this] {
-        ask();
-        refresh();
-    });
-    connect(m_editor, &changes::SettingsEditor::applied, this, [this] { m_session->refreshConfigs(m_editor->model()->resource()); });
-    connect(m_analysis, &CompactionAnalysis::stateChanged, this, [this] { refresh(); });
+    m_measure = context.actions().add(
+        {.id = u"compaction.measure"_s,
+         .text = tr("Analyze"),
+         .context = u"topic-settings"_s,
+         .explanation = tr("Read the topic once and estimate what compaction would remove. Nothing is changed."),
+         .run =
+             [this] {
+                 measure();
+                 emit analysisStarted();
+             }},
+        page);
+    m_stop = context.actions().add({.id = u"compaction.stop"_s,
+                                    .text = tr("Stop the analysis"),
+                                    .context = u"topic-settings"_s,
+                                    .explanation = tr("Stop the analysis"),
+                                    .run = [this] { m_analysis->stop(); }},
+                                   page);
+    m_measureButton = (new widgets::Button(m_measure, theme::ButtonKind::Quiet, this))->small();
+    head()->addWidget(m_measureButton);
+    makeTable();
+    connect(m_analysis, &CompactionAnalysis::stateChanged, this, &CompactionCard::refresh);
     connect(m_analysis, &CompactionAnalysis::progressed, this, [this] {
         m_bar->setValue(static_cast<int>(m_analysis->progress() * kBarSteps));
         m_progressText->setText(
             tr("%1 read, %2 of the offsets").arg(m_analysis->progressText(), format::percent(m_analysis->progress())));
     });
-    connect(m_analysis, &CompactionAnalysis::forecastChanged, this, [this] { showForecast(); });
-    connect(session, &ClusterSession::configChanged, this, [this](const models::client::ConfigResource& resource) {
-        if (resource == m_editor->model()->resource())
-            takeConfigs();
-    });
-    connect(session, &ClusterSession::topicsChanged, this, [this] {
-        if (m_wanted)
-            measureIfSmall();
-        else
-            followTopic();
-        if (isVisible() && !m_place.name.isEmpty())
-            (void)m_session->configs(m_editor->model()->resource()); // asks again when they are old
-        refresh();
-    });
-    connect(session, &ClusterSession::stateChanged, this, [this] {
-        takeConfigs();
-        refresh();
-    });
-    connect(session, &ClusterSession::readOnlyChanged, this, [this] { refresh(); });
+    connect(m_analysis, &CompactionAnalysis::forecastChanged, this, &CompactionCard::showForecast);
 }
 
-QWidget* CompactionPage::makePicture() {
-    m_card = new widgets::Card(tr("What compaction removes"), {}, this);
+void CompactionCard::makeTable() {
     const QStringList words{tr("clean"), tr("dirty, stays"), tr("would be removed"), tr("too recent"),
                             tr("active segment, not cleaned")};
-    auto* legend = new QWidget(m_card);
+    auto* legend = new QWidget(this);
     auto* flow = new widgets::FlowLayout(10);
     legend->setLayout(flow);
     for (qsizetype i = 0; i < words.size(); ++i) {
@@ -152,9 +143,9 @@ QWidget* CompactionPage::makePicture() {
         line->addWidget(new widgets::PlainLabel(words[i], entry, theme::Face::Small, theme::Ink::Secondary));
         flow->addWidget(entry);
     }
-    m_card->body()->addWidget(legend);
+    body()->addWidget(legend);
 
-    m_progress = new QWidget(m_card);
+    m_progress = new QWidget(this);
     auto* row = new QHBoxLayout(m_progress);
     row->setContentsMargins({});
     m_bar = new QProgressBar(m_progress);
@@ -166,9 +157,9 @@ QWidget* CompactionPage::makePicture() {
     row->addWidget(m_progressText);
     row->addWidget((new widgets::Button(m_stop, tr("Stop"), theme::ButtonKind::Normal, m_progress))->small());
     m_progress->hide();
-    m_card->body()->addWidget(m_progress);
+    body()->addWidget(m_progress);
 
-    m_table = new widgets::TableView(m_card);
+    m_table = new widgets::TableView(this);
     m_table->setSource(m_model);
     m_table->setAccessibleName(tr("What compaction removes, by partition"));
     m_table->setInitialWidths({{QStringLiteral("partition"), 110},
@@ -188,26 +179,29 @@ QWidget* CompactionPage::makePicture() {
         }
         return look;
     });
-    connect(m_table, &widgets::TableView::stateChanged, this,
-        [this] { context().setState(m_place, QStringLiteral("columns"), QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact)); });
-    connect(m_table, &widgets::TableView::rowActivated, this, [this](const QString& partition) {
-        context().go({m_place.cluster, QStringLiteral("messages"), m_place.name, {{QStringLiteral("partition"), partition}}});
+    connect(m_table, &widgets::TableView::stateChanged, this, [this] {
+        m_context.setState(columnsPlace(m_place), QStringLiteral("columns"),
+                           QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
     });
-    m_card->keepNoteInHead();
-    m_stack = new widgets::StateStack(m_table, m_card);
-    m_stack->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // it scrolls; figures do not
+    connect(m_table, &widgets::TableView::rowActivated, this, [this](const QString& partition) {
+        m_context.go(
+            {m_place.cluster, QStringLiteral("messages"), m_place.name, {{QStringLiteral("partition"), partition}}});
+    });
+    keepNoteInHead();
+    m_stack = new widgets::StateStack(m_table, this);
+    m_stack->state()->asSecond();
+    m_stack->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // The table scrolls, so it gives way first.
     m_stack->setMinimumHeight(kRowsAtLeast);
-    m_card->body()->addWidget(m_stack, 1);
-    m_figures = makeFigures(m_card);
-    m_card->body()->addSpacing(6); // figures are no more rows of the table
-    m_card->body()->addWidget(m_figures);
-    m_caveats = (new widgets::PlainLabel({}, m_card, theme::Face::Small, theme::Ink::Secondary))->shrinkable();
-    m_card->body()->addWidget(m_caveats);
-    return m_card;
+    body()->addWidget(m_stack, 1);
+    m_figures = makeFigures();
+    body()->addSpacing(6);
+    body()->addWidget(m_figures);
+    m_caveats = (new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))->shrinkable();
+    body()->addWidget(m_caveats);
 }
 
-QWidget* CompactionPage::makeFigures(QWidget* parent) {
-    auto* figures = new Lines(parent);
+QWidget* CompactionCard::makeFigures() {
+    auto* figures = new Lines(this);
     figures->onHeight = [this] { fitCaveats(); };
     auto* flow = new widgets::FlowLayout(18);
     figures->setLayout(flow);
@@ -220,7 +214,8 @@ QWidget* CompactionPage::makeFigures(QWidget* parent) {
         column->addWidget(words);
         auto* line = new QHBoxLayout;
         line->setSpacing(4);
-        Figure made{words, new widgets::PlainLabel({}, one, theme::Face::Figure), new widgets::PlainLabel({}, one, theme::Face::Small, theme::Ink::Secondary)};
+        Figure made{words, new widgets::PlainLabel({}, one, theme::Face::Figure),
+                    new widgets::PlainLabel({}, one, theme::Face::Small, theme::Ink::Secondary)};
         line->addWidget(made.value, 0, Qt::AlignBaseline);
         line->addWidget(made.note, 0, Qt::AlignBaseline);
         line->addStretch(1);
@@ -235,102 +230,46 @@ QWidget* CompactionPage::makeFigures(QWidget* parent) {
     return figures;
 }
 
-void CompactionPage::makeActions() {
-    auto& actions = context().actions();
-    const QString here = QStringLiteral("compaction");
-    m_measure = actions.add(
-        {.id = QStringLiteral("compaction.measure"),
-         .text = tr("Analyze"),
-         .key = QKeySequence(tr("F5")),
-         .context = here,
-         .explanation = tr("Read the topic once and estimate what compaction would remove. Nothing is changed."),
-         .run = [this] { measure(); }},
-        this);
-    m_again = actions.add({.id = QStringLiteral("compaction.again"),
-                           .text = tr("Refresh"),
-                           .context = here,
-                           .explanation = tr("Reload the topics"),
-                           .run = [this] { m_session->refresh(); }},
-                          this);
-    m_stop = actions.add({.id = QStringLiteral("compaction.stop"),
-                          .text = tr("Stop the analysis"),
-                          .context = here,
-                          .explanation = tr("Stop the analysis"),
-                          .run = [this] { m_analysis->stop(); }},
-                         this);
-    m_discard = actions.add({.id = QStringLiteral("compaction.discard"),
-                             .text = tr("Discard"),
-                             .context = here,
-                             .explanation = tr("Undo all edits on this page"),
-                             .run = [this] { m_editor->discard(); }},
-                            this);
-    m_apply = actions.add({.id = QStringLiteral("compaction.apply"),
-                           .text = tr("Apply…"),
-                           .key = QKeySequence(tr("Ctrl+S")),
-                           .context = here,
-                           .safety = shell::Safety::Changes,
-                           .explanation = tr("Review the plan and apply the new values"),
-                           .run = [this] { m_editor->apply(); }},
-                          this);
-}
-
-void CompactionPage::open(const shell::Location& place) {
-    const bool other = place.name != m_place.name;
+void CompactionCard::setTopic(const shell::Location& place) {
     const bool first = m_place.isEmpty();
     m_place = place;
     if (first)
-        m_table->restoreState(QJsonDocument::fromJson(context().state(place, QStringLiteral("columns")).toByteArray()).object());
-    if (other) {
-        m_analysis->clear();
-        m_wanted = true;
-        m_editor->setResource({models::client::ResourceKind::Topic, place.name}, tr("Topic %1.").arg(place.name),
-                              CompactionSettings::names());
-        takeConfigs();
-        measureIfSmall();
-    }
-    refresh();
+        m_table->restoreState(
+            QJsonDocument::fromJson(m_context.state(columnsPlace(place), u"columns"_s).toByteArray()).object());
+    m_wasStarted = m_outdated = false;
+    m_lastBytes = topicBytes();
+    m_analysis->clear();
+    m_editor->setConsequences({});
 }
 
-qint64 CompactionPage::topicBytes() const {
+qint64 CompactionCard::topicBytes() const {
     const auto topics = m_session->topics();
     const auto* topic = topics ? topics->find(m_place.name) : nullptr;
     return topic == nullptr ? -1 : topic->bytes;
 }
 
-void CompactionPage::measureIfSmall() {
-    const auto topics = m_session->topics();
-    if (!topics || m_session->handle() == nullptr)
-        return;
-    const qint64 bytes = topicBytes();
-    if (topics->find(m_place.name) == nullptr || bytes < 0)
-        return; // sizes come a moment after the names
-    m_wanted = false;
-    if (bytes <= kAutoMeasureBytesMax)
-        measure();
-}
-
-/// Keeps the picture true while the page is open: times count down, and a topic that shrank is analyzed again.
-void CompactionPage::followTopic() {
+void CompactionCard::follow(bool wasAskedFor) {
+    const qint64 bytes = topicBytes(); // Sizes arrive a moment after the names.
     const auto survey = m_analysis->survey();
-    const qint64 bytes = topicBytes();
-    if (!survey || bytes < 0)
-        return;
-    m_outdated = m_outdated || bytes < m_lastBytes;
-    m_lastBytes = bytes;
-    if (!isVisible() || m_analysis->state() != CompactionAnalysis::State::Ready)
-        return;
-    const bool mayReadAgain =
-        bytes <= kAutoMeasureBytesMax && QDateTime::currentMSecsSinceEpoch() - survey->takenMs >= kMeasureAgainMs;
-    if (m_outdated && mayReadAgain)
+    if (survey && bytes >= 0) {
+        m_outdated = m_outdated || bytes < m_lastBytes;
+        m_lastBytes = bytes;
+    }
+    const bool isDue = survey ? m_outdated && m_analysis->state() == CompactionAnalysis::State::Ready &&
+                                    QDateTime::currentMSecsSinceEpoch() - survey->takenMs >= kMeasureAgainMs
+                              : !m_wasStarted;
+    const qint64 limit = wasAskedFor ? kAutoMeasureBytesMax : models::compaction::kPlanBytesMax;
+    if (isVisible() && isDue && bytes >= 0 && bytes <= limit)
         measure();
-    else
-        ask();
+    ask();
+    refresh();
 }
 
-void CompactionPage::measure() {
+void CompactionCard::measure() {
     if (m_place.name.isEmpty() || m_session->handle() == nullptr)
         return;
-    m_wanted = m_outdated = false;
+    m_wasStarted = true;
+    m_outdated = false;
     m_lastBytes = topicBytes();
     models::compaction::SurveyOptions options;
     if (m_tools.logDirectories)
@@ -344,36 +283,24 @@ void CompactionPage::measure() {
     m_analysis->measure(m_session->config().client, m_place.name, options);
 }
 
-void CompactionPage::takeConfigs() {
-    if (m_place.name.isEmpty())
-        return;
-    const auto configs = m_session->configs(m_editor->model()->resource());
-    m_editor->setEntries(configs ? &configs->entries : nullptr, configs.errors.isEmpty() ? nullptr : &configs.errors.first().error);
-    ask();
-    refresh();
-}
-
-void CompactionPage::ask() {
+void CompactionCard::ask() {
     const auto* model = m_editor->model();
     m_analysis->ask(CompactionSettings::of(model->values(false)), CompactionSettings::of(model->values(true)));
 }
 
-void CompactionPage::refresh() {
+void CompactionCard::refresh() {
     const QString name = m_place.name;
     const bool measuring = m_analysis->state() == CompactionAnalysis::State::Measuring;
     m_progress->setVisible(measuring);
-    m_again->setRefusal(m_session->state() == models::session::SessionState::Idle ? tr("The cluster is not connected") : QString());
     m_stop->setRefusal(measuring ? QString() : tr("No analysis is running"));
     m_measure->setRefusal(measuring                        ? tr("An analysis is already running")
                           : m_session->handle() == nullptr ? tr("The cluster is not connected")
                                                            : QString());
     m_measure->setText(m_analysis->survey() ? tr("Analyze again") : tr("Analyze"));
-    m_apply->setRefusal(m_editor->refusal());
-    m_discard->setRefusal(m_editor->pendingEditCount() > 0 ? QString() : tr("No settings were edited"));
+    m_measureButton->setVisible(m_analysis->survey() != nullptr); // Until then, the button is in the middle.
     m_figures->setVisible(m_analysis->survey() != nullptr);
     fitCaveats();
     auto* state = m_stack->state();
-    const auto topics = m_session->topics();
     if (m_analysis->survey() != nullptr) {
         if (m_analysis->survey()->partitions.isEmpty() ||
             std::all_of(m_analysis->survey()->partitions.begin(), m_analysis->survey()->partitions.end(),
@@ -392,14 +319,7 @@ void CompactionPage::refresh() {
         state->showFailed(tr("Could not analyze %1").arg(name), shell::whatFailed(m_analysis->error()),
                           shell::nextStep(m_analysis->error()), m_measure);
         m_stack->showState();
-    } else if (m_session->state() == models::session::SessionState::Failed ||
-               m_session->state() == models::session::SessionState::Idle) {
-        shell::showNoAnswerYet(state, context().actions(), *m_session, {}, m_again);
-        m_stack->showState();
-    } else if (topics && topics->find(name) == nullptr) {
-        state->showEmpty(tr("There is no topic %1").arg(name), tr("It may have been deleted, or does not exist yet."));
-        m_stack->showState();
-    } else if (topics) {
+    } else {
         const qint64 bytes = topicBytes();
         state->showEmpty(
             tr("Not analyzed yet"),
@@ -409,38 +329,32 @@ void CompactionPage::refresh() {
                             .arg(format::bytes(bytes)),
             m_measure);
         m_stack->showState();
-    } else if (m_stack->showsContent()) {
-        state->showLoading(tr("Loading the topic from %1").arg(m_session->name()));
-        m_stack->showState();
     }
-    // What failed has a button, and needs more than rows or a picture of what would be here.
-    m_stack->setMinimumHeight(!m_stack->showsContent() && m_session->state() == models::session::SessionState::Failed ? kStateAtLeast : kRowsAtLeast);
+    m_stack->setMinimumHeight(m_stack->showsContent() ? kRowsAtLeast : kStateAtLeast);
     m_stack->setProperty("samsaState", measuring ? QStringLiteral("measuring") : QString());
-    m_card->setNote(m_editor->model()->rowCount() == 0 ? tr("with Kafka's defaults; the topic's settings are not known")
-                    : m_editor->pendingEditCount() > 0
-                        ? tr("with the edited settings below; nothing has been changed yet")
-                        : tr("with the current settings"));
-    emit headerChanged();
+    setNote(m_editor->model()->rowCount() == 0 ? tr("with Kafka's defaults; the topic's settings are not known")
+            : m_editor->pendingEditCount() > 0 ? tr("with the edited settings below; nothing has been changed yet")
+                                               : tr("with the current settings"));
+    emit statusChanged();
 }
 
-/// In several lines where one is too short. A low window has no room for them, and where its figures take two rows not even for one: then
-/// the tooltip of the figures has it.
-void CompactionPage::fitCaveats() {
+/// A low card has one line for the caveats. If its figures wrap too, the caveats become their tooltip.
+void CompactionCard::fitCaveats() {
     const bool low = height() < kRoomForLines;
     if (m_figures == nullptr || m_caveats == nullptr)
-        return; // the page is being made
+        return; // The card is still being constructed.
     const bool twoRows = low && m_figures->minimumHeight() > m_figures->layout()->minimumSize().height() * 3 / 2;
     m_caveats->setWordWrap(!low);
     m_caveats->setVisible(m_analysis->survey() != nullptr && !twoRows);
     m_figures->setToolTip(twoRows ? m_caveats->text() : QString());
 }
 
-void CompactionPage::resizeEvent(QResizeEvent* event) {
-    Page::resizeEvent(event);
+void CompactionCard::resizeEvent(QResizeEvent* event) {
+    Card::resizeEvent(event);
     fitCaveats();
 }
 
-void CompactionPage::showForecast() {
+void CompactionCard::showForecast() {
     const auto& forecast = m_analysis->forecast();
     const auto& now = m_analysis->asItIs();
     m_model->show(forecast, QDateTime::currentMSecsSinceEpoch());
@@ -476,10 +390,10 @@ void CompactionPage::showForecast() {
     m_caveats->setText(caveats.join(QLatin1Char(' ')));
     fitCaveats();
     m_editor->setConsequences(consequences());
-    emit headerChanged();
+    emit statusChanged();
 }
 
-QStringList CompactionPage::consequences() const {
+QStringList CompactionCard::consequences() const {
     QStringList sentences;
     if (!m_analysis->survey() || m_editor->pendingEditCount() == 0)
         return sentences;
@@ -505,26 +419,7 @@ QStringList CompactionPage::consequences() const {
     return sentences;
 }
 
-shell::PageHeader CompactionPage::header() const {
-    shell::PageHeader header;
-    header.crumb = tr("Topics");
-    header.crumbLocation = {m_place.cluster, QStringLiteral("topics"), m_place.name, {}};
-    header.title = tr("Compaction of %1").arg(m_place.name);
-    const auto settings = CompactionSettings::of(m_editor->model()->values(false));
-    if (m_editor->model()->rowCount() > 0)
-        header.pills.append(settings.compacts && settings.deletes
-                                ? shell::Pill{tr("compact, delete"), theme::Tone::Accent}
-                            : settings.compacts ? shell::Pill{tr("compacted"), theme::Tone::Accent}
-                                                : shell::Pill{tr("deleted by age or size")});
-    if (m_editor->pendingEditCount() > 0)
-        header.pills.append({tr("%n unapplied change(s)", nullptr, m_editor->pendingEditCount()), theme::Tone::Warn});
-    header.actions = {m_measure, m_discard, m_apply};
-    header.quiet = {m_measure, m_discard};
-    header.primary = m_apply;
-    return header;
-}
-
-QStringList CompactionPage::status() const {
+QStringList CompactionCard::status() const {
     QStringList parts;
     if (const auto survey = m_analysis->survey()) {
         qint64 records = 0;
@@ -535,7 +430,5 @@ QStringList CompactionPage::status() const {
     }
     return parts;
 }
-
-QWidget* CompactionPage::firstFocus() { return m_stack->showsContent() ? static_cast<QWidget*>(m_table) : m_editor->table(); }
 
 } // namespace ui::topics

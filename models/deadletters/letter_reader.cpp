@@ -1,0 +1,99 @@
+#include "models/deadletters/letter_reader.h"
+
+#include "models/messages/topic_decoding.h"
+
+#include <QCoreApplication>
+
+namespace models::deadletters {
+namespace {
+
+struct PayloadText {
+    Q_DECLARE_TR_FUNCTIONS(DeadLetters)
+};
+
+constexpr qsizetype kPayloadBytesMax = 128 << 10;
+constexpr std::size_t kMaskersMax = 64;
+
+} // namespace
+
+masking::Masker* LetterReader::maskerFor(const QString& originalTopic) {
+    const auto& masks = m_source.masks;
+    const QString origin = masks.appliesTo(originalTopic) ? originalTopic : m_source.topic;
+    if (!masks.appliesTo(origin))
+        return nullptr;
+    if (m_maskers.size() >= kMaskersMax && !m_maskers.contains(origin))
+        m_maskers.clear();
+    auto& masker = m_maskers[origin];
+    if (!masker) {
+        auto both = masks;
+        both.rules = masks.rulesFor(origin) + masks.rulesFor(m_source.topic);
+        for (auto& rule : both.rules)
+            rule.topic = m_source.topic;
+        masker = std::make_unique<masking::Masker>(both, m_source.topic, m_source.keyDecoder, m_source.valueDecoder);
+    }
+    return masker.get();
+}
+
+std::optional<ShownLetter> LetterReader::read(const client::Record& record) {
+    const auto failure = deadLetterOf(record.headers);
+    if (!failure)
+        return std::nullopt;
+    auto* masker = maskerFor(failure->topic);
+    if (masker == nullptr)
+        return ShownLetter{*failure, record};
+    auto shown = readMasked(record, *masker);
+    m_withheld += shown ? 0 : 1;
+    return shown;
+}
+
+std::optional<ShownLetter> LetterReader::readMasked(const client::Record& record, masking::Masker& masker) const {
+    auto masked = masker.mask(record);
+    QString withheld;
+    if (!masked) { // Many dead letters cannot be decoded. Their headers still say where they failed.
+        withheld = masked.error();
+        auto headersOnly = record;
+        headersOnly.key = headersOnly.value = std::nullopt;
+        masked = masker.mask(headersOnly);
+    }
+    const auto failure = masked ? deadLetterOf(masked->headers) : std::nullopt;
+    if (!failure)
+        return std::nullopt;
+    ShownLetter shown{*failure, *masked};
+    shown.record.headers.removeIf([](const client::Header& header) { return isFailureHeader(header.name); });
+    if (!withheld.isEmpty()) {
+        shown.record.mask = std::make_shared<client::MaskNote>(client::MaskNote{{}, withheld});
+        shown.failure.message.clear(); // These two may quote the message.
+        shown.failure.stackTrace.clear();
+    }
+    return shown;
+}
+
+Payload LetterReader::payloadOf(const client::Record& shown) const {
+    if (shown.mask && !shown.mask->withheld.isEmpty())
+        return {{},
+                PayloadText::tr("The message and its error text are withheld, because it could not be masked. %1")
+                    .arg(shown.mask->withheld)};
+    if (!shown.value)
+        return {{}, PayloadText::tr("The message has no value.")};
+    const messages::PartOf part(shown, false);
+    std::string decoded;
+    const auto reading =
+        m_source.valueDecoder->write(part.part(), decoded, true, serdes::SchemaSource::Wait::Yes, kPayloadBytesMax);
+    const auto shownText = reading.hasTree ? serdes::Decoded{reading.format,
+                                                             serdes::safeText(QByteArray::fromStdString(decoded), true),
+                                                             {},
+                                                             reading.isCut}
+                                           : serdes::decode(shown.value->mid(reading.begin), reading.format,
+                                                            reading.format == serdes::Format::Hex ? kPayloadBytesMax / 8
+                                                                                                  : kPayloadBytesMax);
+    QStringList notes{reading.title()};
+    if (shown.mask)
+        notes.append(PayloadText::tr("%n field(s) masked", nullptr, static_cast<int>(shown.mask->fields.size())));
+    if (shownText.truncated)
+        notes.append(PayloadText::tr("only the start is shown"));
+    if (!reading.problem.isEmpty())
+        notes.append(reading.problem);
+    return {shownText.text, notes.join(u" \u00b7 ")};
+}
+
+} // namespace models::deadletters

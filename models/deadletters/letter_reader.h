@@ -1,0 +1,51 @@
+#pragma once
+// Turns a message into what the window may show of it as a dead letter. One worker uses a reader, because it may wait
+// for the schema registry.
+//
+// The masking rules of the letter's original topic apply as well as those of its own.
+
+#include "models/deadletters/dead_letter.h"
+#include "models/masking/masker.h"
+
+#include <map>
+
+namespace models::deadletters {
+
+struct LetterSource {
+    QString topic;
+    masking::Masks masks = {};
+    std::shared_ptr<const serdes::Decoder> keyDecoder = std::make_shared<serdes::Decoder>();
+    std::shared_ptr<const serdes::Decoder> valueDecoder = std::make_shared<serdes::Decoder>();
+};
+
+struct ShownLetter {
+    DeadLetter failure;
+    client::Record record; ///< It is masked. Record::mask says why, if its key and value are withheld.
+};
+
+struct Payload {
+    QString text; ///< The decoded value, safe to show.
+    QString note; ///< Its format, and what is masked, cut or wrong.
+};
+
+class LetterReader {
+public:
+    explicit LetterReader(LetterSource source)
+        : m_source(std::move(source)) {}
+
+    /// Returns nothing if the message has no failure headers, or if masking took them away.
+    std::optional<ShownLetter> read(const client::Record& record);
+    [[nodiscard]] Payload payloadOf(const client::Record& shown) const;
+    /// The number of dead letters so far that masking left nothing of.
+    [[nodiscard]] qint64 withheldCount() const { return m_withheld; }
+
+private:
+    masking::Masker* maskerFor(const QString& originalTopic);
+    std::optional<ShownLetter> readMasked(const client::Record& record, masking::Masker& masker) const;
+
+    LetterSource m_source;
+    std::map<QString, std::unique_ptr<masking::Masker>> m_maskers; ///< By original topic.
+    qint64 m_withheld = 0;
+};
+
+} // namespace models::deadletters

@@ -1,0 +1,79 @@
+// The sub-tabs Partitions and Consumers of a topic.
+#include "models/changes/change_service.h"
+#include "models/workbench/session_target.h"
+#include "tests/support/fake_page_context.h"
+#include "tests/support/session_filler.h"
+#include "tests/support/test_registry.h"
+#include "ui/theme/style.h"
+#include "ui/topics/consumers_page.h"
+#include "ui/topics/partitions_page.h"
+#include "ui/widgets/table_view.h"
+
+#include <QTest>
+
+using namespace models;
+using namespace Qt::StringLiterals;
+
+class TopicTabsTest : public QObject {
+    Q_OBJECT
+    struct Cluster {
+        tests::FakePageContext context;
+        session::ClusterSession session{{.key = u"here"_s, .name = u"here"_s, .client = {}}};
+        changes::ChangeService changes{workbench::targetOf(&session), nullptr};
+        session::GroupsSnapshot groups;
+
+        Cluster() {
+            session::TopicsSnapshot topics;
+            topics.topics.emplaceBack().name = u"eu-orders"_s;
+            topics.topics[0].partitions = {{0, 1, {1}, {1}}, {1, 1, {1}, {1}}};
+            topics.rowOfName.insert(u"eu-orders"_s, 0);
+            for (const auto& [name, topic] : {std::pair(u"billing"_s, u"eu-orders"_s),
+                                              {u"other"_s, u"payments"_s},
+                                              {u"warehouse"_s, u"eu-orders"_s}}) {
+                auto& group = groups.groups.emplaceBack();
+                group.id = name;
+                for (const auto& partition : QList<client::TopicPartition>{{topic, 0}, {topic, 1}, {u"audit"_s, 0}}) {
+                    group.partitions.emplaceBack().partition = partition;
+                    group.partitions.last().lag = name == u"billing" ? 6 : 0;
+                }
+            }
+            session::SessionFiller::show(session, {}, topics, groups, 1);
+        }
+    };
+
+private slots:
+    void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
+
+    void consumersShowTheirLagInThisTopic() {
+        Cluster cluster;
+        ui::topics::ConsumersPage page(cluster.context, &cluster.session, &cluster.changes);
+        page.open({u"here"_s, u"consumers"_s, u"eu-orders"_s, {{u"selected"_s, u"warehouse"_s}}});
+        page.show();
+        auto* table = page.findChild<ui::widgets::TableView*>();
+        QCOMPARE(table->shownCount(), 2);
+        QCOMPARE(table->model()->index(0, 3).data().toString(), u"12"_s);
+        QCOMPARE(table->model()->index(1, 3).data().toString(), u"0"_s);
+        QTest::keyClick(table, Qt::Key_Return);
+        QCOMPARE(cluster.context.went, (ui::shell::Location{u"here"_s, u"groups"_s, u"warehouse"_s, {}}));
+
+        QCOMPARE(ui::topics::consumerCount(cluster.groups, u"eu-orders"_s), u"2"_s);
+        cluster.groups.completeness = Certainty::atLeast(u"broker 2 does not answer"_s);
+        QVERIFY(ui::topics::consumerCount(cluster.groups, u"eu-orders"_s).startsWith(u'\u2265'));
+    }
+
+    void aPartitionOpensItsMessagesAndEveryChangeIsOffered() {
+        Cluster cluster;
+        ui::topics::PartitionsPage page(cluster.context, &cluster.session, &cluster.changes);
+        page.open({u"here"_s, u"partitions"_s, u"eu-orders"_s, {{u"selected"_s, u"eu-orders-1"_s}}});
+        page.show();
+        QTest::keyClick(page.firstFocus(), Qt::Key_Return);
+        QCOMPARE(cluster.context.went,
+                 (ui::shell::Location{u"here"_s, u"messages"_s, u"eu-orders"_s, {{u"partition"_s, u"1"_s}}}));
+        for (const char* id : {"access", "setting", "partitions", "move", "clone", "purge", "purgeAll", "delete"})
+            QVERIFY2(cluster.context.registry.find(u"partitions."_s + QLatin1String(id)), id);
+        QCOMPARE(cluster.context.registry.problems(), QStringList());
+    }
+};
+
+SAMSA_TEST(TopicTabsTest)
+#include "topic_tabs_test.moc"

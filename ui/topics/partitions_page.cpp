@@ -1,0 +1,161 @@
+#include "ui/topics/partitions_page.h"
+
+#include "models/base/format.h"
+#include "models/metrics/metrics_store.h"
+#include "models/topics/topic_status.h"
+#include "models/topics/topic_table_model.h"
+#include "ui/charts/chart_commands.h"
+#include "ui/charts/time_axis.h"
+#include "ui/charts/time_chart.h"
+#include "ui/shell/error_text.h"
+#include "ui/shell/health_tone.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/card.h"
+#include "ui/widgets/many.h"
+#include "ui/widgets/state_view.h"
+#include "ui/widgets/table_view.h"
+
+#include <QDateTime>
+#include <QMenu>
+#include <QSplitter>
+#include <cmath>
+
+namespace ui::topics {
+
+using namespace Qt::StringLiterals;
+using models::topics::PartitionTableModel;
+namespace format = models::format;
+
+PartitionsPage::PartitionsPage(shell::PageContext& context, models::session::ClusterSession* session,
+                               models::changes::ChangeService* changes, QWidget* parent)
+    : TopicPage(u"partitions"_s, context, session, changes, parent)
+    , m_partitions(new PartitionTableModel(session, this)) {
+    auto* split = new QSplitter(Qt::Vertical, this);
+    split->setChildrenCollapsible(false);
+    split->setHandleWidth(theme::kCardGap);
+    widgets::pageLayout(this)->addWidget(split, 1);
+
+    auto* axis = new charts::TimeAxis(this);
+    m_chartCard = new widgets::Card(tr("Messages per second"), {}, split);
+    m_chart = new charts::TimeChart(tr("Messages per second"), charts::Unit::MessagesPerSecond, session->metrics(),
+                                    axis, m_chartCard);
+    m_chart->setEmptyText(tr("No traffic was recorded in this period."));
+    m_chartCard->head()->addWidget(m_chart->menuButton());
+    m_chartCard->body()->addWidget(m_chart, 1);
+    m_chartCard->setMinimumHeight(170);
+    context.onTick(m_chart, [this, axis] {
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        const qint64 since = cluster()->metrics()->shownSinceMs(now, charts::TimeAxis::kSpanAtFirstMs);
+        axis->setDataStart(since > 0 ? since : now);
+        axis->tick(now);
+    });
+    charts::addChartCommands(context, this, u"partitions"_s);
+
+    m_card = new widgets::Card(tr("Partitions"), {}, split);
+    m_card->setMinimumHeight(180);
+    makeTable();
+    split->setSizes({200, 560});
+    split->setStretchFactor(1, 1);
+}
+
+void PartitionsPage::makeTable() {
+    m_table = new widgets::TableView(m_card);
+    m_table->setSource(m_partitions);
+    m_table->setAccessibleName(tr("Partitions"));
+    m_table->setInitialWidths({{u"partition"_s, 80},
+                               {u"leader"_s, 90},
+                               {u"replicas"_s, 110},
+                               {u"inSync"_s, 110},
+                               {u"first"_s, 130},
+                               {u"next"_s, 130},
+                               {u"messages"_s, 130},
+                               {u"bytes"_s, 110}},
+                              u"state"_s);
+    // An offset is shown whole or not at all.
+    m_table->setNarrow({{u"first"_s, 126}, {u"next"_s, 126}, {u"messages"_s, 126}, {u"state"_s, 200}},
+                       {u"bytes"_s, u"messages"_s, u"replicas"_s, u"first"_s});
+    m_table->setCellStyle([](const QModelIndex& index) {
+        widgets::CellStyle look;
+        const QString state = index.data(models::StateRole).toString();
+        if (index.column() == PartitionTableModel::StateColumn && state == u"error")
+            look.pill = theme::Tone::Bad;
+        else if (index.column() == PartitionTableModel::StateColumn && state == u"warning")
+            look.pill = theme::Tone::Warn;
+        else if (index.column() == PartitionTableModel::StateColumn && state == u"unknown")
+            look.pill = theme::Tone::Neutral;
+        else if (index.column() == PartitionTableModel::StateColumn)
+            look.ink = theme::Ink::Secondary;
+        return look;
+    });
+    const auto openMessages = [this](const QString& key) { // A row's key is "orders-3".
+        context().go({place().cluster, u"messages"_s, place().name, {{u"partition"_s, key.section(u'-', -1)}}});
+    };
+    connect(m_table, &widgets::TableView::rowActivated, this, openMessages);
+    m_table->setRowMenu([this, openMessages](QMenu* menu, const QString& key) {
+        menu->addAction(tr("Show this partition's messages"), this, [openMessages, key] { openMessages(key); });
+        menu->addSeparator();
+        topicActions()->addChangesTo(menu);
+    });
+    listState().attach(this, m_table);
+    m_stack = new widgets::StateStack(m_table, m_card);
+    m_card->body()->addWidget(m_stack, 1);
+}
+
+void PartitionsPage::switchTopic() {
+    using namespace models::metrics;
+    const QString& name = place().name;
+    m_table->selectionModel()->clear();
+    m_partitions->setTopic(name);
+    m_chart->setTitle(tr("Messages per second in %1").arg(name), charts::Unit::MessagesPerSecond);
+    m_chart->setLines({{name, {Quantity::MessagesPerSecond, Scope::Topic, name}}});
+}
+
+void PartitionsPage::showTopic() {
+    const auto* shown = topic();
+    m_chartCard->setVisible(shown != nullptr);
+    if (shown == nullptr || (shown->error && shown->partitions.isEmpty())) {
+        if (shown == nullptr)
+            explainMissingTopic(m_stack->state());
+        else
+            m_stack->state()->showFailed(tr("The partitions could not be read"), shell::whatFailed(*shown->error),
+                                         shell::nextStep(*shown->error), refreshAction());
+        m_card->setNote({});
+        m_stack->showState();
+        return;
+    }
+    cluster()->wantRetention({shown->name}); // The counts of a compacted topic are upper bounds.
+    QStringList parts{tr("%Ln partition(s)", nullptr, static_cast<int>(shown->partitions.size()))};
+    if (shown->messages >= 0)
+        parts << models::qualified(
+            tr("%1 message(s)", nullptr, widgets::many(shown->messages)).arg(format::count(shown->messages)),
+            shown->messageCertainty);
+    if (shown->bytes >= 0)
+        parts << models::qualified(format::bytes(shown->bytes), shown->byteCertainty);
+    m_card->setNote(parts.join(u", "));
+    m_chartCard->setNote(shown->messagesPerSecond < 0
+                             ? QString()
+                             : tr("%1 now").arg(format::countShort(std::round(shown->messagesPerSecond))));
+    m_stack->showContent();
+}
+
+shell::PageHeader PartitionsPage::header() const {
+    auto header = topicHeader();
+    const auto* shown = topic();
+    if (shown == nullptr)
+        return header;
+    const auto status = models::topics::statusOf(*shown);
+    header.pills.append({status.text, shell::toneOf(status.level),
+                         shown->error ? shell::whatFailed(*shown->error) : status.explanation});
+    if (shown->internal)
+        header.pills.append({tr("internal"), theme::Tone::Info});
+    const auto* actions = topicActions();
+    header.quiet = {actions->remove, actions->purge, actions->move};
+    header.actions = header.quiet + QList{actions->addPartitions};
+    return header;
+}
+
+QWidget* PartitionsPage::firstFocus() {
+    return m_table;
+}
+
+} // namespace ui::topics

@@ -1,0 +1,41 @@
+#pragma once
+// A topic's write rate, and its partitions with their leaders, replicas and offsets.
+
+#include "ui/topics/topic_page.h"
+
+namespace models::topics {
+class PartitionTableModel;
+}
+namespace ui::charts {
+class TimeChart;
+}
+namespace ui::widgets {
+class Card;
+class StateStack;
+} // namespace ui::widgets
+
+namespace ui::topics {
+
+class PartitionsPage : public TopicPage {
+    Q_OBJECT
+public:
+    PartitionsPage(shell::PageContext& context, models::session::ClusterSession* session,
+                   models::changes::ChangeService* changes, QWidget* parent = nullptr);
+
+    [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] QWidget* firstFocus() override;
+
+private:
+    void makeTable();
+    void switchTopic() override;
+    void showTopic() override;
+
+    models::topics::PartitionTableModel* m_partitions;
+    widgets::Card* m_chartCard;
+    charts::TimeChart* m_chart;
+    widgets::Card* m_card;
+    widgets::TableView* m_table = nullptr;
+    widgets::StateStack* m_stack = nullptr;
+};
+
+} // namespace ui::topics

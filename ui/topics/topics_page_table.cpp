@@ -1,0 +1,127 @@
+// The columns of the topic list, and the data that only they need.
+#include "models/changes/batch_change.h"
+#include "models/metrics/metrics_store.h"
+#include "models/session/cluster_session.h"
+#include "models/topics/alter_config.h"
+#include "models/topics/topic_table_model.h"
+#include "ui/topics/topic_actions.h"
+#include "ui/topics/topics_page.h"
+#include "ui/widgets/table_view.h"
+
+#include <QHeaderView>
+#include <QJsonDocument>
+#include <QMenu>
+#include <algorithm>
+
+namespace ui::topics {
+
+using namespace Qt::StringLiterals;
+using models::topics::TopicTableModel;
+
+namespace {
+constexpr qint64 kRecentMs = 15 * 60'000, kRecentLeastMs = 60'000;
+constexpr int kRecentColumns = 30; ///< Each is three pixels wide, and never shorter than the time between readings.
+} // namespace
+
+void TopicsPage::setUpTable() {
+    m_table->setSource(m_model);
+    m_table->setInitialWidths({{u"name"_s, 280},
+                               {u"partitions"_s, 90},
+                               {u"replicas"_s, 80},
+                               {u"messages"_s, 130},
+                               {u"bytes"_s, 100},
+                               {u"rate"_s, 110},
+                               {u"byteRate"_s, 100},
+                               {u"recent"_s, 110},
+                               {u"keeps"_s, 110},
+                               {u"state"_s, 240}},
+                              u"state"_s);
+    m_table->setNarrow({{u"name"_s, 200}, {u"messages"_s, 110}, {u"state"_s, 240}},
+                       {u"byteRate"_s, u"recent"_s, u"keeps"_s, u"replicas"_s, u"partitions"_s, u"rate"_s});
+    m_table->setAccessibleName(tr("Topics"));
+    m_table->setCellStyle([this](const QModelIndex& index) {
+        widgets::CellStyle look;
+        if (index.column() == TopicTableModel::RecentColumn) {
+            look.spark = recent(index.data(TopicTableModel::TopicNameRole).toString());
+            return look;
+        }
+        const QString state = index.data(models::StateRole).toString();
+        if (index.column() == TopicTableModel::NameColumn)
+            look.face = theme::Face::Medium;
+        if (index.column() == TopicTableModel::NameColumn && m_favorites.contains(m_model->keyAt(index.row())))
+            look.dot = theme::Tone::Accent;
+        const bool stale = m_session->topics() && m_session->topics()->health.kind == models::Certainty::Kind::Stale;
+        if (index.column() == TopicTableModel::RetentionColumn ||
+            (stale && index.column() != TopicTableModel::NameColumn))
+            look.ink = theme::Ink::Secondary;
+        if (index.column() == TopicTableModel::StateColumn) {
+            if (state == u"error")
+                look.pill = theme::Tone::Bad;
+            else if (state == u"warning")
+                look.pill = theme::Tone::Warn;
+            else if (state == u"unknown")
+                look.pill = theme::Tone::Neutral;
+            else
+                look.ink = theme::Ink::Secondary;
+        }
+        return look;
+    });
+    m_table->setRowMenu([this](QMenu* menu, const QString&) {
+        for (auto* link : std::as_const(m_links))
+            menu->addAction(link);
+        menu->addActions({m_actions->showAcls, m_favorite});
+        menu->addSeparator();
+        m_actions->addChangesTo(menu);
+    });
+    connect(m_table, &widgets::TableView::rowActivated, this,
+            [this](const QString& name) { context().go({m_place.cluster, u"messages"_s, name, {}}); });
+    connect(m_table, &widgets::TableView::stateChanged, this, [this] {
+        context().setState(m_place, u"columns"_s, QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
+    });
+    context().onTick(m_table, [this] { requestRetention(); });
+}
+
+QList<double> TopicsPage::recent(const QString& topic) const {
+    const auto* series = m_session->metrics()->series(
+        {models::metrics::Quantity::MessagesPerSecond, models::metrics::Scope::Topic, topic});
+    if (series == nullptr || series->isEmpty())
+        return {};
+    // All rows cover the same period, and each scale starts at zero, so that a steady topic is a level line.
+    const qint64 to = series->lastMs() + 1;
+    const qint64 span = std::clamp(to - m_session->metrics()->liveSinceMs(), kRecentLeastMs, kRecentMs),
+                 from = to - span;
+    QList<double> values(kRecentColumns, models::metrics::kGap);
+    double most = 0;
+    for (const auto& bucket : series->cut(from, to, kRecentColumns)) {
+        if (bucket.isGap())
+            continue;
+        values[std::clamp<qint64>((bucket.startMs - from) * kRecentColumns / span, 0, kRecentColumns - 1)] =
+            bucket.mean;
+        most = std::max(most, bucket.mean);
+    }
+    for (auto& value : values)
+        value = most > 0 ? value * 0.9 / most : value;
+    return values;
+}
+
+/// Asks for the topics in sight, or for all of them while the list is sorted by retention.
+void TopicsPage::requestRetention() {
+    if (m_table->isColumnHidden(TopicTableModel::RetentionColumn))
+        return;
+    const auto topics = m_session->topics();
+    m_session->wantRetention(m_table->horizontalHeader()->sortIndicatorSection() == TopicTableModel::RetentionColumn &&
+                                     topics
+                                 ? topics->names(m_internal->isChecked())
+                                 : m_table->keysNearViewport());
+}
+
+/// The session keeps a topic's retention for a minute, which is too long after a change.
+void TopicsPage::reloadRetention(const models::operations::Plan& applied) {
+    for (const auto& part : models::changes::partsOf(applied.change)) {
+        const auto* change = part.as<models::topics::AlterConfig>();
+        if (change != nullptr && change->resource.kind == models::client::ResourceKind::Topic)
+            m_session->refreshConfigs(change->resource);
+    }
+}
+
+} // namespace ui::topics
