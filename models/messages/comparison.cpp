@@ -182,11 +182,12 @@ public:
                 return ComparisonText::tr("null");
             return isJson ? serdes::formatName(serdes::Format::Json) : serdes::formatName(serdes::detect(*one));
         };
-        if (leftLines.size() <= 1 && rightLines.size() <= 1) {
+        // A header is one row, even if it holds a stack trace.
+        if (depth > 0 || (leftLines.size() <= 1 && rightLines.size() <= 1)) {
             const auto text = [](bool there, const std::optional<QByteArray>& one, const QStringList& all) -> std::optional<QString> {
                 if (!there)
                     return std::nullopt;
-                return !one ? ComparisonText::tr("null") : all.isEmpty() ? QString() : all.first();
+                return !one ? ComparisonText::tr("null") : all.join(u'\n');
             };
             add(name, path, depth, text(leftThere, a, leftLines), text(rightThere, b, rightLines), leftThere && rightThere && left == right);
             return;
@@ -295,9 +296,9 @@ Comparison compareFields(const JsonNode* left, const JsonNode* right, const QStr
 Comparison compare(const client::Record& left, const client::Record& right, const Decoders& ofLeft,
                    const Decoders& ofRight) {
     Comparer comparer;
+    comparer.part(ComparisonText::tr("value"), left, right, false, ofLeft, ofRight);
     comparer.part(ComparisonText::tr("key"), left, right, true, ofLeft, ofRight);
     comparer.headers(left.headers, right.headers);
-    comparer.part(ComparisonText::tr("value"), left, right, false, ofLeft, ofRight);
     auto result = comparer.take();
     result.identical = left.key == right.key && left.headers == right.headers && left.value == right.value;
     return result;

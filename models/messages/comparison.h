@@ -1,5 +1,5 @@
 #pragma once
-// Two messages side by side: key, headers and value, fields of JSON, Avro and others matched by their names, elements
+// Two messages side by side: value, key and headers, fields of JSON, Avro and others matched by their names, elements
 // and lines by what they have in common. Pure; any thread. What it says is safe to show whatever the messages hold.
 
 #include "models/client/kafka_types.h"

@@ -1,5 +1,6 @@
 #include "models/messages/field_path.h"
 
+#include "models/masking/masks.h"
 #include "models/messages/topic_decoding.h"
 #include "models/serdes/value_text.h"
 
@@ -21,7 +22,50 @@ QString headerText(const client::Record& record, const QString& name) {
     return {};
 }
 
+constexpr int kOtherFieldsLength = 300;
+
+void appendOtherFields(QString& to, const serdes::JsonNode& group, const FieldPath& path, const QList<FieldPath>& columns,
+                       const QStringList& masked) {
+    for (const auto& node : group.children) {
+        const FieldPath place = path + FieldPath{node.name};
+        if (to.size() > kOtherFieldsLength)
+            return;
+        if (columns.contains(place))
+            continue;
+        const bool isMasked = std::ranges::any_of(masked, [&](const QString& field) { return masking::covers(field, place); });
+        if (node.kind == serdes::JsonNode::Kind::Object && !isMasked) {
+            appendOtherFields(to, node, place, columns, masked);
+            continue;
+        }
+        to += (to.isEmpty() ? QString() : QStringLiteral(", ")) + fieldTitle(place) + QStringLiteral(": ") +
+              (isMasked         ? QString(4, QChar(0x2022))
+               : node.isGroup() ? QString::number(node.children.size())
+                                : leafText(node).left(kCellCharactersMax));
+    }
+}
+
 } // namespace
+
+QString leafText(const serdes::JsonNode& node) {
+    const QString text = serdes::shownAs(node);
+    return text.size() > 2 && text.startsWith(u'"') && text.endsWith(u'"') ? text.sliced(1).chopped(1) : text;
+}
+
+QString otherFieldsText(const client::Record& record, const QList<FieldPath>& columns, const serdes::Decoder& decoder,
+                        bool* pending) {
+    const PartOf part(record, false);
+    const auto reading = decoder.read(part.part(), kCellNodesMax);
+    *pending = reading.pending;
+    if (!reading.hasTree || reading.root.kind != serdes::JsonNode::Kind::Object)
+        return decoder.preview(part.part(), kOtherFieldsLength, pending);
+    QString text;
+    // Connect's schema would fill the line, and is the same in every row.
+    const FieldPath schema{QStringLiteral("value"), QStringLiteral("schema")};
+    appendOtherFields(text, reading.root, {QStringLiteral("value")},
+                      reading.format == serdes::Format::Connect ? columns + QList<FieldPath>{schema} : columns,
+                      record.mask ? record.mask->fields : QStringList());
+    return text;
+}
 
 QString fieldTitle(const FieldPath& path) {
     return path.mid(path.value(0) == u"value" ? 1 : 0).join(u'.');
@@ -37,9 +81,7 @@ QString fieldText(const client::Record& record, const FieldPath& path, const ser
         node = node->child(path[i]);
     if (node == nullptr) // unknown is not the same as absent
         return reading.isCut || !reading.problem.isEmpty() ? QStringLiteral("?") : QString();
-    QString text = serdes::shownAs(*node);
-    if (text.size() > 2 && text.startsWith(u'"'))
-        text = text.sliced(1).chopped(1);
+    const QString text = leafText(*node);
     return text.size() > kCellCharactersMax ? text.left(kCellCharactersMax) + QChar(0x2026) : text;
 }
 

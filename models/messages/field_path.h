@@ -15,4 +15,16 @@ QString fieldTitle(const FieldPath& path);
 /// One line, safe to show; empty where the message has no such field. `decoder` is that of the path's part.
 QString fieldText(const client::Record& record, const FieldPath& path, const serdes::Decoder& decoder, bool* pending);
 
+/// The value's fields that are not among `columns`, on one line: "channel: web, items: 2". An array shows its length.
+QString otherFieldsText(const client::Record& record, const QList<FieldPath>& columns, const serdes::Decoder& decoder,
+                        bool* pending);
+
+/// A leaf without the quotes of a string. An empty string keeps them.
+QString leafText(const serdes::JsonNode& node);
+
+/// Whether masking left out the message's key, value and headers.
+inline bool isWithheld(const client::Record& record) {
+    return record.mask && !record.mask->withheld.isEmpty();
+}
+
 } // namespace models::messages

@@ -1,5 +1,6 @@
 #include "models/messages/message_window.h"
 
+#include "models/masking/masker.h"
 #include "models/messages/message_reader.h"
 #include "models/messages/window_core.h"
 
@@ -36,6 +37,9 @@ struct MessageWindow::Private {
     double fraction = -1;
     QSet<int> partitions;
     bool committed = false;
+    bool paused = false;
+    masking::Masks masks;
+    std::shared_ptr<const serdes::Decoder> keyDecoder, valueDecoder;
     Order order = Order::Merged;
     State state = State::Idle;
     Error error;
@@ -53,6 +57,27 @@ struct MessageWindow::Private {
     bool anchorAtBottom = false;
 
     WindowCore& active() { return opening ? incoming : core; }
+
+    [[nodiscard]] int watchMs() const { return paused ? 0 : live ? kLiveEveryMs : kIdleEveryMs; }
+
+    /// Reads with a new reader at the present position. Without rows, it repeats the last open.
+    void restart(bool dropRows) {
+        const bool hasRows = !opening && !core.rows().empty();
+        OpenAt where = at;
+        if (hasRows) {
+            where = openKind(core.atEnd() && followEnd ? OpenAt::Kind::End : OpenAt::Kind::Exact);
+            where.position = core.positionAt(firstVisible);
+        }
+        startReader();
+        if (dropRows) {
+            core.reset({}, {}, order);
+            incoming = {};
+            anchor = 0;
+        }
+        openAt(where, hasRows ? -1 : fraction);
+        if (dropRows)
+            emit q->reset();
+    }
 
     void setState(State next, const Error& why = {}) {
         state = next;
@@ -85,7 +110,7 @@ struct MessageWindow::Private {
         incomingAnchor = 0;
         pendingForward = anchorAtBottom ? 0 : kRowsAtATime;
         pendingBackward = kRowsAtATime;
-        reader->watch(number, live ? kLiveEveryMs : kIdleEveryMs);
+        reader->watch(number, watchMs());
         pump();
     }
 
@@ -180,7 +205,7 @@ struct MessageWindow::Private {
         noteHeldBack(spans);
         core.setSpans(spans);
         emit q->spansChanged();
-        if (live && followEnd && !opening) {
+        if (live && followEnd && !opening && !paused) {
             if (core.remaining() > kRowsMax) {
                 openAt(openKind(OpenAt::Kind::End), -1); // more came than anybody could see: to the end at once
                 return;
@@ -249,7 +274,13 @@ struct MessageWindow::Private {
                     d.takeOpened(opened);
             });
         };
-        handler.read = [post](quint64 n, bool forward, const QList<Piece>& pieces) {
+        handler.read = [post, masks = masks, topic = topic, key = keyDecoder, value = valueDecoder](quint64 n, bool forward, QList<Piece> pieces) {
+            if (masks.appliesTo(topic)) {
+                masking::Masker masker(masks, topic, key, value);
+                for (auto& piece : pieces)
+                    for (auto& record : piece.records)
+                        record = masker.maskOrWithhold(record);
+            }
             post([n, forward, pieces](Private& d) {
                 if (n == d.number)
                     d.takeRead(forward, pieces);
@@ -343,18 +374,25 @@ void MessageWindow::setCommitted(bool committed) {
     if (d->committed == committed)
         return;
     d->committed = committed;
-    if (!d->reader)
-        return;
-    const bool nothing = d->opening || rowCount() == 0; // then there is no position to keep: what was asked for is asked for again
-    OpenAt at;
-    at.kind = OpenAt::Kind::Exact;
-    at.position = positionAt(d->firstVisible);
-    const bool end = d->core.atEnd() && d->followEnd;
-    d->startReader();
-    if (nothing)
-        d->openAt(d->at, d->fraction);
-    else
-        goTo(end ? openKind(OpenAt::Kind::End) : at);
+    if (d->reader)
+        d->restart(false);
+}
+
+void MessageWindow::setMasks(const masking::Masks& masks, const std::shared_ptr<const serdes::Decoder>& key,
+                             const std::shared_ptr<const serdes::Decoder>& value) {
+    const bool matters = d->masks.appliesTo(d->topic) || masks.appliesTo(d->topic);
+    const bool differs = d->masks.rulesFor(d->topic) != masks.rulesFor(d->topic) || d->masks.key != masks.key ||
+                         d->masks.problem != masks.problem || d->keyDecoder != key || d->valueDecoder != value;
+    d->masks = masks;
+    d->keyDecoder = key;
+    d->valueDecoder = value;
+    if (d->reader && matters && differs)
+        d->restart(true);
+}
+
+void MessageWindow::setPaused(bool paused) {
+    if (std::exchange(d->paused, paused) != paused && d->reader)
+        d->reader->watch(d->number, d->watchMs());
 }
 
 bool MessageWindow::committed() const { return d->committed; }
@@ -424,7 +462,7 @@ void MessageWindow::setLive(bool live) {
         return;
     d->live = live;
     if (d->reader)
-        d->reader->watch(d->number, live ? kLiveEveryMs : kIdleEveryMs);
+        d->reader->watch(d->number, d->watchMs());
     emit stateChanged();
 }
 

@@ -88,11 +88,15 @@ void TopicDecoding::choose(bool ofKey, const serdes::Choice& choice) {
 void TopicDecoding::renew(const serdes::Choice& key, const serdes::Choice& value) {
     m_key = std::make_shared<serdes::Decoder>(key, m_registry, m_topic);
     m_value = std::make_shared<serdes::Decoder>(value, m_registry, m_topic);
+    forgetLines();
+    emit changed();
+}
+
+void TopicDecoding::forgetLines() {
     ++m_generation;
     m_lines.clear();
     m_wanted.clear();
     emit linesChanged();
-    emit changed();
 }
 
 bool TopicDecoding::isPlain(const client::Record& record, bool ofKey) const {
@@ -118,6 +122,13 @@ QString TopicDecoding::line(const client::Record& record, bool ofKey, int charac
 QString TopicDecoding::field(const client::Record& record, const FieldPath& path) {
     return knownOrWanted({record.partition, record.offset, record.timestampMs, path.value(0) == u"key", path}, record,
                          0)
+        .value_or(QString());
+}
+
+QString TopicDecoding::otherFields(const client::Record& record, const QList<FieldPath>& columns) {
+    if (!record.value || record.value->size() > kBytesMax)
+        return line(record, false, 300);
+    return knownOrWanted({record.partition, record.offset, record.timestampMs, false, {}, columns}, record, 0)
         .value_or(QString());
 }
 
@@ -147,7 +158,7 @@ void TopicDecoding::makeLines() {
                 const PartOf part(one.record, one.id.ofKey);
                 Line line;
                 const auto& decoder = *(one.id.ofKey ? key : value);
-                line.text = one.id.field.isEmpty() ? decoder.preview(part.part(), one.charactersMax, &line.pending)
+                line.text = !one.id.without.isEmpty() ? otherFieldsText(one.record, one.id.without, decoder, &line.pending) : one.id.field.isEmpty() ? decoder.preview(part.part(), one.charactersMax, &line.pending)
                                                    : fieldText(one.record, one.id.field, decoder, &line.pending);
                 lines.append({one.id, line});
             }

@@ -51,6 +51,10 @@ public:
     QString line(const client::Record& record, bool ofKey, int charactersMax);
     /// The same for one field.
     QString field(const client::Record& record, const FieldPath& path);
+    /// The same for the fields of the value that are not among `columns`.
+    QString otherFields(const client::Record& record, const QList<FieldPath>& columns);
+    /// Call it when the same offsets may have other contents, as after a change of the masks.
+    void forgetLines();
 
     /// Local clusters have no form that would name a registry: it is named where messages are read. Empty `url`: none.
     void setRegistryEditable(bool on) { m_mayNameRegistry = on; }
@@ -70,6 +74,7 @@ private:
         qint64 timestampMs = -1; ///< a topic that was deleted and made again has its offsets again
         bool ofKey = false;
         FieldPath field = {}; ///< empty = all of the key or value
+        QList<FieldPath> without = {}; ///< Of otherFields().
         bool operator==(const LineId&) const = default;
         friend size_t qHash(const LineId& id, size_t seed) {
             return qHashMulti(seed, id.partition, id.offset, id.ofKey);

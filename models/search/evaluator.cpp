@@ -92,6 +92,7 @@ struct Evaluator::Private {
     std::optional<DecodedFields> decoded; ///< what is not JSON has fields, too
     std::vector<Scalar> many; ///< the left side's values while the right side is another place
     std::vector<std::string> texts;
+    std::string keyHex;
     SkipCounts aside;
     bool comparesFields = false;                     ///< no literal tells which kind is meant
     bool asksPresence = false, asksEquality = false; ///< of the test under way
@@ -109,6 +110,13 @@ struct Evaluator::Private {
         case Operand::Kind::Partition: return f(integerScalar(partition));
         case Operand::Kind::Offset: return f(integerScalar(record->offset));
         case Operand::Kind::Size: return f(integerScalar(size()));
+        case Operand::Kind::KeyHex:
+            keyHex.clear();
+            for (const unsigned char byte : record->key) {
+                keyHex += "0123456789abcdef"[byte >> 4];
+                keyHex += "0123456789abcdef"[byte & 15];
+            }
+            return f(textScalar(record->hasKey() ? std::string_view(keyHex) : std::string_view()));
         case Operand::Kind::Header: {
             wire::HeaderCursor headers(*record);
             std::string_view name, bytes;

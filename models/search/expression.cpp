@@ -204,6 +204,7 @@ private:
         case Operand::Kind::Offset: return 1;
         case Operand::Kind::Key: return of.path.empty() ? 3 : 50;
         case Operand::Kind::Size:
+        case Operand::Kind::KeyHex:
         case Operand::Kind::Header: return 10;
         case Operand::Kind::Value: return of.path.empty() ? 20 : 100;
         }
@@ -369,9 +370,9 @@ private:
             advance();
             return addOperand(std::move(made));
         }
-        static const std::array<std::pair<QStringView, Operand::Kind>, 7> places{{{u"key", Operand::Kind::Key}, {u"value", Operand::Kind::Value},
+        static const std::array<std::pair<QStringView, Operand::Kind>, 8> places{{{u"key", Operand::Kind::Key}, {u"value", Operand::Kind::Value},
             {u"headers", Operand::Kind::Header}, {u"timestamp", Operand::Kind::Timestamp}, {u"partition", Operand::Kind::Partition}, {u"offset", Operand::Kind::Offset},
-            {u"size", Operand::Kind::Size}}};
+            {u"size", Operand::Kind::Size}, {u"keyHex", Operand::Kind::KeyHex}}};
         const auto place = std::find_if(places.begin(), places.end(), [&](const auto& each) { return each.first == at.text; });
         if (place == places.end())
             return wrong(Kind::UnknownName);

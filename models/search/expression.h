@@ -13,7 +13,7 @@
 //                           | "=~" text | "in" "[" literal { "," literal } "]" ]
 //     operand    := place | literal                      literal := number | text | true | false | null
 //     place      := ("key" | "value") { "." name | "[" number | "*" | text "]" }
-//                 | "headers" ( "." name | "[" text "]" ) | "timestamp" | "partition" | "offset" | "size"
+//                 | "headers" ( "." name | "[" text "]" ) | "timestamp" | "partition" | "offset" | "size" | "keyHex"
 //
 // key and value alone are their bytes as text (a JSON string is not unquoted); with a path they are fields of JSON.
 // What is not there, and what is not JSON, is missing: it equals null, and is unequal to everything else; other

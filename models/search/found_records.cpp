@@ -4,9 +4,7 @@
 
 #include <algorithm>
 #include <memory>
-#include <tuple>
 #include <utility>
-#include <vector>
 
 namespace models::search {
 
@@ -20,24 +18,19 @@ void FoundRecords::clear() {
     emit reset();
 }
 
-void FoundRecords::sortByTime(int top) {
-    if (std::exchange(m_sorted, true))
+void FoundRecords::reorder(const QList<int>& order, int top) {
+    if (order.size() != rowCount())
         return;
-    const auto key = [this](int at) { return std::tuple(row(at).timestampMs, idAt(at), at); };
-    std::vector<decltype(key(0))> keys;
-    keys.reserve(m_rows.size());
-    for (int at = 0; at < rowCount(); ++at)
-        keys.push_back(key(at));
-    if (std::is_sorted(keys.begin(), keys.end()))
+    m_sorted = true;
+    if (top >= 0 && std::ranges::is_sorted(order))
         return;
-    std::sort(keys.begin(), keys.end());
     m_anchor = 0;
     std::deque<Row> rows;
-    for (const auto& [time, id, before] : keys) {
+    for (const int before : order) {
         const auto after = static_cast<int>(rows.size());
         if (before == top)
             m_anchor = after;
-        m_index[id] = after;
+        m_index[idAt(before)] = after;
         rows.push_back(std::move(m_rows[static_cast<std::size_t>(before)]));
     }
     m_rows = std::move(rows);

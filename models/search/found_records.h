@@ -1,6 +1,6 @@
 #pragma once
 // What a search found, as rows for the message view: exact 64-bit numbers. While it runs they stand in the order in
-// which they were found, so that nothing moves under the reader; then by time. Bounded; what does not fit is counted by
+// which they were found, so that nothing moves under the reader; then the page sorts them. Bounded; what does not fit is counted by
 // the search and not kept. Interface thread.
 
 #include "models/messages/message_window.h"
@@ -18,8 +18,9 @@ public:
     void setTopics(const QStringList& topics) { m_topics = topics; }
     [[nodiscard]] QStringList topics() const override { return m_topics; }
     void append(QList<client::Record> records, int source = 0); ///< `source`: index into topics()
-    /// The oldest first. The message in row `top` is the anchor afterwards; -1: the first row is.
-    void sortByTime(int top);
+    /// `order` has every present row number once. The message in row `top` becomes the anchor; with -1 the first row does.
+    void reorder(const QList<int>& order, int top);
+    /// Whether no row was appended since the last reorder().
     [[nodiscard]] bool isSorted() const { return m_sorted; }
 
     [[nodiscard]] int rowCount() const override { return static_cast<int>(m_rows.size()); }

@@ -42,7 +42,7 @@ struct PathStep {
 };
 
 struct Operand {
-    enum class Kind { Literal, Key, Value, Header, Timestamp, Partition, Offset, Size } kind = Kind::Literal;
+    enum class Kind { Literal, Key, Value, Header, Timestamp, Partition, Offset, Size, KeyHex } kind = Kind::Literal;
     std::vector<PathStep> path; ///< of Key and Value
     std::string name;           ///< of a header; the text of a literal
     Scalar literal;             ///< its text is `name`, see scalar()

@@ -1,6 +1,7 @@
 #include "models/search/search.h"
 
 #include "models/base/task.h"
+#include "models/masking/masker.h"
 
 #include <QTimer>
 
@@ -15,6 +16,8 @@ constexpr qsizetype kChunkSize = 2000; ///< records a turn of the interface thre
 struct Search::Run : public MatchSink, public std::enable_shared_from_this<Search::Run> {
     std::unique_ptr<SearchRun> run;
     std::vector<QList<client::Record>> byWorker = std::vector<QList<client::Record>>(wire::TopicScan::kWorkersMax);
+    std::function<std::unique_ptr<masking::Masker>()> makeMasker; ///< Null if the topic is not masked.
+    std::array<std::unique_ptr<masking::Masker>, wire::TopicScan::kWorkersMax> maskers;
     std::atomic<qint64> rowsLeft{0};
     std::atomic<qint64> bytesLeft{0};
     std::atomic<bool> full{false};
@@ -36,6 +39,13 @@ struct Search::Run : public MatchSink, public std::enable_shared_from_this<Searc
         auto& records = byWorker[static_cast<std::size_t>(worker)];
         if (records.isEmpty())
             return;
+        if (makeMasker) {
+            auto& masker = maskers[static_cast<std::size_t>(worker)];
+            if (!masker)
+                masker = makeMasker();
+            for (auto& record : records)
+                record = masker->maskOrWithhold(record);
+        }
         const std::lock_guard lock(mutex);
         found.append(std::move(records));
         records = {};
@@ -104,6 +114,7 @@ void Search::start(const client::ClientConfig& config, const QList<Topic>& topic
     clear();
     m_config = config;
     m_topics = topics;
+    m_runMasks = m_masks;
     QStringList names;
     for (const auto& topic : topics)
         names.append(topic.name);
@@ -161,6 +172,10 @@ void Search::begin() {
     m_routeReason = (*scan)->routeReason();
     m_run = std::make_shared<Run>();
     m_run->owner = this;
+    if (const auto& topic = m_topics[m_at]; !topic.showsOriginals && m_runMasks.appliesTo(topic.name))
+        m_run->makeMasker = [masks = m_runMasks, name = topic.name, decoders = pattern.decoders()] {
+            return std::make_unique<masking::Masker>(masks, name, decoders.key, decoders.value);
+        };
     m_run->rowsLeft = kRowsMax - m_results->rowCount();
     m_run->bytesLeft = kBytesMax - m_resultBytes;
     m_run->run = std::make_unique<SearchRun>(std::move(*scan), std::move(pattern), *m_run);

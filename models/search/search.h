@@ -25,6 +25,7 @@ public:
     struct Topic {
         QString name;
         Decoders decoders = {}; ///< none: those of the pattern
+        bool showsOriginals = false; ///< The masks do not apply to it.
     };
     /// Partition -1: none of the topic was read.
     struct Problem : wire::ScanProblem {
@@ -85,6 +86,7 @@ private:
 
     client::ClientConfig m_config;
     masking::Masks m_masks;
+    masking::Masks m_runMasks; ///< Those of the last start().
     QList<Topic> m_topics;
     int m_at = 0;
     qint64 m_bytesAtStart = 0; ///< the read limit counts from the last start() or goOn()

@@ -49,6 +49,12 @@ QString stateText(State state) {
     return {};
 }
 
+/// A stack trace takes one row. Selecting the row shows all of it.
+QString firstLine(const QString& text) {
+    const auto lines = static_cast<int>(text.count(u'\n')) + 1;
+    return lines == 1 ? text : ComparisonText::tr("%1 … %n line(s)", nullptr, lines).arg(text.left(text.indexOf(u'\n')));
+}
+
 struct Row {
     int index = 0;
     ComparedLine line;
@@ -86,8 +92,8 @@ private:
             return {};
         switch (column) {
         case FieldColumn: return QString(qsizetype(line.depth) * 3, QChar(0x00A0)) + line.name;
-        case LeftColumn: return line.left;
-        case RightColumn: return line.right;
+        case LeftColumn: return firstLine(line.left);
+        case RightColumn: return firstLine(line.right);
         case StateColumn: return line.group && line.state == State::Differs ? QString() : stateText(line.state);
         default: return {};
         }
@@ -96,6 +102,8 @@ private:
 
 QString summary(const Comparison& comparison, const PinnedMessage& left, const PinnedMessage& right) {
     QStringList sentences;
+    if (left.record.mask || right.record.mask)
+        sentences << ComparisonText::tr("The messages are compared after masking, so masked fields may differ unseen.");
     if (comparison.identical)
         sentences << ComparisonText::tr("The messages are identical.");
     else if (comparison.equal())
@@ -185,7 +193,10 @@ QString headerOf(const PinnedMessage& message, const PinnedMessage& other) {
     PinnedMessage brief{message};
     brief.topic = inShort(message.topic);
     brief.clusterName = inShort(message.clusterName);
-    return nameOf(brief, other);
+    // The topic is left out where both sides have the same.
+    return message.topic == other.topic && message.clusterKey == other.clusterKey
+               ? ComparisonText::tr("Partition %1, offset %2").arg(message.record.partition).arg(format::count(message.record.offset))
+               : nameOf(brief, other);
 }
 
 struct Captions {
@@ -280,7 +291,7 @@ void open(const Captions& captions, const Comparison& comparison, QWidget* near)
 } // namespace
 
 QString nameOf(const PinnedMessage& message, const PinnedMessage& other) {
-    const QString name = ComparisonText::tr("%1 %2 · %3", "topic, partition, offset")
+    const QString name = ComparisonText::tr("%1, partition %2, offset %3")
                              .arg(format::inOrder(message.topic))
                              .arg(message.record.partition)
                              .arg(format::count(message.record.offset));

@@ -16,7 +16,7 @@ void showComparison(const models::messages::PinnedMessage& left, const models::m
 /// The row before and after a change event of Debezium. Does nothing for other values.
 void showChange(const std::shared_ptr<const models::serdes::Reading>& value, QWidget* near);
 
-/// "orders 2 · 48,812,087", with its cluster where that is another one.
+/// "orders, partition 2, offset 48,812,087", with its cluster where that is another one.
 QString nameOf(const models::messages::PinnedMessage& message, const models::messages::PinnedMessage& other);
 
 } // namespace ui::messages

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/serdes/decode.h"
 #include "models/serdes/value_text.h"
+#include "ui/messages/field_tree.h"
 #include "ui/messages/value_pane.h"
 #include "ui/widgets/dialog.h"
 
@@ -25,11 +26,11 @@ constexpr int kShownMax = 300;
 constexpr QSize kFieldPanel(860, 560);
 } // namespace
 
-FieldTools::FieldTools(QTreeWidget* tree, int beginRole, int endRole)
+FieldTools::FieldTools(QTreeWidget* tree, FieldTree* fields)
     : QObject(tree)
     , m_tree(tree)
-    , m_beginRole(beginRole)
-    , m_endRole(endRole) {
+    , m_fields(fields) {
+    connect(fields, &FieldTree::copyRequested, this, qOverload<const QTreeWidgetItem*>(&FieldTools::copy));
     tree->installEventFilter(this);
     tree->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(tree, &QWidget::customContextMenuRequested, this, &FieldTools::showMenu);
@@ -57,11 +58,11 @@ QString FieldTools::shown(const QByteArray& bytes) {
 FieldTools::Part FieldTools::partOf(const QTreeWidgetItem* item) const {
     if (item == nullptr)
         return {};
-    if (const QVariant whole = item->data(0, kWholeRole); whole.isValid())
+    if (const QVariant whole = item->data(0, WholeRole); whole.isValid())
         return {whole.toByteArray(), false};
-    const QVariant begin = item->data(0, m_beginRole);
+    const QVariant begin = item->data(0, BeginRole);
     return begin.isValid()
-               ? Part{m_value.mid(begin.toLongLong(), item->data(0, m_endRole).toLongLong() - begin.toLongLong()), true}
+               ? Part{m_value.mid(begin.toLongLong(), item->data(0, EndRole).toLongLong() - begin.toLongLong()), true}
                : Part();
 }
 
@@ -75,6 +76,14 @@ QByteArray FieldTools::plain(const Part& part) {
 }
 
 void FieldTools::copy(const QTreeWidgetItem* item) {
+    // The bytes of a group may be Avro, and the tree's text of a decoded string has escapes.
+    const bool isDecoded = item != nullptr && item->data(0, WholeRole).isValid() && item->text(1).contains(u'\\') &&
+                           FieldTree::placeOf(item).value(0) != u"headers";
+    if (const auto place = FieldTree::placeOf(item); !place.isEmpty() && (item->childCount() > 0 || item->data(0, GroupRole).toBool() || isDecoded)) {
+        m_latest.drop();
+        emit m_fields->decodedCopyRequested(place);
+        return;
+    }
     copy(partOf(item), item == nullptr ? QString() : item->text(1));
 }
 
@@ -82,7 +91,7 @@ void FieldTools::copy(const Part& part, const QString& shown) {
     m_latest.run<QString>(
         this, part.bytes.size(),
         [part, shown] { return part.bytes.isEmpty() ? shown : serdes::safeText(plain(part), true); },
-        [](const QString& text) { QGuiApplication::clipboard()->setText(text); });
+        [this](const QString& text) { QGuiApplication::clipboard()->setText(text); emit m_fields->copied(); });
 }
 
 void FieldTools::read(const QString& name, const Part& part) {
@@ -106,21 +115,30 @@ void FieldTools::showMenu(const QPoint& at) {
     const auto* item = m_tree->itemAt(at) != nullptr ? m_tree->itemAt(at) : m_tree->currentItem();
     if (item == nullptr)
         return;
-    // The tree may be filled anew while the menu is open.
-    const QString name = item->text(0), text = item->text(1);
+    // The tree may be filled again while the menu is open.
+    const QString name = item->text(0);
     const Part part = partOf(item);
-    QMenu menu(m_tree);
-    auto* all = menu.addAction(tr("Show in full"));
-    auto* copyValue = menu.addAction(tr("Copy value"));
-    auto* copyName = menu.addAction(tr("Copy name"));
-    all->setEnabled(!part.bytes.isEmpty());
-    const auto* chosen = menu.exec(m_tree->viewport()->mapToGlobal(at));
-    if (chosen == all)
-        read(name, part);
-    else if (chosen == copyValue)
-        copy(part, text);
-    else if (chosen == copyName)
-        QGuiApplication::clipboard()->setText(name);
+    const QStringList place = FieldTree::placeOf(item), path = FieldTree::pathOf(item);
+    const QPersistentModelIndex index = m_tree->indexFromItem(item);
+    auto* menu = new QMenu(m_tree);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_tree->model(), &QAbstractItemModel::modelReset, menu, &QMenu::close);
+    menu->addAction(tr("Find this value"), this, [this, place] { emit m_fields->findRequested(place); })
+        ->setEnabled(FieldTree::canFind(item));
+    menu->addAction(m_fields->isColumn(path) ? tr("Remove column") : tr("Add column"), this,
+                    [this, path] { emit m_fields->columnToggled(path); })
+        ->setEnabled(!path.isEmpty());
+    menu->addSeparator();
+    menu->addAction(tr("Show in full"), this, [this, name, part] { read(name, part); })->setEnabled(!part.bytes.isEmpty());
+    menu->addAction(tr("Copy value"), this, [this, index] {
+        if (index.isValid())
+            copy(m_tree->itemFromIndex(index));
+    });
+    menu->addAction(tr("Copy name"), this, [name] { QGuiApplication::clipboard()->setText(name); });
+    menu->addSeparator();
+    menu->addAction(tr("Mask this field…"), this, [this, place] { emit m_fields->maskRequested(place); })
+        ->setEnabled(!place.isEmpty() && place != QStringList{QStringLiteral("headers")});
+    menu->popup(m_tree->viewport()->mapToGlobal(at));
 }
 
 bool FieldTools::eventFilter(QObject* watched, QEvent* event) {

@@ -12,14 +12,12 @@ class QTreeWidgetItem;
 
 namespace ui::messages {
 
+class FieldTree;
+
 class FieldTools : public QObject {
     Q_OBJECT
 public:
-    /// Of an item: the bytes of a key or a header (a QByteArray). Fields of the value have the offsets of their bytes
-    /// instead.
-    static constexpr int kWholeRole = Qt::UserRole + 16;
-
-    FieldTools(QTreeWidget* tree, int beginRole, int endRole);
+    FieldTools(QTreeWidget* tree, FieldTree* fields);
     /// The value that the tree's fields are part of.
     void setValue(const QByteArray& value) { m_value = value; }
     /// The first line of a text and how much more there is: "IllegalStateException: boom … 84 lines, 6.1 kB".
@@ -44,7 +42,7 @@ private:
     void showMenu(const QPoint& at);
 
     QTreeWidget* m_tree;
-    int m_beginRole, m_endRole;
+    FieldTree* m_fields;
     QByteArray m_value;
     Latest m_latest;
 };

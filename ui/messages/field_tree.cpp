@@ -1,13 +1,10 @@
 #include "ui/messages/field_tree.h"
 
+#include "models/messages/field_path.h"
 #include "models/serdes/value_text.h"
-#include "ui/theme/text_line.h"
 #include "ui/theme/theme.h"
 
-#include <QCoreApplication>
 #include <QKeyEvent>
-#include <QPainter>
-#include <QStyledItemDelegate>
 #include <QTreeWidget>
 
 namespace ui::messages {
@@ -18,10 +15,6 @@ using Kind = serdes::JsonNode::Kind;
 namespace {
 
 constexpr int kBranchesMax = 20; ///< a field with more of them is closed at first
-
-struct RecordPanesText {
-    Q_DECLARE_TR_FUNCTIONS(RecordPanes)
-};
 
 /// What all items of one reading share.
 struct Source {
@@ -93,14 +86,17 @@ QString FieldItem::name() const {
 }
 
 QString shownOf(const serdes::JsonNode& node) {
-    QString shown = serdes::shownAs(node);
-    if (shown.size() > serdes::kLineMax) // it is measured with every stroke; Text has the whole
+    if (node.isGroup())
+        return node.kind == Kind::Array ? FieldTree::tr("%Ln item(s)", nullptr, static_cast<int>(node.children.size()))
+                                        : FieldTree::tr("%Ln field(s)", nullptr, static_cast<int>(node.children.size()));
+    QString shown = models::messages::leafText(node);
+    if (shown.size() > serdes::kLineMax) // it is measured with every stroke; JSON has the whole
         shown = shown.left(serdes::kLineMax) + QChar(0x2026);
-    return node.isDefault ? RecordPanesText::tr("%1 (default)").arg(shown) : shown;
+    return node.isDefault ? FieldTree::tr("%1 (default)").arg(shown) : shown;
 }
 
 QString FieldItem::shown() const {
-    return m_isPart ? RecordPanesText::tr("%Ln field(s)", nullptr, fieldCount()) : shownOf(*m_node);
+    return m_isPart ? FieldTree::tr("%Ln field(s)", nullptr, fieldCount()) : shownOf(*m_node);
 }
 
 /// Where its bytes are.
@@ -114,10 +110,10 @@ QVariant FieldItem::range(int role) const {
 }
 
 QColor inkOf(const serdes::JsonNode& node, const theme::Theme& theme) {
-    return node.isDefault              ? theme.ink3
+    return node.isDefault || node.kind == Kind::Null ? theme.ink3
            : node.isGroup()            ? theme.ink2
            : node.kind == Kind::String ? theme.good
-           : node.kind == Kind::Number ? theme.series[1]
+           : node.kind == Kind::Number ? theme.warn
                                        : theme.info;
 }
 
@@ -131,13 +127,15 @@ QVariant FieldItem::data(int column, int role) const {
         return column == 0 ? name() : shown();
     case Qt::ForegroundRole: {
         const theme::Theme& theme = theme::of(treeWidget());
-        return QBrush(column == 0 ? (m_isPart ? theme.ink2 : theme.series[2])
+        return QBrush(column == 0 ? (m_isPart ? theme.ink2 : theme.info)
                       : m_isPart  ? theme.ink3
                                   : inkOf(*m_node, theme));
     }
     case Qt::ToolTipRole:
         return column == 1 && !m_isPart && !m_node->type.isEmpty() ? serdes::safeText(m_node->type).toHtmlEscaped()
                                                                    : QVariant();
+    case GroupRole:
+        return m_isPart || m_node->isGroup();
     case BeginRole:
     case EndRole:
         return column == 0 && !m_source->ofKey ? range(role) : QVariant();
@@ -151,61 +149,6 @@ QVariant FieldItem::data(int column, int role) const {
         return QTreeWidgetItem::data(column, role);
     }
 }
-
-/// One line of text a cell, as in the lists.
-class FieldDelegate : public QStyledItemDelegate {
-public:
-    FieldDelegate(QTreeWidget* tree, FieldTree* fields)
-        : QStyledItemDelegate(tree)
-        , m_tree(tree)
-        , m_fields(fields) {}
-    bool editorEvent(QEvent* event, QAbstractItemModel*, const QStyleOptionViewItem& option,
-                     const QModelIndex& index) override {
-        if (event->type() != QEvent::MouseButtonRelease)
-            return false;
-        const auto* click = static_cast<QMouseEvent*>(event);
-        if (click->button() != Qt::LeftButton || !offerRect(option, index).contains(click->pos()))
-            return false;
-        emit m_fields->columnToggled(FieldTree::pathOf(m_tree->itemFromIndex(index)));
-        return true;
-    }
-    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const theme::Theme& theme = theme::of(option.widget);
-        auto* style = option.widget->style();
-        style->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
-        const QRect offer =
-            option.state & (QStyle::State_MouseOver | QStyle::State_Selected) ? offerRect(option, index) : QRect();
-        if (offer.isValid()) {
-            painter->setPen(theme.accent);
-            theme::drawLine(painter, theme.font(theme::Face::Small), offer, Qt::AlignCenter,
-                            m_fields->columnOffer(m_tree->itemFromIndex(index)));
-        }
-        const QVariant ink = index.data(Qt::ForegroundRole);
-        painter->setPen(ink.isValid() && !(option.state & QStyle::State_Selected) ? qvariant_cast<QBrush>(ink).color()
-                                                                                  : theme.ink);
-        const QRect box = option.rect.adjusted(kPad, 0, -kPad - offer.width(), 0);
-        theme::drawLine(
-            painter, option.font, box, Qt::AlignLeading | Qt::AlignVCenter,
-            theme::elided(option.font, index.data(Qt::DisplayRole).toString(), Qt::ElideRight, box.width()));
-        if (option.state & QStyle::State_HasFocus) {
-            QStyleOptionFocusRect ring;
-            ring.QStyleOption::operator=(option);
-            style->drawPrimitive(QStyle::PE_FrameFocusRect, &ring, painter, option.widget);
-        }
-    }
-
-private:
-    static constexpr int kPad = 3;
-    [[nodiscard]] QRect offerRect(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-        const QString offer = index.column() == 1 ? m_fields->columnOffer(m_tree->itemFromIndex(index)) : QString();
-        const int width = theme::textWidth(theme::of(m_tree).font(theme::Face::Small), offer) + 2 * theme::kGap;
-        return offer.isEmpty() || 2 * width > option.rect.width()
-                   ? QRect()
-                   : option.rect.adjusted(option.rect.width() - width, 0, 0, 0);
-    }
-    QTreeWidget* m_tree;
-    FieldTree* m_fields;
-};
 
 int countUpTo(const serdes::JsonNode& node, int most) {
     int count = static_cast<int>(std::min<qsizetype>(node.children.size(), most));
@@ -224,33 +167,46 @@ FieldTree::FieldTree(QTreeWidget* tree)
             field->fill();
     });
     tree->installEventFilter(this);
-    tree->setItemDelegate(new FieldDelegate(tree, this));
-    tree->viewport()->setAttribute(Qt::WA_Hover);
+}
+
+QStringList FieldTree::placeOf(const QTreeWidgetItem* item) {
+    QStringList path;
+    for (; item != nullptr && item->parent() != nullptr; item = item->parent()) {
+        const auto* field = dynamic_cast<const FieldItem*>(item);
+        if (field != nullptr ? !field->isPart() && !field->isWhole() : item->parent()->data(0, PartRole) == QStringLiteral("headers"))
+            path.prepend(item->text(0));
+    }
+    const QString part = item != nullptr ? item->data(0, PartRole).toString() : QString();
+    return part.isEmpty() ? QStringList() : QStringList{part} + path;
 }
 
 QStringList FieldTree::pathOf(const QTreeWidgetItem* item) {
-    const auto* leaf = dynamic_cast<const FieldItem*>(item);
-    if (item == nullptr || item->parent() == nullptr ||
-        (leaf != nullptr && (leaf->fieldCount() > 0 || leaf->isWhole())))
-        return {};
-    QStringList path;
-    for (; item->parent() != nullptr; item = item->parent())
-        if (const auto* field = dynamic_cast<const FieldItem*>(item); field == nullptr || !field->isPart())
-            path.prepend(item->text(0));
-    path.prepend(item->data(0, PartRole).toString());
-    return leaf != nullptr || path.first() == u"headers" ? path : QStringList();
+    const QStringList place = placeOf(item);
+    return place.size() > 1 && !item->data(0, GroupRole).toBool() ? place : QStringList();
 }
 
-void FieldTree::setColumns(const QList<QStringList>& columns) {
-    m_columns = columns;
-    m_tree->viewport()->update();
+bool FieldTree::canFind(const QTreeWidgetItem* item) {
+    const QStringList place = placeOf(item);
+    if (place.isEmpty() || item->data(0, GroupRole).toBool())
+        return false;
+    if (item->parent() == nullptr)
+        return place.first() == u"key" && item->data(0, WholeRole).isValid();
+    return place.size() > 1 || item->data(0, BeginRole).isValid();
 }
 
-QString FieldTree::columnOffer(const QTreeWidgetItem* item) const {
-    const auto path = pathOf(item);
-    if (!m_columns || path.isEmpty())
-        return {};
-    return m_columns->contains(path) ? tr("Remove column") : tr("Add column");
+void FieldTree::setMasking(const std::shared_ptr<const models::client::MaskNote>& note, const MaskedFields& masked) {
+    m_note = note;
+    m_masked = masked;
+}
+
+std::optional<QString> FieldTree::maskedText(const QTreeWidgetItem* item) const {
+    if (!m_note || item->data(0, GroupRole).toBool() || item->childCount() > 0)
+        return std::nullopt;
+    const QStringList place = placeOf(item);
+    const auto covers = [&place](const QString& field) { return models::masking::covers(field, place); };
+    return !place.isEmpty() && std::ranges::any_of(m_note->fields, covers)
+               ? std::optional(m_masked.shown(place, item->text(1)))
+               : std::nullopt;
 }
 
 void FieldTree::add(QTreeWidgetItem* group, const std::shared_ptr<const serdes::Reading>& reading,
@@ -269,7 +225,7 @@ void FieldTree::add(QTreeWidgetItem* group, const std::shared_ptr<const serdes::
                 new FieldItem(source, &root,
                               root.type.isEmpty() ? serdes::formatName(reading->format) : serdes::safeText(root.type)));
         if (reading->isCut)
-            new QTreeWidgetItem(group, {RecordPanesText::tr("…"), RecordPanesText::tr("more fields: see Text")});
+            new QTreeWidgetItem(group, {FieldTree::tr("…"), FieldTree::tr("more fields: see JSON")});
         const bool whole = countUpTo(root, kOpenMax) < kOpenMax;
         int left = kOpenMax;
         const std::function<void(QTreeWidgetItem*, int)> fill = [&](QTreeWidgetItem* parent, int depth) {
@@ -279,7 +235,7 @@ void FieldTree::add(QTreeWidgetItem* group, const std::shared_ptr<const serdes::
                     continue;
                 // Connect's schema would push the payload out of sight.
                 const bool isSchema = reading->format == serdes::Format::Connect && field->text(0) == u"schema";
-                const bool opens = depth == 0 && field->fieldCount() <= kBranchesMax && !isSchema;
+                const bool opens = (depth == 0 || (depth == 1 && i == 0 && field->text(0) == u"0")) && field->fieldCount() <= kBranchesMax && !isSchema;
                 if (!whole && !opens)
                     continue;
                 field->fill();
@@ -295,14 +251,13 @@ void FieldTree::add(QTreeWidgetItem* group, const std::shared_ptr<const serdes::
         if (!root.type.isEmpty())
             group->setToolTip(1, serdes::safeText(root.type).toHtmlEscaped());
         group->setData(0, WholeRole, wholeOf(root));
-        group->setForeground(1, theme::of(m_tree).ink);
     } else if (reading->isCut) {
         new QTreeWidgetItem(group,
-                            {RecordPanesText::tr("…"), RecordPanesText::tr("too many fields for a tree: see Text")});
+                            {FieldTree::tr("…"), FieldTree::tr("too many fields for a tree: see JSON")});
     } else if (!ofKey) {
         auto* item = new QTreeWidgetItem(group);
-        item->setText(0, reading->format == serdes::Format::Hex ? RecordPanesText::tr("bytes")
-                                                                : RecordPanesText::tr("text"));
+        item->setText(0, reading->format == serdes::Format::Hex ? FieldTree::tr("bytes")
+                                                                : FieldTree::tr("text"));
         item->setText(1, serdes::preview(bytes));
         item->setData(0, BeginRole, 0);
         item->setData(0, EndRole, qlonglong(bytes.size()));

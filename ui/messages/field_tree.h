@@ -4,6 +4,7 @@
 // hundreds of thousands of fields opens like a small one. Interface thread.
 
 #include "models/serdes/decoder.h"
+#include "ui/messages/masked_fields.h"
 
 #include <QObject>
 #include <QTreeWidgetItem>
@@ -15,7 +16,7 @@ namespace ui::messages {
 
 /// Data of an item. A field of the value has the bytes that it came from, [BeginRole, EndRole); one of the key has them
 /// apart. WholeRole is the text that is copied of a field whose bytes are no text.
-enum ItemRole { BeginRole = Qt::UserRole, EndRole, KeyBeginRole, KeyEndRole, PartRole, WholeRole = Qt::UserRole + 16 };
+enum ItemRole { BeginRole = Qt::UserRole, EndRole, KeyBeginRole, KeyEndRole, PartRole, GroupRole, WholeRole = Qt::UserRole + 16 };
 
 inline constexpr int kFieldsMax = 250'000; ///< of a message; what comes after them is in its text
 
@@ -39,20 +40,34 @@ public:
     /// As a models::messages::FieldPath; empty for what cannot be a column. Top-level items name their part by
     /// PartRole.
     [[nodiscard]] static QStringList pathOf(const QTreeWidgetItem* item);
-    /// The fields that are columns of the list. From the first call on, a row under the pointer offers to become one.
-    void setColumns(const QList<QStringList>& columns);
-    /// "Add column" or "Remove column"; empty where there is no such offer.
-    [[nodiscard]] QString columnOffer(const QTreeWidgetItem* item) const;
+    /// The same for groups and whole parts, too. It is empty in the section Record.
+    [[nodiscard]] static QStringList placeOf(const QTreeWidgetItem* item);
+    /// Whether the item has one value that a search could look for.
+    [[nodiscard]] static bool canFind(const QTreeWidgetItem* item);
+    /// The fields that are columns of the list.
+    void setColumns(const QList<QStringList>& columns) { m_columns = columns; }
+    [[nodiscard]] bool isColumn(const QStringList& path) const { return m_columns.contains(path); }
+    void setMasking(const std::shared_ptr<const models::client::MaskNote>& note, const MaskedFields& masked);
+    /// What is shown instead of the item's value, if that is masked.
+    [[nodiscard]] std::optional<QString> maskedText(const QTreeWidgetItem* item) const;
 
 signals:
     void columnToggled(const QStringList& path);
+    void findRequested(const QStringList& place);
+    void maskRequested(const QStringList& place);
+    /// A group, or a field whose text in the tree is not exact, is to be copied as it is decoded.
+    void decodedCopyRequested(const QStringList& place);
+    void copyRequested(const QTreeWidgetItem* item);
+    void copied();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     QTreeWidget* m_tree;
-    std::optional<QList<QStringList>> m_columns;
+    QList<QStringList> m_columns;
+    std::shared_ptr<const models::client::MaskNote> m_note;
+    MaskedFields m_masked;
 };
 
 } // namespace ui::messages

@@ -12,15 +12,18 @@ namespace ui::messages {
 
 FindBar::FindBar(QWidget* parent)
     : QWidget(parent) {
-    auto* line = new QHBoxLayout(this);
-    line->setContentsMargins({});
-    line->setSpacing(theme::kGap);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(2);
+    auto* line = new QHBoxLayout;
+    line->setSpacing(0);
     m_words = new QLineEdit(this);
     m_words->setAccessibleName(tr("Find in this value"));
     m_words->setPlaceholderText(tr("Find in this value"));
-    line->addWidget(m_words, 1);
+    column->addWidget(m_words);
+    column->addLayout(line);
     m_note = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Warn);
-    line->addWidget(m_note);
+    line->addWidget(m_note->shrinkable(), 1);
     for (const bool backwards : {true, false})
         line->addWidget((new widgets::Button(widgets::localAction(this, backwards ? tr("Previous") : tr("Next"),
                                                                   [this, backwards] { go(backwards); }),

@@ -1,17 +1,10 @@
 #include "ui/messages/message_view.h"
 
-#include "models/base/format.h"
 #include "models/messages/topic_decoding.h"
-#include "models/serdes/decode.h"
 #include "ui/messages/message_view_accessible.h"
-#include "ui/theme/text_line.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/pill.h"
 
-#include <QDateTime>
 #include <QKeyEvent>
-#include <QLocale>
-#include <QPainter>
 #include <QScrollBar>
 #include <QTimer>
 #include <QWheelEvent>
@@ -20,30 +13,11 @@ namespace ui::messages {
 
 using models::client::Record;
 using models::messages::MessageWindow;
-namespace format = models::format;
-namespace serdes = models::serdes;
 
 namespace {
 constexpr int kBarSteps = 1'000'000; ///< of the scroll bar: a fraction, not rows
 constexpr int kTextsKept = 4000;
-constexpr int kCellPad = 10;
 constexpr int kJumpDelayMs = 60;
-constexpr int kClockDigits = 13, kDayAndClockDigits = 20;
-constexpr int kFieldDigits = 18, kNarrowDigits = 6;
-constexpr int kStretchedMin = 100;
-
-QDate dayOf(qint64 ms) {
-    return QDateTime::fromMSecsSinceEpoch(ms).date();
-}
-
-/// "14:03:41.208"; of another day "21 Nov 14:03:41.208", of another year with that.
-QString timeText(qint64 ms, const QDate& today) {
-    const QDate day = dayOf(ms);
-    if (day == today)
-        return format::clock(ms);
-    return day.year() == today.year() ? QLocale().toString(day, QStringLiteral("d MMM ")) + format::clock(ms)
-                                      : format::dateTime(ms).left(19);
-}
 } // namespace
 
 MessageView::MessageView(MessageWindow* window, QWidget* parent)
@@ -81,165 +55,24 @@ MessageView::MessageView(MessageWindow* window, QWidget* parent)
 }
 
 void MessageView::setSources(const QList<Source>& sources) {
-    for (const auto& [decoding, marks] : std::exchange(m_sources, sources))
+    for (const auto& [decoding, marks, masked] : std::exchange(m_sources, sources))
         for (const QObject* each : std::initializer_list<const QObject*>{decoding, marks})
             if (each != nullptr)
                 each->disconnect(this);
-    for (const auto& [decoding, marks] : sources) {
+    for (const auto& [decoding, marks, masked] : sources) {
         connect(marks, &models::messages::TransactionMarks::changed, this, [this] { viewport()->update(); });
         connect(decoding, &models::messages::TopicDecoding::linesChanged, this, [this] {
             m_texts.clear();
             viewport()->update();
         });
     }
+    m_texts.clear();
+    viewport()->update();
 }
 
 int MessageView::rowHeight() const { return theme::of(this).rowHeight(); }
-int MessageView::headHeight() const { return rowHeight() + 2; }
+int MessageView::headHeight() const { return rowHeight(); }
 int MessageView::pageRows() const { return qMax(1, (viewport()->height() - headHeight()) / rowHeight()); }
-
-QList<QRect> MessageView::columns(int y, int height) const {
-    const QFontMetrics mono(theme::of(this).font(theme::Face::Mono));
-    const int digit = mono.horizontalAdvance(QLatin1Char('0'));
-    const int width = viewport()->width();
-    const QDate today = QDate::currentDate();
-    const bool dated = m_oldestMs >= 0 && (dayOf(m_oldestMs) != today || dayOf(m_newestMs) != today);
-    QList<int> widths{14 * digit, 6 * digit, (dated ? kDayAndClockDigits : kClockDigits) * digit,
-                      22 * digit, 0,         9 * digit,
-                      24 * digit, 30 * digit};
-    // What is left goes to the value; without it to the last one that is text.
-    int stretched = -1;
-    for (const int column : {ValueColumn, HeadersColumn, KeyColumn, DateColumn, TimeColumn, OffsetColumn, PartitionColumn, SizeColumn})
-        if (stretched < 0 && isColumnShown(column))
-            stretched = column;
-    widths.resize(columnCount(), kFieldDigits * digit);
-    qsizetype longest = 0;
-    for (const auto& topic : m_window->topics())
-        longest = std::max(longest, topic.size());
-    widths[kTopicColumn] = std::clamp(static_cast<int>(longest) + 1, kNarrowDigits, 2 * kFieldDigits) * digit;
-    QList<int> order(std::begin(kColumnOrder), std::end(kColumnOrder)), flexible{KeyColumn, HeadersColumn};
-    for (int i = kTopicColumn; i < columnCount(); ++i) {
-        order.insert(i == kTopicColumn ? 0 : order.indexOf(ValueColumn), i);
-        if (i != kTopicColumn) // cut short, orders and orders.DLT look alike
-            flexible.append(i);
-    }
-    widths[stretched] = qMax(kStretchedMin, widths[stretched]);
-    int spare = width;
-    for (int i = 0; i < columnCount(); ++i) {
-        widths[i] = isColumnShown(i) ? widths[i] + 2 * kCellPad : 0;
-        spare -= widths[i];
-    }
-    // Without room for all, the widest columns of text give way first.
-    for (; spare < 0; spare += digit) {
-        int& widest = widths[*std::ranges::max_element(flexible, {}, [&](int i) { return widths[i]; })];
-        if (widest <= kNarrowDigits * digit + 2 * kCellPad)
-            break;
-        widest -= digit;
-    }
-    widths[stretched] += qMax(0, spare);
-    QList<QRect> rects(columnCount());
-    int x = 0;
-    for (const int i : std::as_const(order)) {
-        rects[i] = isColumnShown(i) ? QRect(x + kCellPad, y, widths[i] - 2 * kCellPad, height) : QRect();
-        x += widths[i];
-    }
-    return rects;
-}
-
-MessageView::Texts& MessageView::textsOf(int row) {
-    const Record& record = m_window->row(row);
-    const Id id = m_window->idAt(row);
-    if (auto* known = m_texts.object(id))
-        return *known;
-    const auto decoding = m_sources.value(id.source).decoding;
-    auto* texts = new Texts;
-    texts->offset = format::count(record.offset);
-    texts->time = record.timestampMs < 0 ? QStringLiteral("\u2013") : timeText(record.timestampMs, m_today);
-    texts->size = format::bytes(record.sizeBytes());
-    if (record.key)
-        texts->key = decoding != nullptr ? decoding->line(record, true, 80)
-                                         : serdes::preview(*record.key, serdes::Format::Automatic, 80);
-    if (record.value)
-        texts->value = decoding != nullptr ? decoding->line(record, false, 300) : serdes::preview(*record.value);
-    m_texts.insert(id, texts);
-    return *texts;
-}
-
-const QString& MessageView::headersOf(int row) {
-    QString& text = textsOf(row).headers;
-    if (text.isEmpty())
-        for (const auto& header : m_window->row(row).headers) {
-            if (text.size() > 200)
-                break;
-            text += (text.isEmpty() ? QString() : QStringLiteral(", ")) +
-                    serdes::safeText(header.name.left(240), false).left(60) + u'=' +
-                    (header.value ? serdes::preview(*header.value, serdes::Format::Automatic, 60) : tr("null"));
-        }
-    return text;
-}
-
-QString MessageView::cellText(int row, int column) {
-    if (row < 0 || row >= m_window->rowCount())
-        return {};
-    const Record& record = m_window->row(row);
-    if (const QDate today = QDate::currentDate(); today != m_today) {
-        m_today = today;
-        m_texts.clear();
-    }
-    switch (column) {
-    case OffsetColumn:
-        return textsOf(row).offset;
-    case PartitionColumn: return QString::number(record.partition);
-    case TimeColumn:
-        return textsOf(row).time;
-    case KeyColumn:
-        return record.key ? textsOf(row).key : tr("no key");
-    case ValueColumn: {
-        const QString mark = markText(row);
-        return mark.isEmpty() ? valueText(row) : mark + QStringLiteral(": ") + valueText(row);
-    }
-    case SizeColumn:
-        return textsOf(row).size;
-    case DateColumn: {
-        QString& date = textsOf(row).date;
-        if (date.isEmpty())
-            date = record.timestampMs < 0 ? QStringLiteral("\u2013") : format::dateTime(record.timestampMs);
-        return date;
-    }
-    case HeadersColumn:
-        return headersOf(row);
-    case kTopicColumn:
-        return m_window->topicAt(row);
-    default:
-        break;
-    }
-    const auto decoding = m_sources.value(m_window->idAt(row).source).decoding;
-    return decoding != nullptr && column >= kFirstFieldColumn && column < columnCount()
-               ? decoding->field(record, m_fields[column - kFirstFieldColumn])
-               : QString();
-}
-
-QString MessageView::valueText(int row) {
-    return m_window->row(row).value ? textsOf(row).value : tr("null (tombstone)");
-}
-
-QString MessageView::markText(int row) const {
-    if (row < 0 || row >= m_window->rowCount())
-        return {};
-    using Kind = models::messages::TransactionMark::Kind;
-    const Id id = m_window->idAt(row);
-    const auto marks = m_sources.value(id.source).marks;
-    const auto mark = marks != nullptr ? marks->of({id.partition, id.offset}) : models::messages::TransactionMark();
-    switch (mark.kind) {
-    case Kind::Aborted:
-        return tr("aborted by producer %1").arg(mark.producerId);
-    case Kind::Waits:
-        return tr("not committed yet");
-    case Kind::None:
-        break;
-    }
-    return {};
-}
 
 QRect MessageView::cellRect(int row, int column) const {
     return columns(headHeight() - m_pixel + (row - m_top) * rowHeight(), rowHeight()).value(column);
@@ -248,89 +81,6 @@ QRect MessageView::cellRect(int row, int column) const {
 void MessageView::updateRow(int row) {
     if (row >= 0)
         viewport()->update(0, headHeight() - m_pixel + (row - m_top) * rowHeight(), viewport()->width(), rowHeight());
-}
-
-void MessageView::paintEvent(QPaintEvent* event) {
-    const theme::Theme& theme = theme::of(this);
-    QPainter painter(viewport());
-    painter.fillRect(viewport()->rect(), theme.panel);
-    const QFont mono = theme.font(theme::Face::Mono);
-    const int height = rowHeight();
-    const int head = headHeight();
-    const int rows = m_window->rowCount();
-    const int chosen = currentRow();
-
-    const auto places = columns(0, height);
-    const QColor hairline = theme::mix(theme.line, theme.panel, 0.7);
-    painter.setClipRect(0, head, viewport()->width(), viewport()->height() - head);
-    int y = head - m_pixel;
-    for (int row = m_top; row < rows && y < viewport()->height(); ++row, y += height) {
-        const Record& record = m_window->row(row);
-        const QRect line(0, y, viewport()->width(), height);
-        if (!event->region().intersects(line))
-            continue;
-        if (row == chosen || isSelected(row))
-            painter.fillRect(line, theme.select);
-        else if (row == m_hovered)
-            painter.fillRect(line, theme::mix(theme.select, theme.panel, 0.4));
-        painter.fillRect(QRect(0, line.bottom(), line.width(), 1), hairline);
-        int marked = 0; ///< what a mark takes of the value's room
-        // Among several the current one has a mark of its own.
-        if (row == chosen && m_selected.size() > 1)
-            painter.fillRect(QRect(0, y, 3, height), theme.accent);
-        const auto put = [&](int column, const QString& text, const QColor& colour, Qt::Alignment alignment) {
-            const QRect cell = places[column].translated(0, y).adjusted(column == ValueColumn ? marked : 0, 0, 0, 0);
-            painter.setPen(colour);
-            theme::drawLine(&painter, mono, cell, alignment | Qt::AlignVCenter,
-                            theme::elided(mono, text, Qt::ElideRight, cell.width()));
-        };
-        const auto cell = [&](int column, const QColor& colour, Qt::Alignment alignment) {
-            if (isColumnShown(column))
-                put(column, cellText(row, column), colour, alignment);
-        };
-        cell(OffsetColumn, theme.ink2, Qt::AlignRight);
-        cell(PartitionColumn, theme.ink, Qt::AlignRight);
-        cell(TimeColumn, theme.ink2, Qt::AlignLeft);
-        cell(KeyColumn, record.key ? theme.ink : theme.ink3, Qt::AlignLeft);
-        if (isColumnShown(ValueColumn)) {
-            const QString mark = markText(row);
-            if (!mark.isEmpty())
-                marked =
-                    widgets::drawPill(&painter, places[ValueColumn].translated(0, y), mark, theme::Tone::Warn, theme) +
-                    kCellPad;
-            put(ValueColumn, valueText(row), record.value && mark.isEmpty() ? theme.ink2 : theme.ink3, Qt::AlignLeft);
-        }
-        cell(SizeColumn, theme.ink3, Qt::AlignRight);
-        cell(DateColumn, theme.ink2, Qt::AlignLeft);
-        cell(HeadersColumn, theme.ink2, Qt::AlignLeft);
-        for (int column = kTopicColumn; column < columnCount(); ++column)
-            cell(column, theme.ink, Qt::AlignLeft);
-    }
-    painter.setClipping(false);
-
-    // The head stays while rows pass under it.
-    painter.fillRect(0, 0, viewport()->width(), head, theme.panel);
-    const QFont small = theme.font(theme::Face::Small);
-    painter.setPen(theme.ink2);
-    const QStringList heads = titles();
-    for (int i = 0; i < columnCount(); ++i) {
-        if (!isColumnShown(i))
-            continue;
-        const bool right = i == OffsetColumn || i == PartitionColumn || i == SizeColumn;
-        const QRect& place = places[i];
-        theme::drawLine(
-            &painter, small, QRect(place.left(), 0, place.width(), head),
-            (right ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter,
-            theme::elided(small, heads[i], i < kFirstFieldColumn ? Qt::ElideRight : Qt::ElideLeft, place.width()));
-    }
-    painter.setPen(theme.line);
-    painter.drawLine(0, head - 1, viewport()->width(), head - 1);
-    if (hasFocus()) {
-        painter.setPen(QPen(theme.accent, theme::kFocusRing));
-        painter.setBrush(Qt::NoBrush);
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.drawRoundedRect(QRectF(viewport()->rect()).adjusted(1, 1, -1, -1), theme::kControlRadius, theme::kControlRadius);
-    }
 }
 
 const Record* MessageView::current() const {
@@ -456,6 +206,8 @@ void MessageView::goToEnd() { setTop(m_window->rowCount()); }
 
 void MessageView::onReset() {
     m_texts.clear();
+    if (m_window->rowCount() == 0)
+        m_measures.clear();
     m_oldestMs = m_newestMs = -1;
     noteTimes(0, m_window->rowCount());
     if (m_window->anchorAtBottom())
@@ -463,7 +215,7 @@ void MessageView::onReset() {
     else
         setTop(m_window->anchorRow());
     if (current() == nullptr) {
-        // The panes below are never empty without need: the row at the anchor is the current one.
+        // The inspector is never empty without need: the row at the anchor is the current one.
         m_current = {};
         if (m_window->rowCount() > 0 && m_selected.size() <= 1)
             take(qBound(0, m_window->anchorRow(), m_window->rowCount() - 1), SelectAction::Only);
@@ -506,7 +258,7 @@ int MessageView::rowAt(const QPoint& position) const {
 
 void MessageView::resizeEvent(QResizeEvent* event) {
     QAbstractScrollArea::resizeEvent(event);
-    // Who looked at the end, or at the current row, still does: the panes below come when the first messages are there.
+    // Who looked at the end, or at the current row, still does.
     const int before = event->oldSize().height() - headHeight();
     const bool end = before > 0 && m_window->rowCount() > 0 && (m_window->rowCount() - m_top) * rowHeight() - m_pixel <= before;
     const int row = currentRow();
@@ -556,7 +308,10 @@ void MessageView::keyPressEvent(QKeyEvent* event) {
 }
 
 void MessageView::mousePressEvent(QMouseEvent* event) {
-    if (event->button() == Qt::LeftButton)
+    if (event->button() == Qt::LeftButton && event->pos().y() < headHeight()) {
+        if (const int column = columnUnder(event->pos().x()); column >= 0)
+            emit sortRequested(column);
+    } else if (event->button() == Qt::LeftButton)
         take(rowAt(event->pos()), event->modifiers() & Qt::ShiftModifier     ? SelectAction::Range
                                   : event->modifiers() & Qt::ControlModifier ? SelectAction::Toggle
                                                                              : SelectAction::Only);
@@ -567,6 +322,8 @@ void MessageView::mousePressEvent(QMouseEvent* event) {
 void MessageView::mouseDoubleClickEvent(QMouseEvent* event) {
     if (rowAt(event->pos()) >= 0)
         emit activated();
+    else
+        mousePressEvent(event); // A quick second click on a title reverses the order.
 }
 
 void MessageView::mouseMoveEvent(QMouseEvent* event) {
@@ -588,6 +345,13 @@ void MessageView::changeEvent(QEvent* event) {
         viewport()->update();
 }
 
+void MessageView::hideEvent(QHideEvent* event) {
+    QAbstractScrollArea::hideEvent(event);
+    for (const auto& source : std::as_const(m_sources))
+        if (source.marks != nullptr)
+            source.marks->want({});
+}
+
 void MessageView::focusInEvent(QFocusEvent* event) {
     QAbstractScrollArea::focusInEvent(event);
     viewport()->update();
@@ -596,18 +360,6 @@ void MessageView::focusInEvent(QFocusEvent* event) {
 void MessageView::focusOutEvent(QFocusEvent* event) {
     QAbstractScrollArea::focusOutEvent(event);
     viewport()->update();
-}
-
-QString MessageView::textOf(const Record& record) {
-    const QString key = record.key ? serdes::safeText(*record.key, true) : QString();
-    const QString value = record.value ? serdes::safeText(*record.value, true) : QString();
-    return key.isEmpty() ? value : key + QLatin1Char('\t') + value;
-}
-
-void MessageView::withTextOfCurrent(std::function<void(const QString&)> use) {
-    if (const Record* record = current(); record != nullptr)
-        m_copying.run<QString>(
-            this, record->sizeBytes(), [record = *record] { return textOf(record); }, std::move(use));
 }
 
 } // namespace ui::messages

@@ -5,13 +5,14 @@
 // Rows are selected as in a table: a click or an arrow takes one, with Shift up to there, with Ctrl one more; Ctrl+A all that are loaded. What is selected stays so
 // when it is not loaded any more.
 //
-// Keyboard: arrows, Page Up/Down, Home (beginning), End (end), Ctrl+C copies the selected messages, the Menu key opens the menu. Interface thread.
+// Keyboard: arrows, Page Up/Down, Home (beginning), End (end), Ctrl+C copies the shown columns of the selected messages, the Menu key opens the menu. Interface thread.
 
 #include "models/messages/field_path.h"
 #include "models/messages/message_window.h"
+#include "models/messages/record_cells.h"
 #include "models/messages/topic_decoding.h"
 #include "models/messages/transaction_marks.h"
-#include "ui/messages/latest.h"
+#include "ui/messages/masked_fields.h"
 
 #include <QAbstractScrollArea>
 #include <QCache>
@@ -22,6 +23,7 @@
 #include <functional>
 
 class QMenu;
+class QPainter;
 class QTimer;
 
 namespace ui::messages {
@@ -43,15 +45,14 @@ public:
     /// Whether the last loaded row is in view.
     [[nodiscard]] bool showsEnd() const;
     void goToEnd();
-    /// Its key and value, made elsewhere where they are long.
-    void withTextOfCurrent(std::function<void(const QString&)> use);
-    [[nodiscard]] static QString textOf(const models::client::Record& record);
+    /// The number of whole rows that fit.
+    [[nodiscard]] int pageRows() const;
     /// Nothing is selected: another topic.
     void clearSelection();
 
     enum Column { OffsetColumn, PartitionColumn, TimeColumn, KeyColumn, ValueColumn, SizeColumn, DateColumn, HeadersColumn, ColumnCount };
     /// From left to right.
-    static constexpr int kColumnOrder[] = {OffsetColumn, PartitionColumn, TimeColumn, DateColumn, KeyColumn, HeadersColumn, ValueColumn, SizeColumn};
+    static constexpr int kColumnOrder[] = {TimeColumn, DateColumn, PartitionColumn, OffsetColumn, KeyColumn, HeadersColumn, ValueColumn, SizeColumn};
     /// After those: the topic, shown while there are several, and the fields.
     static constexpr int kTopicColumn = ColumnCount, kFirstFieldColumn = ColumnCount + 1;
     static constexpr int kFieldColumnsMax = 8;
@@ -61,6 +62,18 @@ public:
     [[nodiscard]] QStringList titles() const;
     [[nodiscard]] bool isColumnShown(int column) const;
     void setColumnShown(int column, bool shown); ///< the last one stays
+    /// The chosen columns from left to right, including those that a narrow list has no room for.
+    [[nodiscard]] QList<int> shownColumns() const;
+    /// The column for sorting, copying and exporting.
+    [[nodiscard]] models::messages::Column columnAt(int column) const;
+    /// A name that survives a restart and other columns coming and going: "offset", "value.total".
+    [[nodiscard]] QString columnId(int column) const;
+    [[nodiscard]] bool isColumnMasked(int column) const;
+    /// Marks the column by which the page has sorted the rows; an empty ID marks none.
+    void setSortMark(const QString& id, bool descending);
+    /// The fields that the menu of columns offers.
+    void setKnownFields(const QList<models::messages::FieldPath>& fields) { m_knownFields = fields; }
+    void fillSortMenu(QMenu* menu);
     void showColumnChooser(const QPoint& globalPosition);
     /// Which columns are shown; versioned. restoreState ignores what it does not know.
     [[nodiscard]] QJsonObject saveState() const;
@@ -70,14 +83,15 @@ public:
     [[nodiscard]] bool isSelected(int row) const;
     [[nodiscard]] qsizetype selectedCount() const { return m_selected.size(); }
     [[nodiscard]] QList<Id> selectedIds() const; ///< by partition and offset
-    /// Those that are loaded, in the order of the rows.
-    [[nodiscard]] QList<models::client::Record> selectedRecords() const;
-    [[nodiscard]] QList<models::client::Record> loadedRecords() const;
+    /// The loaded rows in their order, with the decoders of their topics.
+    [[nodiscard]] models::messages::RowSet rows(bool selectedOnly) const;
+    [[nodiscard]] models::messages::ExportedTopic topicAt(int source) const;
     void selectAll(); ///< that are loaded
     /// How a topic's keys and values are read, and which of its messages consumers of committed ones do not get.
     struct Source {
         QPointer<models::messages::TopicDecoding> decoding;
         QPointer<models::messages::TransactionMarks> marks;
+        MaskedFields masked = {};
     };
     /// One for each of the window's topics.
     void setSources(const QList<Source>& sources);
@@ -97,7 +111,8 @@ signals:
     void currentChanged();
     void selectionChanged();
     void stateChanged(); ///< columns, for saveState
-    void fieldColumnRemoved(const QStringList& path); ///< asked for in the menu of columns
+    void fieldColumnToggled(const QStringList& path); ///< The user asked for it in the menu of columns.
+    void sortRequested(int column);
     void activated(); ///< Enter or double click
 
 protected:
@@ -111,6 +126,7 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void changeEvent(QEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
     void focusOutEvent(QFocusEvent* event) override;
 
@@ -124,8 +140,14 @@ private:
     void copySelected();
     [[nodiscard]] int rowHeight() const;
     [[nodiscard]] int headHeight() const;
-    [[nodiscard]] int pageRows() const; ///< whole rows that fit
     [[nodiscard]] QList<QRect> columns(int y, int height) const;
+    [[nodiscard]] QList<int> wantedWidths() const;
+    /// Widens the key and the fields to what the visible rows hold. Returns whether anything changed.
+    bool measureColumns();
+    [[nodiscard]] bool isRightAligned(int column) const;
+    [[nodiscard]] int columnUnder(int x) const;
+    void paintRow(QPainter& painter, int row, int y, const QList<QRect>& places);
+    void paintHead(QPainter& painter, const QList<QRect>& places);
     void updateRow(int row);
     [[nodiscard]] int rowAt(const QPoint& position) const;
     Texts& textsOf(int row);
@@ -156,12 +178,23 @@ private:
     bool m_syncing = false;
     QSet<Id> m_selected;
     Id m_anchor; ///< where a range of selected rows begins
-    std::array<bool, ColumnCount> m_shown{true, true, true, true, true, true, false, false};
+    static constexpr std::array<bool, ColumnCount> kShownAtFirst{true, true, true, true, true, false, false, false};
+    std::array<bool, ColumnCount> m_shown = kShownAtFirst;
+    struct Measure {
+        int characters = 0;
+        bool hasNumbers = false, hasText = false;
+        bool operator==(const Measure&) const = default;
+    };
+    QHash<int, Measure> m_measures; ///< By column.
+    QList<models::messages::FieldPath> m_knownFields;
+    QString m_sortId;
+    bool m_descending = false;
+    int m_zone = 0; ///< The time zone's generation when m_texts was filled.
     std::function<void(QMenu*)> m_rowMenu;
     QTimer* m_jump; ///< one reading per drag of the thumb, not one per pixel
     QCache<Id, Texts> m_texts;
     QDate m_today; ///< when they were made: times of other days have their date
-    Latest m_copying;
+    int m_copies = 0; ///< Only the newest copy reaches the clipboard.
 };
 
 } // namespace ui::messages

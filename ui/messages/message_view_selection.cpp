@@ -1,4 +1,5 @@
 // What is selected in the list of messages, which columns it has, and its menu.
+#include "models/base/task.h"
 #include "ui/messages/message_view.h"
 #include "ui/widgets/column_menu.h"
 
@@ -10,8 +11,6 @@
 #include <algorithm>
 
 namespace ui::messages {
-
-using models::client::Record;
 
 namespace {
 const QStringList& columnIds() {
@@ -33,20 +32,25 @@ QList<MessageView::Id> MessageView::selectedIds() const {
     return ids;
 }
 
-QList<Record> MessageView::selectedRecords() const {
-    QList<Record> records;
-    for (int row = 0; row < m_window->rowCount(); ++row)
-        if (isSelected(row))
-            records.append(m_window->row(row));
-    return records;
+models::messages::ExportedTopic MessageView::topicAt(int source) const {
+    models::messages::ExportedTopic topic{m_window->topics().value(source)};
+    if (const auto decoding = m_sources.value(source).decoding)
+        topic.decoders = {decoding->decoder(true), decoding->decoder(false)};
+    return topic;
 }
 
-QList<Record> MessageView::loadedRecords() const {
-    QList<Record> records;
-    records.reserve(m_window->rowCount());
+models::messages::RowSet MessageView::rows(bool selectedOnly) const {
+    models::messages::RowSet set;
+    for (int source = 0; source < m_window->topics().size(); ++source)
+        set.topics.append(topicAt(source));
+    if (set.topics.isEmpty())
+        set.topics.append(topicAt(0));
     for (int row = 0; row < m_window->rowCount(); ++row)
-        records.append(m_window->row(row));
-    return records;
+        if (!selectedOnly || isSelected(row)) {
+            set.records.append(m_window->row(row));
+            set.sources.append(m_window->idAt(row).source);
+        }
+    return set;
 }
 
 void MessageView::selectAll() {
@@ -90,30 +94,80 @@ void MessageView::take(int row, SelectAction how) {
 }
 
 void MessageView::copySelected() {
-    const auto toClipboard = [](const QString& text) { QGuiApplication::clipboard()->setText(text); };
-    if (m_selected.size() <= 1)
-        return withTextOfCurrent(toClipboard);
-    const auto records = selectedRecords();
-    qsizetype bytes = 0;
-    for (const auto& record : records)
-        bytes += record.sizeBytes();
-    m_copying.run<QString>(
-        this, bytes,
-        [records] {
-            QString lines;
-            for (const auto& record : records)
-                lines += textOf(record) + u'\n';
-            return lines;
-        },
-        toClipboard);
+    const auto selected = rows(true);
+    if (selected.records.isEmpty())
+        return;
+    QList<models::messages::Column> chosen;
+    for (const int column : shownColumns())
+        chosen.append(columnAt(column));
+    models::task::run(
+        this, [selected, chosen] { return models::messages::rowsAsText(selected, chosen); },
+        [this, number = ++m_copies](const QString& text) {
+            if (number == m_copies)
+                QGuiApplication::clipboard()->setText(text);
+        });
 }
 
 QStringList MessageView::titles() const {
-    QStringList all{tr("Offset"), tr("Part."),         tr("Time"),    tr("Key"),  tr("Value"),
+    QStringList all{tr("Offset"), tr("Partition"), tr("Time"), tr("Key"), m_fields.isEmpty() ? tr("Value") : tr("Other fields"),
                     tr("Size"),   tr("Date and time"), tr("Headers"), tr("Topic")};
     for (const auto& field : m_fields)
         all.append(models::messages::fieldTitle(field));
     return all;
+}
+
+QList<int> MessageView::shownColumns() const {
+    QList<int> order{kTopicColumn};
+    for (const int column : kColumnOrder) {
+        for (int field = kFirstFieldColumn; column == ValueColumn && field < columnCount(); ++field)
+            order.append(field);
+        order.append(column);
+    }
+    order.removeIf([this](int column) { return !isColumnShown(column); });
+    return order;
+}
+
+models::messages::Column MessageView::columnAt(int column) const {
+    using Kind = models::messages::Column::Kind;
+    static constexpr Kind kKinds[] = {Kind::Offset, Kind::Partition, Kind::Time,    Kind::Field, Kind::Field,
+                                      Kind::Size,   Kind::Time,      Kind::Headers, Kind::Topic};
+    models::messages::Column made{column < kFirstFieldColumn ? kKinds[column] : Kind::Field, titles().value(column)};
+    if (column >= kFirstFieldColumn)
+        made.path = m_fields.value(column - kFirstFieldColumn);
+    else if (made.kind == Kind::Field)
+        made.path = QStringList{columnIds()[column]};
+    if (column == ValueColumn)
+        made.without = m_fields;
+    if (isColumnMasked(column))
+        made.title = tr("%1 (masked)").arg(made.title);
+    return made;
+}
+
+QString MessageView::columnId(int column) const {
+    return column >= kFirstFieldColumn ? m_fields.value(column - kFirstFieldColumn).join(u'.')
+                                       : columnIds().value(column, QStringLiteral("topic"));
+}
+
+bool MessageView::isColumnMasked(int column) const {
+    if (column != KeyColumn && column != ValueColumn && column < kFirstFieldColumn)
+        return false;
+    const QStringList path = column < kFirstFieldColumn ? QStringList{columnIds()[column]} : m_fields[column - kFirstFieldColumn];
+    return std::ranges::any_of(m_sources, [&path](const Source& source) { return source.masked.covers(path); });
+}
+
+void MessageView::setSortMark(const QString& id, bool descending) {
+    m_sortId = id;
+    m_descending = descending;
+    viewport()->update();
+}
+
+void MessageView::fillSortMenu(QMenu* menu) {
+    for (const int column : shownColumns()) {
+        auto* action = menu->addAction(titles()[column].replace(u'&', QStringLiteral("&&")), this,
+                                       [this, column] { emit sortRequested(column); });
+        action->setCheckable(true);
+        action->setChecked(columnId(column) == m_sortId);
+    }
 }
 
 bool MessageView::isColumnShown(int column) const {
@@ -123,6 +177,8 @@ bool MessageView::isColumnShown(int column) const {
 }
 
 void MessageView::setFieldColumns(const QList<models::messages::FieldPath>& fields) {
+    if (m_fields != fields)
+        m_measures.clear();
     m_fields = fields;
     viewport()->update();
 }
@@ -144,17 +200,22 @@ void MessageView::showColumnChooser(const QPoint& at) {
     widgets::fillColumnMenu(
         &menu, choices, [this](int position, bool on) { setColumnShown(kColumnOrder[position], on); },
         [this] {
-            for (int column = 0; column < ColumnCount; ++column)
-                m_shown[static_cast<std::size_t>(column)] = column < DateColumn;
+            m_shown = kShownAtFirst;
             viewport()->update();
             emit stateChanged();
         });
-    if (!m_fields.isEmpty())
+    auto offered = m_fields;
+    for (const auto& field : std::as_const(m_knownFields))
+        if (!offered.contains(field))
+            offered.append(field);
+    if (!offered.isEmpty())
         menu.addSeparator();
-    for (const auto& field : std::as_const(m_fields))
-        menu.addAction(
-            tr("Remove column %1").arg(models::messages::fieldTitle(field).replace(u'&', QStringLiteral("&&"))), this,
-            [this, field] { emit fieldColumnRemoved(field); });
+    for (const auto& field : std::as_const(offered)) {
+        auto* action = menu.addAction(models::messages::fieldTitle(field).replace(u'&', QStringLiteral("&&")), this,
+                                      [this, field] { emit fieldColumnToggled(field); });
+        action->setCheckable(true);
+        action->setChecked(m_fields.contains(field));
+    }
     menu.exec(at);
 }
 
@@ -184,11 +245,13 @@ void MessageView::contextMenuEvent(QContextMenuEvent* event) {
     if (m_rowMenu)
         m_rowMenu(&menu);
     menu.addSeparator();
-    menu.addAction(tr("Copy"), this, [this] { copySelected(); })->setEnabled(!m_selected.isEmpty());
+    menu.addAction(tr("Copy rows"), this, [this] { copySelected(); })->setEnabled(!m_selected.isEmpty());
     menu.addAction(tr("Select all loaded messages"), this, [this] { selectAll(); })
         ->setEnabled(m_window->rowCount() > 0);
+    menu.addSeparator();
+    fillSortMenu(menu.addMenu(tr("Sort by")));
     menu.addAction(tr("Columns…"), this, [this, at = event->globalPos()] { showColumnChooser(at); });
-    const QPoint at = event->reason() == QContextMenuEvent::Keyboard && currentRow() >= 0 ? viewport()->mapToGlobal(cellRect(currentRow(), ValueColumn).bottomLeft()) : event->globalPos();
+    const QPoint at = event->reason() == QContextMenuEvent::Keyboard && currentRow() >= 0 ? viewport()->mapToGlobal(cellRect(currentRow(), shownColumns().first()).bottomLeft()) : event->globalPos();
     menu.exec(at);
 }
 

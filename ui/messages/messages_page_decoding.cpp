@@ -3,8 +3,8 @@
 #include "ui/messages/field_tree.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
-#include "ui/messages/record_panes.h"
-#include "ui/messages/search_panel.h"
+#include "ui/messages/inspector.h"
+#include "ui/query/query_bar.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
 
@@ -14,40 +14,38 @@
 
 namespace ui::messages {
 
+using namespace Qt::StringLiterals;
 using models::messages::TopicDecoding;
 
 namespace {
 constexpr QLatin1String kDecodingKey("decoding/"), kFieldsKey("fields/"); ///< and the topic
 constexpr QLatin1String kRegistryKey("registry");
+constexpr int kSuggestedColumns = 3, kSuggestedLengthMax = 24;
 } // namespace
 
 void MessagesPage::makeDecoding() {
-    m_panes->setDecoding(m_decoding);
-    m_view->setSources({{m_decoding, m_marks}});
     keepChoicesOf(m_decoding);
-    m_search->setDecoders([this](const QStringList& names) {
-        openSearched(names);
-        const auto unread = std::make_shared<models::serdes::Unread>();
-        QList<models::search::Search::Topic> topics;
-        for (const auto& name : names)
-            topics.append({name, {decodingOf(name)->decoder(true), decodingOf(name)->decoder(false), unread}});
-        return topics;
+    connect(m_inspector, &Inspector::decoded, this, &MessagesPage::takeDecoded);
+    const auto* fields = m_inspector->fields();
+    connect(fields, &FieldTree::columnToggled, this, &MessagesPage::toggleFieldColumn);
+    connect(fields, &FieldTree::findRequested, this, &MessagesPage::findValue);
+    connect(fields, &FieldTree::maskRequested, this, &MessagesPage::editMasks);
+    connect(fields, &FieldTree::copied, this, [this] { context().notify({tr("Copied the value")}); });
+    connect(fields, &FieldTree::decodedCopyRequested, this, [this](const QStringList& place) {
+        using models::messages::Column;
+        const Column column{place == QStringList{u"headers"_s} ? Column::Kind::Headers : Column::Kind::Field, {}, place};
+        withCurrent(
+            [column](const auto& record, const auto& topic) {
+                return models::serdes::safeText(models::messages::RecordCells(record, topic).at(column).text, true);
+            },
+            [this](const QString& text) { context().copy(text, tr("the value")); });
     });
-    connect(m_panes, &RecordPanes::decoded, m_search, &SearchPanel::learnFields);
-    connect(m_panes->fields(), &FieldTree::columnToggled, this, &MessagesPage::toggleFieldColumn);
     for (auto* view : {m_view, m_found})
-        connect(view, &MessageView::fieldColumnRemoved, this, &MessagesPage::toggleFieldColumn);
-    context().actions().add({.id = QStringLiteral("messages.fieldColumn"),
-                             .text = tr("Show field as a column"),
-                             .key = QKeySequence(tr("Alt+Insert")),
-                             .context = QStringLiteral("messages"),
-                             .explanation = tr("Add a column for the selected field or header, or remove it"),
-                             .run = [this] { toggleFieldColumn(m_panes->currentField()); }},
-                            this);
+        connect(view, &MessageView::fieldColumnToggled, this, &MessagesPage::toggleFieldColumn);
     // A local cluster's registry is switched on and off elsewhere.
     context().onTick(this, [this, known = m_session->config().client]() mutable {
         const auto& now = m_session->config().client;
-        if (m_reading.isEmpty() || m_reading != m_place.name || known == now)
+        if (m_place.name.isEmpty() || known == now)
             return;
         known = now;
         openDecoding();
@@ -56,6 +54,7 @@ void MessagesPage::makeDecoding() {
 
 void MessagesPage::keepChoicesOf(TopicDecoding* decoding) {
     decoding->setRegistryEditable(m_session->config().local);
+    connect(decoding, &TopicDecoding::changed, this, &MessagesPage::applyMasks);
     connect(decoding, &TopicDecoding::registryNamed, this, [this](const QString& url) {
         context().setState(m_place, kRegistryKey, url);
         openDecoding();
@@ -70,6 +69,7 @@ void MessagesPage::openDecoding() {
     openDecoding(m_decoding, m_place.name);
     for (auto it = m_otherDecodings.cbegin(); it != m_otherDecodings.cend(); ++it)
         openDecoding(it.value(), it.key());
+    applyMasks();
 }
 
 void MessagesPage::openDecoding(TopicDecoding* decoding, const QString& topic) {
@@ -81,20 +81,21 @@ void MessagesPage::openDecoding(TopicDecoding* decoding, const QString& topic) {
                    QJsonDocument::fromJson(context().state(m_place, kDecodingKey + topic).toByteArray()).object());
 }
 
-void MessagesPage::openSearched(const QStringList& topics) {
-    m_panes->setDecoding(m_decoding);
-    qDeleteAll(std::exchange(m_otherDecodings, {}));
-    QList<MessageView::Source> sources{{m_decoding, m_marks}};
-    for (const auto& topic : topics.mid(1)) {
+void MessagesPage::openOtherDecodings() {
+    m_inspector->setSource(m_decoding);
+    for (const auto& topic : m_otherDecodings.keys())
+        if (!m_query.topics.mid(1).contains(topic))
+            delete m_otherDecodings.take(topic);
+    for (const auto& topic : m_query.topics.mid(1)) {
+        if (m_otherDecodings.contains(topic))
+            continue;
         auto* decoding = new TopicDecoding(this);
+        (new models::messages::TransactionMarks(decoding))->setTopic(m_session->config().client, topic);
+        openDecoding(decoding, topic);
         keepChoicesOf(decoding);
         m_otherDecodings.insert(topic, decoding);
-        auto* marks = new models::messages::TransactionMarks(decoding);
-        marks->setTopic(m_session->config().client, topic);
-        sources.append({decoding, marks});
     }
-    m_found->setSources(sources);
-    openDecoding(); // a link may begin a search before anything is read
+    openDecoding();
 }
 
 TopicDecoding* MessagesPage::decodingOf(const QString& topic) const {
@@ -102,22 +103,54 @@ TopicDecoding* MessagesPage::decodingOf(const QString& topic) const {
 }
 
 void MessagesPage::showCurrent() {
-    const auto* record = shownView()->current();
-    m_panes->setDecoding(decodingOf(shownTopic()));
-    m_panes->show(record);
-    refreshSelection();
-    for (auto* action : {m_edit, m_copy, m_link})
-        action->setRefusal(record == nullptr ? tr("Select a message first") : QString());
+    m_onCurrent.drop();
+    m_inspector->setSource(decodingOf(shownTopic()), maskedFieldsOf(shownTopic()));
+    m_inspector->show(shownView()->current());
+    refreshActions();
 }
 
-void MessagesPage::loadFieldColumns() {
+void MessagesPage::takeDecoded(const models::serdes::Reading& key, const models::serdes::Reading& value) {
+    m_names.learn(key, value);
+    m_bar->field()->setNames(m_names.sorted());
+    m_knownFields = leafPaths(value.root);
+    for (auto* view : {m_view, m_found})
+        view->setKnownFields(m_knownFields);
+    const auto* record = shownView()->current();
+    // A value with few fields is readable as it is, and guessed fields have no names.
+    if (!m_choosesColumns || record == nullptr || value.guessed || value.root.kind != models::serdes::JsonNode::Kind::Object ||
+        value.root.children.size() <= kSuggestedColumns)
+        return;
+    const QString keyText = key.hasTree ? models::messages::leafText(key.root) : QString::fromUtf8(record->key.value_or(QByteArray()).left(100));
     QList<QStringList> fields;
-    for (const auto& path :
-         context().state(m_place, kFieldsKey + m_place.name).toList().mid(0, MessageView::kFieldColumnsMax))
+    for (const auto& node : value.root.children.mid(0, 50)) {
+        const QString text = models::messages::leafText(node);
+        if (fields.size() < kSuggestedColumns && !node.isGroup() && node.kind != models::serdes::JsonNode::Kind::Null &&
+            text.size() < kSuggestedLengthMax && text != keyText)
+            fields.append({u"value"_s, node.name});
+    }
+    if (!fields.isEmpty())
+        setFieldColumns(fields);
+}
+
+/// The tab's own columns come first. A tab that opens a topic starts with those that were last chosen for it.
+void MessagesPage::loadFieldColumns() {
+    const auto own = context().tabState(u"messages.fields"_s).toMap();
+    const QVariant stored = own.value(u"topic"_s) == m_place.name ? own.value(u"fields"_s) : context().state(m_place, kFieldsKey + m_place.name);
+    QList<QStringList> fields;
+    for (const auto& path : stored.toList().mid(0, MessageView::kFieldColumnsMax))
         fields.append(path.toStringList());
+    setFieldColumns(fields);
+    m_choosesColumns = !stored.isValid();
+    if (m_choosesColumns)
+        context().setTabState(u"messages.fields"_s, {});
+}
+
+void MessagesPage::setFieldColumns(const QList<QStringList>& fields) {
+    m_choosesColumns = false;
     for (auto* view : {m_view, m_found})
         view->setFieldColumns(fields);
-    m_panes->fields()->setColumns(fields);
+    m_inspector->fields()->setColumns(fields);
+    context().setTabState(u"messages.fields"_s, QVariantMap{{u"topic"_s, m_place.name}, {u"fields"_s, QVariantList(fields.begin(), fields.end())}});
 }
 
 void MessagesPage::toggleFieldColumn(const QStringList& path) {
@@ -131,7 +164,9 @@ void MessagesPage::toggleFieldColumn(const QStringList& path) {
             {tr("The list has room for %1 fields. Remove one under Columns first.").arg(MessageView::kFieldColumnsMax),
              theme::Tone::Warn});
     context().setState(m_place, kFieldsKey + m_place.name, QVariantList(fields.begin(), fields.end()));
-    loadFieldColumns();
+    setFieldColumns(fields);
+    if (m_sort.column == path.join(u'.') && shownView() == m_found)
+        sortBy(MessageView::TimeColumn);
 }
 
 void MessagesPage::offerSchemaFile(const QString& path) {
@@ -144,7 +179,8 @@ void MessagesPage::offerSchemaFile(const QString& path) {
                             this);
     auto* topic = new widgets::ChoiceBox(dialog);
     topic->setAccessibleName(tr("Topic"));
-    topic->setChoices(m_topics->choices());
+    const auto known = m_session->topics();
+    topic->setChoices(known ? known->names(true) : QStringList{m_place.name});
     topic->setCurrentText(m_place.name);
     auto* part = new widgets::SegmentedChoice({tr("Values"), tr("Keys")}, dialog);
     part->setAccessibleName(tr("Use for"));
@@ -157,10 +193,14 @@ void MessagesPage::offerSchemaFile(const QString& path) {
         const QString name = topic->currentText();
         const bool ofKey = part->current() == 1;
         dialog->dismiss();
+        // The choice is stored first, because the topic may open in another tab.
+        TopicDecoding decoding;
+        openDecoding(&decoding, name);
+        decoding.choose(ofKey, {models::serdes::Format::Automatic, path, {}});
+        context().setState(m_place, kDecodingKey + name, QJsonDocument(decoding.kept()).toJson(QJsonDocument::Compact));
+        openDecoding();
         if (name != m_place.name)
             context().go({m_place.cluster, m_place.kind, name, {}});
-        openDecoding();
-        m_decoding->choose(ofKey, {models::serdes::Format::Automatic, path, {}});
     });
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
     dialog->open();

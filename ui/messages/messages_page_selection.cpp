@@ -1,20 +1,14 @@
-// What is done with many messages at once: those that are selected, or all that are listed are exported or sent again.
-#include "models/audit/record_read.h"
+// What the Messages page does with the selected messages: find, compare, replay and export.
 #include "models/base/format.h"
-#include "models/changes/principal.h"
 #include "models/deadletters/dead_letter.h"
-#include "models/messages/message_export.h"
-#include "models/messages/message_window.h"
-#include "models/messages/topic_decoding.h"
+#include "models/masking/cluster_masks.h"
+#include "models/search/condition_for.h"
 #include "models/session/cluster_session.h"
 #include "ui/messages/compare_dialog.h"
+#include "ui/messages/export_dialog.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
-#include "ui/messages/record_panes.h"
-#include "ui/messages/search_panel.h"
-#include "ui/shell/error_text.h"
-#include "ui/widgets/button.h"
-#include "ui/widgets/column_menu.h"
+#include "ui/widgets/dialog.h"
 #include "ui/widgets/many.h"
 
 #include <QJsonDocument>
@@ -22,126 +16,111 @@
 
 namespace ui::messages {
 
-using models::messages::ExportFormat;
+using namespace Qt::StringLiterals;
+using models::messages::RowId;
 namespace format = models::format;
 
-void MessagesPage::makeSelectionActions() {
-    auto& actions = context().actions();
-    const QString here = QStringLiteral("messages");
-    m_replay = actions.add(
-        {.id = QStringLiteral("messages.replay"),
-         .text = tr("Send again"),
-         .key = QKeySequence(tr("Ctrl+R")),
-         .context = here,
-         .explanation = tr("Send the selected messages, or all search results, to any topic, unchanged or edited"),
-         .run = [this] { sendAgain(); }},
-        this);
-    m_export = actions.add({.id = QStringLiteral("messages.export"),
-                            .text = tr("Export"),
-                            .key = QKeySequence(tr("Ctrl+Shift+E")),
-                            .context = here,
-                            .explanation = tr("Save the selected messages, or all listed ones, as JSON lines or CSV"),
-                            .run = [this] { exportMessages(); }},
-                           this);
-    m_columns = actions.add({.id = QStringLiteral("messages.columns"),
-                             .text = tr("Columns"),
-                             .context = here,
-                             .explanation = tr("Choose the columns of the list"),
-                             .run =
-                                 [this] {
-                                     auto* view = shownView();
-                                     view->showColumnChooser(view->viewport()->mapToGlobal(QPoint(0, 0)));
-                                 }},
-                            this);
-    m_compare = actions.add({.id = QStringLiteral("messages.compare"),
-                             .text = tr("Compare"),
-                             .key = QKeySequence(tr("Ctrl+D")),
-                             .context = here,
-                             .explanation = tr("Show two selected messages side by side, or compare this one with the "
-                                               "next you pick, in any topic or cluster"),
-                             .run = [this] { compareMessages(); }},
-                            this);
-    actions.add({.id = QStringLiteral("messages.findInValue"),
-                 .text = tr("Find in value"),
-                 .key = QKeySequence(Qt::Key_F3),
-                 .context = here,
-                 .explanation = tr("Find text within the selected message; repeat for the next match"),
-                 .run = [this] { m_panes->find(); }},
-                this);
-    m_panes->addTool((new widgets::Button(m_compare, theme::ButtonKind::Quiet, m_panes))->small());
-    refreshSelection();
-}
-
 void MessagesPage::followSelection(MessageView* view) {
-    connect(view, &MessageView::selectionChanged, this, [this] { refreshSelection(); });
+    connect(view, &MessageView::selectionChanged, this, &MessagesPage::refreshActions);
+    connect(view, &MessageView::currentChanged, this, [this, view] {
+        if (view != shownView())
+            return;
+        showCurrent();
+        const int row = view->currentRow();
+        if (row < 0 || m_wanted)
+            return;
+        // A tab that was left at the newest message returns to whichever is the newest then.
+        const RowId id = view->window()->idAt(row);
+        const bool isNewest = view == m_view && m_window->atEnd() && row == m_window->rowCount() - 1;
+        context().setTabState(u"messages.current"_s,
+                              isNewest ? QVariant()
+                                       : QStringList{m_place.name, QString::number(id.partition), QString::number(id.offset), QString::number(id.source)});
+    });
     connect(view, &MessageView::stateChanged, this, [this, view] {
-        const auto state = view->saveState();
-        context().setState({m_place.cluster, m_place.kind, {}, {}}, QStringLiteral("columns"), QJsonDocument(state).toJson(QJsonDocument::Compact));
-        for (auto* other : {m_view, m_found})
-            if (other != view)
-                other->restoreState(state);
+        const QByteArray state = QJsonDocument(view->saveState()).toJson(QJsonDocument::Compact);
+        context().setTabState(u"messages.columns"_s, QString::fromUtf8(state));
+        context().setState(m_place, u"columns"_s, state); // New tabs start with these.
+        (view == m_view ? m_found : m_view)->restoreState(view->saveState());
     });
-    view->setRowMenu([this](QMenu* menu) {
-        for (auto* action : {m_copy, m_link, m_edit, m_compare, m_replay, m_export})
-            menu->addAction(action);
+    view->setRowMenu([this, view](QMenu* menu) {
+        for (const auto name : {"keyHistory"_L1, "compare"_L1, "copy"_L1, "link"_L1})
+            menu->addAction(m_actions.value(name));
+        menu->addSeparator();
+        menu->addAction(m_actions.value("edit"_L1));
+        menu->addAction(m_actions.value(view->selectedCount() > 1 ? "replay"_L1 : "replayOne"_L1));
+        if (const int rows = view->window()->rowCount(); replaysAllResults() && rows > 1)
+            menu->addAction(tr("Replay all %1 results…").arg(format::count(rows)), m_actions.value("replay"_L1), &QAction::trigger);
+        menu->addAction(m_actions.value("export"_L1));
     });
 }
 
-qint64 MessagesPage::chosenCount() const {
+QString MessagesPage::shownTopic() const {
+    const QString topic = shownView()->current() != nullptr ? shownView()->currentTopic() : QString();
+    return topic.isEmpty() ? m_place.name : topic;
+}
+
+shell::Location MessagesPage::linkTo(const models::client::Record& record) const {
+    const query::Query query{.partitions = shownTopic() == m_place.name ? m_query.partitions : QList<int>(),
+                             .start = {query::Start::Kind::Offset, record.partition, record.offset}};
+    return {m_place.cluster, m_place.kind, shownTopic(), query.toView()};
+}
+
+void MessagesPage::withCurrent(
+    const std::function<QString(const models::client::Record&, const models::messages::ExportedTopic&)>& make,
+    const std::function<void(const QString&)>& use) {
     const auto* view = shownView();
-    return view->selectedCount() > 1 ? view->selectedCount() : view->window()->rowCount();
-}
-
-void MessagesPage::refreshSelection() {
-    if (m_export == nullptr)
+    const auto* record = view->current();
+    if (record == nullptr)
         return;
-    const auto* view = shownView();
-    const bool several = view->selectedCount() > 1;
-    const QString none = tr("There are no messages");
-    m_export->setRefusal(m_tools.jobs == nullptr || view->window()->rowCount() == 0 ? none : QString());
-    m_export->setText(several ? tr("Export %1").arg(format::count(view->selectedCount())) : tr("Export"));
-    const bool all = sendsAllFound();
-    const auto ids = view->window()->topics().size() > 1 ? view->selectedIds() : QList<MessageView::Id>();
-    const bool mixed = std::ranges::any_of(ids, [&](const auto& id) { return id.source != ids.first().source; });
-    m_replay->setRefusal(m_tools.selections == nullptr ||
-                                 (all ? view->window()->rowCount() == 0 : view->selectedCount() == 0)
-                             ? tr("Select messages first")
-                         : mixed ? tr("Select messages from one topic")
-                                 : QString());
-    const qint64 sent = several || all ? chosenCount() : 1;
-    m_replay->setText(sent > 1 ? tr("Send %1 again").arg(format::count(sent)) : tr("Send again"));
-    const auto& kept = comparing().kept;
-    const auto* current = view->current();
-    m_compare->setRefusal(view->selectedCount() > 2        ? tr("Select only two messages")
-                          : !several && current == nullptr ? tr("Select a message first")
-                                                           : QString());
-    m_compare->setText(several                                     ? tr("Compare both")
-                       : !kept || current == nullptr || isKept(*current) ? tr("Compare")
-                                                                   : tr("Compare with %1 · %2", "partition, offset").arg(kept->record.partition).arg(format::count(kept->record.offset)));
-    emit headerChanged();
+    const auto* decoding = decodingOf(shownTopic());
+    const bool isPlain = decoding->isPlain(*record, true) && decoding->isPlain(*record, false);
+    m_onCurrent.run<QString>(
+        this, isPlain ? record->sizeBytes() : Latest::kAtOnceMax + 1,
+        [make, record = *record, topic = view->topicAt(view->window()->idAt(view->currentRow()).source)] { return make(record, topic); },
+        use);
 }
 
-bool MessagesPage::sendsAllFound() const {
-    return m_search->isShown() && m_found->selectedCount() <= 1 && m_found->window()->topics().size() == 1;
+void MessagesPage::findValue(const QStringList& place) {
+    const auto* record = shownView()->current();
+    if (record == nullptr || place.isEmpty())
+        return context().notify({tr("Select a field or a header of a message first.")});
+    // A search compares originals, so the substitute on screen would find nothing, or other messages.
+    if (MaskedFields::isMasked(*record, place) || (place == QStringList{u"key"_s} && MaskedFields::touchesKey(*record)))
+        return refuseMasked(tr("This field is masked. Show the originals to find its value, or type the value into the query."));
+    withCurrent([place](const auto& message, const auto& topic) { return models::search::conditionForField(message, topic, place); },
+                [this](const QString& condition) {
+                    if (condition.isEmpty())
+                        context().notify({tr("A condition cannot compare this value, because it is binary or too long."), theme::Tone::Warn});
+                    else
+                        searchFor(models::search::PatternKind::Condition, condition);
+                });
 }
 
-models::messages::PinnedMessage MessagesPage::named(int row) const {
+void MessagesPage::showKeyHistory() {
+    if (const auto* record = shownView()->current(); record != nullptr && MaskedFields::touchesKey(*record))
+        return refuseMasked(tr("This key is masked. Show the originals to see its history."));
+    withCurrent(models::search::conditionForKey, [this, topic = shownTopic()](const QString& condition) {
+        if (condition.isEmpty())
+            return context().notify({tr("This key is too long to search for."), theme::Tone::Warn});
+        // Time and partitions are not limited: a key moves when partitions are added or producers differ.
+        context().goInNewTab({m_place.cluster, m_place.kind, topic,
+                              {{u"where"_s, condition}, {u"sort"_s, u"written"_s}, {u"committed"_s, m_query.committed ? u"1"_s : u"0"_s}}});
+    });
+}
+
+models::messages::PinnedMessage MessagesPage::pinned(int row) const {
     const auto* rows = shownView()->window();
-    const auto* decoding = decodingOf(rows->topicAt(row));
-    return {m_session->key(),
-            m_session->name(),
-            rows->topicAt(row),
-            rows->row(row),
-            {decoding->decoder(true), decoding->decoder(false)}};
+    const auto topic = shownView()->topicAt(rows->idAt(row).source);
+    return {m_session->key(), m_session->name(), topic.name, rows->row(row), topic.decoders};
 }
 
-bool MessagesPage::isKept(const models::client::Record& record) const {
-    const auto& kept = m_tools.comparing != nullptr ? m_tools.comparing->kept : m_comparing.kept;
+bool MessagesPage::isKept(const models::client::Record& record) {
+    const auto& kept = comparing().kept;
     return kept && kept->clusterKey == m_session->key() && kept->topic == shownTopic() &&
            kept->record.partition == record.partition && kept->record.offset == record.offset;
 }
 
-/// Two that are selected; or one now, and the other when the next one is chosen.
+/// Compares the two selected messages. With one, it keeps that until the command is given for another.
 void MessagesPage::compareMessages() {
     const auto* view = shownView();
     if (view->selectedCount() == 2) {
@@ -149,7 +128,7 @@ void MessagesPage::compareMessages() {
         const auto [upper, lower] =
             std::minmax({view->window()->rowOf(both.first()), view->window()->rowOf(both.last())});
         if (upper >= 0)
-            showComparison(named(upper), named(lower), this);
+            showComparison(pinned(upper), pinned(lower), this);
         else
             context().notify({tr("One of the two is no longer loaded. Select it again."), theme::Tone::Warn});
         return;
@@ -159,125 +138,95 @@ void MessagesPage::compareMessages() {
         return;
     auto& kept = comparing().kept;
     if (kept && !isKept(*current)) {
-        showComparison(*kept, named(view->currentRow()), this);
+        showComparison(*kept, pinned(view->currentRow()), this);
         kept.reset();
     } else if (kept) {
         kept.reset();
         context().notify({tr("Comparison cancelled.")});
     } else {
-        kept = named(view->currentRow());
+        kept = pinned(view->currentRow());
+        // The message outlives this page, but not the rules by which it was masked.
+        if (auto* shared = m_tools.comparing; shared != nullptr && m_tools.masks != nullptr)
+            connect(m_tools.masks, &models::masking::ClusterMasks::changed, m_tools.masks, [shared] { shared->kept.reset(); }, Qt::SingleShotConnection);
         context().notify({tr("Select the message to compare with %1, in any topic, and press Compare again.")
                               .arg(nameOf(*kept, *kept))});
     }
-    refreshSelection();
+    refreshActions();
 }
 
-void MessagesPage::sendAgain() {
+bool MessagesPage::replaysAllResults() const {
+    return m_mode == Mode::Searching && m_found->selectedCount() <= 1 && m_query.topics.size() == 1;
+}
+
+void MessagesPage::replayChosen(bool toOtherCluster) {
     const auto* view = shownView();
-    models::replay::Selection selection;
-    selection.topic = shownTopic();
-    const bool found = sendsAllFound();
-    if (found) {
-        for (int row = 0; row < view->window()->rowCount(); ++row) {
-            const auto& record = view->window()->row(row);
-            selection.ranges.append({record.partition, record.offset, record.offset + 1});
-        }
-    } else {
-        const auto topics = view->window()->topics();
-        for (const auto& [partition, offset, source] : view->selectedIds()) {
-            selection.ranges.append({partition, offset, offset + 1});
-            selection.topic = topics.value(source); // the current message need not be among the selected ones
-        }
+    if (toOtherCluster && view->selectedCount() <= 1) {
+        query::Query query = m_pinned;
+        query.start = {};
+        auto keys = query.toView();
+        keys[u"target"_s] = u"other"_s;
+        return context().goInNewTab({m_place.cluster, u"copy"_s, m_place.name, keys});
     }
-    selection.messages = selection.ranges.size();
-    const auto* current = selection.topic == shownTopic() ? view->current() : nullptr;
-    selection.deadLetters = (selection.topic == m_place.name && m_letters->isVisible()) ||
-                            (current != nullptr && models::deadletters::deadLetterOf(current->headers));
+    if (!replaysAllResults())
+        return replay(view->selectedIds(), tr("%Ln selected message(s)", nullptr, widgets::many(view->selectedCount())), toOtherCluster);
+    QList<RowId> ids;
+    for (int row = 0; row < view->window()->rowCount(); ++row)
+        ids.append(view->window()->idAt(row));
+    const qint64 matched = m_search.progress().matched;
+    replay(ids,
+           matched > ids.size() ? tr("the first %1 of %2 search results").arg(format::count(ids.size()), format::count(matched))
+           : m_search.end() != models::search::SearchEnd::Finished ? tr("%Ln result(s) of an unfinished search", nullptr, widgets::many(ids.size()))
+                                                                   : tr("%Ln search result(s)", nullptr, widgets::many(ids.size())),
+           toOtherCluster);
+}
+
+void MessagesPage::replay(const QList<RowId>& ids, const QString& what, bool toOtherCluster) {
+    if (m_tools.selections == nullptr || ids.isEmpty())
+        return;
+    const auto* rows = shownView()->window();
+    models::replay::Selection selection;
+    selection.topic = rows->topics().value(ids.first().source);
+    selection.what = what;
+    selection.messages = ids.size();
+    for (const auto& id : ids)
+        selection.ranges.append({id.partition, id.offset, id.offset + 1});
     selection.ranges = models::replay::joined(selection.ranges);
-    const QString count = format::count(selection.messages);
-    // A search lists so many and counts the rest.
-    const qint64 matched = found ? m_search->search()->progress().matched : 0;
-    selection.what = !found ? tr("%1 selected message(s)", nullptr, static_cast<int>(selection.messages)).arg(count)
-                     : matched > selection.messages
-                         ? tr("the first %1 of %2 search results").arg(count, format::count(matched))
-                         : tr("%1 search result(s)", nullptr, static_cast<int>(selection.messages)).arg(count);
-    if (m_tools.selections != nullptr && selection.messages > 0)
-        context().go({m_place.cluster,
-                      QStringLiteral("send"),
-                      selection.topic,
-                      {{QStringLiteral("selection"), m_tools.selections->put(selection)}}});
+    const int first = rows->rowOf(ids.first());
+    selection.deadLetters = (selection.topic == m_place.name && m_hasDeadLetters) ||
+                            (first >= 0 && models::deadletters::deadLetterOf(rows->row(first).headers));
+    shell::Location place{m_place.cluster, u"copy"_s, selection.topic, {{u"selection"_s, m_tools.selections->put(selection)}}};
+    if (toOtherCluster)
+        place.view[u"target"_s] = u"other"_s;
+    context().goInNewTab(place);
 }
 
 void MessagesPage::exportMessages() {
-    auto* view = shownView();
-    if (m_tools.jobs == nullptr)
+    const auto* view = shownView();
+    if (m_tools.jobs == nullptr || view->window()->rowCount() == 0)
         return;
-    const bool several = view->selectedCount() > 1;
-    const auto records = several ? view->selectedRecords() : view->loadedRecords();
-    if (records.isEmpty())
-        return;
-    QList<int> sources;
-    for (int row = 0; row < view->window()->rowCount(); ++row)
-        if (!several || view->isSelected(row))
-            sources.append(view->window()->idAt(row).source);
-    QList<models::messages::ExportedTopic> topics;
-    for (const auto& topic : view->window()->topics())
-        topics.append({topic, {decodingOf(topic)->decoder(true), decodingOf(topic)->decoder(false)}});
-    static constexpr ExportFormat kFormats[] = {ExportFormat::JsonLines, ExportFormat::DecodedLines, ExportFormat::Csv,
-                                                ExportFormat::ExactCsv};
-    const auto where = widgets::promptForExportFile(
-        this, tr("Export %1 message(s)", nullptr, widgets::many(records.size())).arg(format::count(records.size())),
-        shownTopic() + QStringLiteral(".ndjson"),
-        {{tr("JSON lines, as printed by samsa search"), QStringLiteral("ndjson")},
-         {tr("JSON lines with decoded keys and values"), QStringLiteral("ndjson")},
-         {tr("CSV for spreadsheets, with formulas disabled"), QStringLiteral("csv")},
-         {tr("CSV, exact values"), QStringLiteral("csv")}});
-    if (!where)
-        return;
-    const qint64 missing = several ? view->selectedCount() - records.size() : 0;
-    const auto& [path, kind] = *where;
-    QMap<QString, qint64> counts;
-    for (qsizetype i = 0; i < records.size(); ++i)
-        ++counts[topics.value(sources.value(i)).name];
-    m_tools.jobs->start<qint64>(
-        tr("Export messages in %1").arg(topics.size() == 1 ? topics.first().name : tr("%1 topics").arg(topics.size())),
-        [records, sources, topics, path = path, format = kFormats[kind]](models::JobControl& control) {
-            return models::messages::exportMessages(records, sources, topics, path, format, control);
-        },
-        this,
-        [this, path = path, missing, counts](const models::Result<qint64>& written) {
-            if (!written) {
-                if (written.error().code != models::ErrorCode::Cancelled)
-                    context().notify({shell::failureSentence(written.error()), theme::Tone::Bad});
-                return;
-            }
-            recordExport(counts, path);
-            QString text =
-                tr("Saved %1 message(s) to %2", nullptr, widgets::many(*written)).arg(format::count(*written), path);
-            if (missing > 0)
-                text += QLatin1Char(' ') + tr("%1 selected message(s) could not be included: no longer loaded.",
-                                              nullptr, widgets::many(missing))
-                                               .arg(format::count(missing));
-            context().notify({text, missing > 0 ? theme::Tone::Warn : theme::Tone::Good});
-        });
-}
-
-void MessagesPage::recordExport(const QMap<QString, qint64>& counts, const QString& path) {
-    if (m_tools.audit == nullptr)
-        return;
-    for (const auto& [topic, count] : counts.asKeyValueRange()) {
-        const QString detail =
-            tr("Saved %1 message(s) to %2", nullptr, widgets::many(count)).arg(format::count(count), path);
-        models::audit::recordRead(*m_tools.audit, m_session->key(), m_session->name(), QStringLiteral("ExportMessages"),
-                                  topic, detail, QStringLiteral("window"),
-                                  models::changes::principalOf(m_session->config().client))
-            .then(this, [this](const models::Result<qint64>& entry) {
-                if (!entry)
-                    context().notify({tr("The messages were saved, but the audit log could not record it: %1")
-                                          .arg(entry.error().why),
-                                      theme::Tone::Warn});
-            });
-    }
+    ExportOffer offer{.description = m_pinned.sentence(), .listed = view->rows(false), .selected = view->rows(true)};
+    const int rows = view->window()->rowCount();
+    const bool isComplete = m_search.end() == models::search::SearchEnd::Finished && !m_search.resultsFull() && m_search.problems().isEmpty();
+    offer.listedText = m_mode != Mode::Searching ? tr("%Ln loaded message(s)", nullptr, rows)
+                       : isComplete              ? tr("%Ln search result(s)", nullptr, rows)
+                                                 : tr("%Ln listed result(s); the topic may have more", nullptr, rows);
+    offer.notLoaded = view->selectedCount() - offer.selected.records.size();
+    for (const int column : view->shownColumns())
+        offer.columns.append({view->columnAt(column), true});
+    for (const int column : {MessageView::kTopicColumn, int(MessageView::HeadersColumn), int(MessageView::SizeColumn)})
+        if (!view->isColumnShown(column))
+            offer.columns.append({view->columnAt(column), false});
+    for (const auto& path : std::as_const(m_knownFields))
+        if (const QString title = models::messages::fieldTitle(path); !view->fieldColumns().contains(path))
+            offer.columns.append({{.title = maskedFieldsOf(shownTopic()).covers(path) ? tr("%1 (masked)").arg(title) : title, .path = path}, false});
+    offer.maskedFields = maskedFieldNames();
+    if (m_showsOriginals)
+        offer.liftedMasks = masks();
+    if (auto* rules = m_actions.value("masks"_L1); rules->isEnabled())
+        offer.editRules = [rules] { rules->trigger(); };
+    m_exportDialog = openExportDialog(offer, this, [this](const ExportOrder& order) {
+        context().addTask(startExport(order, *m_session, *m_tools.jobs, m_tools.audit));
+    });
 }
 
 } // namespace ui::messages

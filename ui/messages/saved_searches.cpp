@@ -11,7 +11,19 @@ namespace ui::messages {
 namespace {
 constexpr QLatin1String kSavedKey("search.saved");
 constexpr int kSavedNameMax = 80;
+
+/// Not a link, because the length of a link is limited.
+QVariantMap storedForm(const shell::Location& search) {
+    QVariantMap stored{{QStringLiteral("topic"), search.name}};
+    for (auto it = search.view.begin(); it != search.view.end(); ++it)
+        stored.insert(it.key(), it.value());
+    return stored;
+}
 } // namespace
+
+QString SavedSearches::nameOf(const shell::Location& search) const {
+    return all().key(storedForm(search));
+}
 
 QVariantMap SavedSearches::all() const {
     return m_context->state(m_page, kSavedKey).toMap();
@@ -29,17 +41,14 @@ void SavedSearches::set(const QString& name, const QVariantMap& search) const {
 void SavedSearches::save(const shell::Location& search, const QString& suggestion, QWidget* near) const {
     auto* dialog = new widgets::Dialog(
         tr("Save search"),
-        tr("Saves the topics and the time range, too. A time like “2 h ago” counts from when you run it."), near);
+        tr("Saves the filters, too. A time like “2 h ago” counts from when you run it."), near);
     auto* name = new QLineEdit(dialog);
     name->setAccessibleName(tr("Name of the search"));
     name->setMaxLength(kSavedNameMax);
     dialog->body()->addWidget(name);
     dialog->addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
     auto* save = dialog->addChoice(tr("Save"), theme::ButtonKind::Primary, [*this, dialog, name, search] {
-        QVariantMap kept{{QStringLiteral("topic"), search.name}}; // not as a link, whose length is limited
-        for (auto it = search.view.begin(); it != search.view.end(); ++it)
-            kept.insert(it.key(), it.value());
-        set(name->text().simplified(), kept);
+        set(name->text().simplified(), storedForm(search));
         m_context->notify({tr("Saved the search as “%1”").arg(name->text().simplified()), theme::Tone::Good});
         dialog->dismiss();
     });

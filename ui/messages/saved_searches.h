@@ -1,5 +1,5 @@
 #pragma once
-// Searches that somebody gave a name, for one cluster. Each is a topic and a Location's view, kept with the window's
+// Searches that the user named, for one cluster. Each is a topic and a Location's view, kept with the window's
 // state.
 
 #include "ui/shell/page.h"
@@ -20,6 +20,8 @@ public:
 
     /// Asks for a name.
     void save(const shell::Location& search, const QString& suggestion, QWidget* near) const;
+    /// The name under which exactly this search is saved, or an empty string.
+    [[nodiscard]] QString nameOf(const shell::Location& search) const;
     /// An entry that runs each of them, and a submenu that deletes them.
     void fill(QMenu* menu, const std::function<void(const shell::Location&)>& run) const;
 

@@ -1,6 +1,7 @@
 #include "ui/messages/search_histogram.h"
 
 #include "models/base/format.h"
+#include "models/base/time_zone.h"
 #include "ui/theme/theme.h"
 
 #include <QDateTime>
@@ -16,19 +17,18 @@ namespace format = models::format;
 using models::search::TimeHistogram;
 
 namespace {
-constexpr int kColumnWidth = 12;
+constexpr int kColumnWidth = 7;
 constexpr int kColumnsMin = 48;
 constexpr int kBarGap = 2;
-constexpr int kHeight = 66;
-constexpr int kCompactHeight = 30;
+constexpr int kPlotInset = 11, kPlotHeight = 19, kCompactPlotHeight = 14;
 
 /// As much of a time as the span needs.
 QString label(qint64 ms, qint64 spanMs) {
-    const auto time = QDateTime::fromMSecsSinceEpoch(ms);
+    const auto time = models::zone::at(ms);
     if (spanMs > qint64(3) * 24 * 3600 * 1000)
         return time.toString(QStringLiteral("yyyy-MM-dd"));
     if (spanMs > 24 * 3600 * 1000)
-        return time.toString(QStringLiteral("MM-dd HH:mm"));
+        return format::dayAndClock(ms, false);
     return time.toString(spanMs > 10 * 60 * 1000 ? QStringLiteral("HH:mm") : spanMs > 10 * 1000 ? QStringLiteral("HH:mm:ss") : QStringLiteral("HH:mm:ss.zzz"));
 }
 } // namespace
@@ -40,7 +40,9 @@ SearchHistogram::SearchHistogram(QWidget* parent) : QWidget(parent) {
     setMouseTracking(false);
 }
 
-QSize SearchHistogram::sizeHint() const { return {600, (m_compact ? kCompactHeight : kHeight) + QFontMetrics(theme::of(this).font(theme::Face::Small)).height() + 14}; }
+QSize SearchHistogram::sizeHint() const {
+    return {600, plot().height() + (m_compact ? 5 : QFontMetrics(theme::of(this).font(theme::Face::Small)).height() + 2)};
+}
 
 void SearchHistogram::setCompact(bool compact) {
     if (std::exchange(m_compact, compact) == compact)
@@ -49,7 +51,7 @@ void SearchHistogram::setCompact(bool compact) {
     update();
 }
 
-QRect SearchHistogram::plot() const { return QRect(10, 6, width() - 20, (m_compact ? kCompactHeight : kHeight) - 4); }
+QRect SearchHistogram::plot() const { return {kPlotInset, 0, width() - 2 * kPlotInset, m_compact ? kCompactPlotHeight : kPlotHeight}; }
 
 QList<SearchHistogram::Column> SearchHistogram::columns() const {
     auto [first, last] = m_counts.used();
@@ -81,7 +83,7 @@ QList<SearchHistogram::Column> SearchHistogram::columns() const {
 
 void SearchHistogram::setCounts(const TimeHistogram& counts) {
     m_counts = counts;
-    if (m_last >= columns().size())
+    if (qMax(m_first, m_last) >= columns().size())
         m_first = m_last = -1;
     describe();
     update();
@@ -123,10 +125,10 @@ void SearchHistogram::paintEvent(QPaintEvent*) {
         qint64 most = 1;
         for (const auto& column : all)
             most = qMax(most, column.scanned);
-        const QColor bar = theme::mix(theme.ink3, theme.panel, 0.75);
+        const QColor bar = theme::mix(theme.line2, theme.panel, 0.42);
         const auto left = [&](qsizetype i) { return area.left() + int(area.width() * i / all.size()); };
         if (m_first >= 0)
-            painter.fillRect(QRect(left(qMin(m_first, m_last)), 2, left(qMax(m_first, m_last) + 1) - left(qMin(m_first, m_last)), area.bottom()), theme.accentBg);
+            painter.fillRect(QRect(left(qMin(m_first, m_last)), 0, left(qMax(m_first, m_last) + 1) - left(qMin(m_first, m_last)), area.bottom()), theme.accentBg);
         for (qsizetype i = 0; i < all.size(); ++i) {
             const int x = left(i);
             const int width = qMax(1, left(i + 1) - x - kBarGap);
@@ -141,10 +143,10 @@ void SearchHistogram::paintEvent(QPaintEvent*) {
         const qint64 span = all.last().untilMs - all.first().fromMs;
         const QFontMetrics metrics(painter.font());
         const int wide = metrics.horizontalAdvance(label(all.first().fromMs, span));
-        const int labels = qBound(1, qMin(area.width() / (wide * 5 / 2), int(all.size())), 8);
+        const int labels = m_compact ? 0 : qBound(1, qMin(area.width() / (wide * 5 / 2), int(all.size())), 5);
         for (int i = 0; i < labels; ++i) {
             const qsizetype at = all.size() * i / labels;
-            painter.drawText(left(at), area.bottom() + 3 + metrics.ascent(), label(all[at].fromMs, span));
+            painter.drawText(left(at), area.bottom() + 2 + metrics.ascent(), label(all[at].fromMs, span));
         }
     }
     if (hasFocus()) {

@@ -13,7 +13,7 @@ class SearchHistogram : public QWidget {
 public:
     explicit SearchHistogram(QWidget* parent = nullptr);
     void setCounts(const models::search::TimeHistogram& counts);
-    void setCompact(bool compact); ///< lower bars, for small windows
+    void setCompact(bool compact); ///< Lower bars and no axis, for small windows.
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {200, sizeHint().height()}; }
 

@@ -4,6 +4,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/flow_layout.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/many.h"
 
@@ -45,10 +46,13 @@ ValuePane::ValuePane(QWidget* parent)
     m_edit->setAccessibleName(tr("Value as text"));
     column->addWidget(m_edit, 1);
     m_footer = new QWidget(this);
-    auto* foot = new QHBoxLayout(m_footer);
-    foot->setContentsMargins(0, theme::kGap, 0, 0);
+    auto* lines = new QVBoxLayout(m_footer);
+    lines->setContentsMargins(0, theme::kGap, 0, 0);
+    lines->setSpacing(2);
+    auto* foot = new widgets::FlowLayout(0);
     m_note = (new widgets::PlainLabel({}, m_footer, theme::Face::Small, theme::Ink::Secondary))->shrinkable();
-    foot->addWidget(m_note, 1);
+    lines->addWidget(m_note);
+    lines->addLayout(foot);
     m_earlier = widgets::localAction(this, tr("Show earlier"), [this] { earlier(); });
     m_more = widgets::localAction(this, tr("Show more"), [this] { more(); });
     for (auto* action : {m_earlier, m_more, widgets::localAction(this, tr("Copy all"), [this] { copyAll(); }),

@@ -8,7 +8,6 @@
 #include <QCoreApplication>
 #include <QInputMethodEvent>
 #include <QKeyEvent>
-#include <QPainter>
 #include <QStringListModel>
 #include <QTextCharFormat>
 
@@ -40,14 +39,12 @@ SearchField::SearchField(QWidget* parent)
             insert(chosen);
         }
     });
-    setTextMargins(0, 0, QFontMetrics(theme::of(this).font(theme::Face::Small)).horizontalAdvance(tr("invalid")) + 14,
-                   0);
     setKind(PatternKind::Text);
 }
 
 void SearchField::setKind(PatternKind kind) {
     m_kind = kind;
-    setPlaceholderText(kind == PatternKind::Text ? tr("In keys, values and headers")
+    setPlaceholderText(kind == PatternKind::Text ? tr("Search keys, values and headers")
                        : kind == PatternKind::Regex
                            ? tr("Search by regular expression, for example (?i)order-\\d+")
                            : tr("Search by condition, for example value.amount > 990 && headers.source == \"web\""));
@@ -78,8 +75,8 @@ void SearchField::colour() {
         using Kind = Expression::Token::Kind;
         for (const auto& token : Expression::tokens(text())) {
             QTextCharFormat format;
-            format.setForeground(token.kind == Kind::Place      ? theme.series[2]
-                                 : token.kind == Kind::Number ? theme.series[1]
+            format.setForeground(token.kind == Kind::Place      ? theme.info
+                                 : token.kind == Kind::Number ? theme.warn
                                  : token.kind == Kind::Text   ? theme.good
                                  : token.kind == Kind::Word   ? theme.accent
                                  : token.kind == Kind::Bad    ? theme.bad
@@ -96,19 +93,6 @@ void SearchField::colour() {
     }
     QInputMethodEvent event({}, attributes);
     QCoreApplication::sendEvent(this, &event);
-}
-
-void SearchField::paintEvent(QPaintEvent* event) {
-    QLineEdit::paintEvent(event);
-    if (text().isEmpty() || m_kind == PatternKind::Text)
-        return;
-    // The colour of the frame in a word.
-    const theme::Theme& theme = theme::of(this);
-    QPainter painter(this);
-    painter.setFont(theme.font(theme::Face::Small));
-    painter.setPen(m_pattern ? theme.ink3 : theme.bad);
-    painter.drawText(rect().adjusted(0, 0, -10, 0), Qt::AlignRight | Qt::AlignVCenter,
-                     m_pattern ? tr("valid") : tr("invalid"));
 }
 
 int SearchField::wordStart() const {

@@ -11,6 +11,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QMessageBox>
+#include <QRegularExpression>
 #include <QSaveFile>
 
 namespace ui::widgets {
@@ -22,6 +23,12 @@ QString oneLine(QString text, QChar instead) {
         if (c == u'\t' || c == u'\n' || c == u'\r')
             c = instead;
     return text;
+}
+
+/// A spreadsheet runs pasted text that begins like a formula, even in quotes.
+QString pastedAsText(const QString& text) {
+    static const QRegularExpression formula(QStringLiteral("^[\\s\"]*(?:[=@]|[+-](?![0-9.,]*\\s*[\\w%/]*$))"));
+    return formula.match(text).hasMatch() ? QString(u'\'' + text) : text;
 }
 
 /// What some cells say, for models that do not hand out their rows.
@@ -113,7 +120,7 @@ QString TableView::textOf(const Excerpt& excerpt, Format format) {
             else if (format == Format::Markdown)
                 cells.append(oneLine(value, u' ').replace(u'|', QStringLiteral("\\|")));
             else
-                cells.append(oneLine(value, u' '));
+                cells.append(pastedAsText(oneLine(value, u' ')));
         }
         if (format == Format::Markdown)
             lines.append(QStringLiteral("| ") + cells.join(QStringLiteral(" | ")) + QStringLiteral(" |"));

@@ -1,0 +1,282 @@
+#include "models/messages/record_cells.h"
+
+#include "models/base/moment.h"
+#include "models/messages/topic_decoding.h"
+#include "models/serdes/value_text.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+#include <QSaveFile>
+
+namespace models::messages {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using serdes::JsonValue;
+
+struct CellText {
+    Q_DECLARE_TR_FUNCTIONS(Export)
+};
+
+constexpr int kSpreadsheetDigits = 15;
+
+QString jsonOf(const JsonValue& value, serdes::JsonWriter::Style style = serdes::JsonWriter::Style::Line) {
+    std::string json;
+    serdes::appendJson(json, value, style);
+    return QString::fromStdString(json);
+}
+
+Cell cellOf(const JsonValue& value) {
+    switch (value.kind) {
+    case JsonValue::Kind::Null:
+        return {Cell::Kind::Null};
+    case JsonValue::Kind::Bool:
+        return {Cell::Kind::Bool, value.truth ? u"true"_s : u"false"_s};
+    case JsonValue::Kind::Number:
+        return {Cell::Kind::Number, QString::fromStdString(value.text)};
+    case JsonValue::Kind::Text:
+        return {Cell::Kind::Text, QString::fromStdString(value.text)};
+    default:
+        return {Cell::Kind::Json, jsonOf(value)};
+    }
+}
+
+JsonValue valueOf(const Cell& cell) {
+    JsonValue value;
+    if (cell.kind == Cell::Kind::Text || cell.kind == Cell::Kind::Unknown)
+        return JsonValue::string(cell.text.toStdString());
+    return serdes::readJson(cell.text.toUtf8(), &value) ? value : JsonValue();
+}
+
+JsonValue headerValue(const std::optional<QByteArray>& bytes) {
+    if (!bytes)
+        return {};
+    if (const auto number = serdes::binaryNumber(*bytes))
+        return JsonValue::number(std::to_string(*number));
+    const std::string text = bytes->toStdString();
+    return JsonValue::string(serdes::isUtf8(text) ? text : "base64:" + bytes->toBase64().toStdString());
+}
+
+void removeField(JsonValue& root, const FieldPath& path) {
+    const JsonValue* parent = &root;
+    for (qsizetype i = 1; parent != nullptr && i < path.size() - 1; ++i)
+        parent = RecordCells::child(*parent, path[i]);
+    if (parent == nullptr || parent->kind != JsonValue::Kind::Object) // Removing an element would renumber the others.
+        return;
+    auto& members = const_cast<JsonValue*>(parent)->children;
+    if (const auto* member = RecordCells::child(*parent, path.last()))
+        members.erase(members.begin() + (member - members.data()));
+}
+
+QString tableLine(const QStringList& cells, QChar separator) {
+    QStringList quoted;
+    for (const QString& cell : cells) {
+        // In many countries a spreadsheet splits CSV at semicolons, which could uncover a formula.
+        static const QRegularExpression inCsv(u"[,;\"\\t\\r\\n]"_s), inTsv(u"^\"|[\\t\\r\\n]"_s);
+        quoted << (cell.contains(separator == u',' ? inCsv : inTsv)
+                       ? QString(u'"' + QString(cell).replace(u'"', u"\"\""_s) + u'"')
+                       : cell);
+    }
+    return quoted.join(separator);
+}
+
+QString titleLine(const QList<Column>& columns, QChar separator) {
+    QStringList cells;
+    for (const auto& column : columns)
+        cells << spreadsheetText({Cell::Kind::Text, column.title});
+    return tableLine(cells, separator);
+}
+
+QString rowLine(const RowSet& rows, qsizetype row, const QList<Column>& columns, QChar separator) {
+    RecordCells record(rows.records[row], rows.topicOf(row));
+    QStringList cells;
+    for (const auto& column : columns)
+        cells << spreadsheetText(record.at(column));
+    return tableLine(cells, separator);
+}
+
+QString objectLine(const RowSet& rows, qsizetype row, const QList<Column>& columns) {
+    RecordCells record(rows.records[row], rows.topicOf(row));
+    JsonValue object = JsonValue::object({});
+    for (const auto& column : columns)
+        if (const Cell cell = record.at(column); cell.kind != Cell::Kind::Missing)
+            object.children.push_back(valueOf(cell).named(column.title.toStdString()));
+    return jsonOf(object);
+}
+
+} // namespace
+
+const JsonValue* RecordCells::child(const JsonValue& group, const QString& name) {
+    if (group.kind == JsonValue::Kind::Array) {
+        bool isIndex = false;
+        const auto index = name.toULongLong(&isIndex);
+        return isIndex && index < group.children.size() ? &group.children[index] : nullptr;
+    }
+    if (const auto* member = group.find(name.toStdString()))
+        return member;
+    if (!name.contains(u'\\'))
+        return nullptr;
+    for (const auto& member : group.children) { // The tree shows some characters as escapes.
+        const QString raw = QString::fromStdString(member.name);
+        if (serdes::safeText(raw) == name ||
+            serdes::safeText(QString(raw).replace(u'\\', u"\\\\"_s).replace(u'"', u"\\\""_s)) == name)
+            return &member;
+    }
+    return nullptr;
+}
+
+const std::optional<JsonValue>& RecordCells::decoded(bool ofKey) {
+    auto& result = m_parts[ofKey ? 0 : 1];
+    const auto& bytes = ofKey ? m_record.key : m_record.value;
+    if (std::exchange(m_isDecoded[ofKey ? 0 : 1], true))
+        return result;
+    result.emplace();
+    if (!bytes)
+        return result;
+    static const serdes::Decoder plain;
+    const auto& chosen = ofKey ? m_topic.decoders.key : m_topic.decoders.value;
+    serdes::ValueSink sink(&*result);
+    const auto outcome =
+        (chosen ? *chosen : plain).tell(PartOf(m_record, ofKey).part(), sink, serdes::SchemaSource::Wait::Yes, nullptr);
+    if (outcome.isTold())
+        return result;
+    const QByteArray rest = bytes->mid(outcome.begin);
+    result.emplace();
+    if (outcome.format == serdes::Format::Json && serdes::readJson(rest, &*result))
+        return result;
+    if (const std::string text = rest.toStdString(); outcome.format != serdes::Format::Hex && serdes::isUtf8(text))
+        result = JsonValue::string(text);
+    else
+        result.reset();
+    return result;
+}
+
+Cell RecordCells::field(const Column& column) {
+    const FieldPath& path = column.path;
+    if (path.value(0) == u"headers") {
+        for (auto header = m_record.headers.crbegin(); header != m_record.headers.crend(); ++header)
+            if (serdes::safeText(header->name) == path.value(1))
+                return cellOf(headerValue(header->value));
+        return {};
+    }
+    const bool ofKey = path.value(0) == u"key";
+    const auto& root = decoded(ofKey);
+    if (!root && path.size() > 1)
+        return {Cell::Kind::Unknown, u"?"_s};
+    if (!root) {
+        // Base64 would look harmless and still hold every field, also those of columns that were left out.
+        const QByteArray& bytes = ofKey ? *m_record.key : *m_record.value;
+        return ofKey ? Cell{Cell::Kind::Text, u"0x"_s + QString::fromLatin1(bytes.toHex())}
+                     : Cell{Cell::Kind::Unknown,
+                            CellText::tr("(%n byte(s) that could not be decoded)", nullptr, static_cast<int>(bytes.size()))};
+    }
+    if (!column.without.isEmpty()) {
+        JsonValue rest = *root;
+        for (const auto& other : column.without)
+            if (other.size() > 1 && other[0] == path[0])
+                removeField(rest, other);
+        return cellOf(rest);
+    }
+    const JsonValue* node = &*root;
+    for (qsizetype i = 1; node != nullptr && i < path.size(); ++i)
+        node = child(*node, path[i]);
+    return node != nullptr ? cellOf(*node) : Cell();
+}
+
+Cell RecordCells::at(const Column& column) {
+    const auto number = [](qint64 value) { return Cell{Cell::Kind::Number, QString::number(value)}; };
+    switch (column.kind) {
+    case Column::Kind::Topic:
+        return {Cell::Kind::Text, m_topic.name};
+    case Column::Kind::Time:
+        return m_record.timestampMs < 0 ? Cell() : Cell{Cell::Kind::Text, momentText(m_record.timestampMs)};
+    case Column::Kind::Partition:
+        return number(m_record.partition);
+    case Column::Kind::Offset:
+        return number(m_record.offset);
+    default:
+        break;
+    }
+    if (isWithheld(m_record))
+        return {Cell::Kind::Unknown, CellText::tr("(withheld)")};
+    if (column.kind == Column::Kind::Size)
+        return number(m_record.sizeBytes());
+    if (column.kind == Column::Kind::Field)
+        return field(column);
+    JsonValue headers = JsonValue::object({});
+    for (const auto& header : m_record.headers)
+        headers.children.push_back(headerValue(header.value).named(QString::fromUtf8(header.name).toStdString()));
+    return headers.children.empty() ? Cell() : cellOf(headers);
+}
+
+QString RecordCells::toJson() {
+    JsonValue message = JsonValue::object({});
+    const auto add = [&](const char* name, const Column& column) {
+        if (const Cell cell = at(column); cell.kind != Cell::Kind::Missing)
+            message.children.push_back(valueOf(cell).named(name));
+    };
+    add("topic", {Column::Kind::Topic});
+    add("partition", {Column::Kind::Partition});
+    add("offset", {Column::Kind::Offset});
+    add("time", {Column::Kind::Time});
+    add("key", {.path = {u"key"_s}});
+    add("headers", {Column::Kind::Headers});
+    add("value", {.path = {u"value"_s}});
+    if (m_record.mask && !m_record.mask->fields.isEmpty())
+        message.children.push_back(JsonValue::string(m_record.mask->fields.join(u", "_s).toStdString()).named("masked"));
+    return jsonOf(message, serdes::JsonWriter::Style::Lines);
+}
+
+QString spreadsheetText(const Cell& cell) {
+    if (cell.kind == Cell::Kind::Null)
+        return u"null"_s;
+    if (cell.kind == Cell::Kind::Number) {
+        const bool isLong = std::ranges::count_if(cell.text, [](QChar c) { return c.isDigit(); }) > kSpreadsheetDigits;
+        return isLong ? QString(u'\'' + cell.text) : cell.text;
+    }
+    static const QRegularExpression converted(
+        u"^\\s*[=+\\-@＝＋－＠]|^[\\s$€£(.,]*[0-9][0-9\\s.,:/%)-]*(?:[eE][+-]?[0-9]+)?\\s*$"_s);
+    // Tabs and line breaks stay, inside quotes. Other control characters become visible escapes.
+    QStringList parts = cell.text.split(u'\t');
+    for (auto& part : parts)
+        part = serdes::safeText(part, true);
+    const QString text = parts.join(u'\t');
+    return converted.match(text.left(200)).hasMatch() || converted.match(text.trimmed().left(200)).hasMatch()
+               ? QString(u'\'' + text)
+               : text;
+}
+
+QString rowsAsText(const RowSet& rows, const QList<Column>& columns) {
+    if (rows.records.size() == 1)
+        return rowLine(rows, 0, columns, u'\t');
+    QString text = titleLine(columns, u'\t') + u'\n';
+    for (qsizetype row = 0; row < rows.records.size(); ++row)
+        text += rowLine(rows, row, columns, u'\t') + u'\n';
+    return text;
+}
+
+Result<qint64> exportColumns(const RowSet& rows, const QList<Column>& columns, const QString& path, TableFormat format,
+                             JobControl& control) {
+    QSaveFile file(path);
+    const auto refused = [&] { return fail(ErrorCode::Storage, CellText::tr("write %1").arg(path), file.errorString()); };
+    const bool isCsv = format == TableFormat::Spreadsheet;
+    // Excel reads a file without a byte order mark in the system's legacy encoding.
+    if (!file.open(QIODevice::WriteOnly) ||
+        (isCsv && file.write("\xEF\xBB\xBF" + titleLine(columns, u',').toUtf8() + "\r\n") < 0))
+        return refused();
+    for (qsizetype row = 0; row < rows.records.size(); ++row) {
+        if (control.cancelled())
+            return JobControl::cancelledError();
+        if (file.write(isCsv ? rowLine(rows, row, columns, u',').toUtf8().append("\r\n")
+                             : objectLine(rows, row, columns).toUtf8().append('\n')) < 0)
+            return refused();
+        control.setProgress(row + 1, rows.records.size());
+    }
+    if (!file.commit())
+        return refused();
+    return rows.records.size();
+}
+
+} // namespace models::messages

@@ -1,0 +1,163 @@
+// The Messages page while it browses a topic.
+#include "models/base/format.h"
+#include "models/base/moment.h"
+#include "models/deadletters/dead_letter.h"
+#include "models/session/cluster_session.h"
+#include "ui/messages/message_view.h"
+#include "ui/messages/messages_page.h"
+#include "ui/messages/result_line.h"
+#include "ui/query/query_bar.h"
+#include "ui/shell/error_text.h"
+#include "ui/shell/unreachable.h"
+#include "ui/widgets/many.h"
+#include "ui/widgets/state_view.h"
+
+namespace ui::messages {
+
+using namespace Qt::StringLiterals;
+using models::messages::MessageWindow;
+using models::messages::OpenAt;
+namespace format = models::format;
+
+namespace {
+
+constexpr int kRowsToLearnFrom = 60;
+
+/// Whether a row is more than a second older than the one above it. Less than that is usual among several producers.
+bool hasRowsOutOfOrder(const MessageWindow& window) {
+    for (int row = 1; row < window.rowCount(); ++row)
+        if (const qint64 above = window.row(row - 1).timestampMs; above > 0 && window.row(row).timestampMs < above - 1000)
+            return true;
+    return false;
+}
+
+} // namespace
+
+void MessagesPage::connectWindow() {
+    const auto changed = [this] {
+        if (m_mode != Mode::Browsing)
+            return;
+        showWanted();
+        refresh();
+    };
+    connect(m_window, &MessageWindow::stateChanged, this, changed);
+    connect(m_window, &MessageWindow::heldBackChanged, this, changed);
+    connect(m_window, &MessageWindow::newCountChanged, this, changed);
+    connect(m_window, &MessageWindow::reset, this, &MessagesPage::learnNames);
+    connect(m_window, &MessageWindow::reset, this, changed);
+    connect(m_window, &MessageWindow::topicRecreated, m_marks, &models::messages::TransactionMarks::forget);
+}
+
+void MessagesPage::read() {
+    using Kind = query::Start::Kind;
+    const query::Start& start = m_pinned.start;
+    OpenAt at;
+    if (m_wanted || start.kind == Kind::Offset) {
+        at.kind = OpenAt::Kind::Offset;
+        at.partition = m_wanted ? m_wanted->id.partition : start.partition;
+        at.offset = m_wanted ? m_wanted->id.offset : start.offset;
+    } else if (start.kind == Kind::Time) {
+        at.kind = OpenAt::Kind::Time;
+        at.timestampMs = models::parseMoment(start.time).value_or(0);
+    } else if (start.kind == Kind::Beginning) {
+        at.kind = OpenAt::Kind::Beginning;
+    }
+    // Neither rows nor a selection of the earlier query may stay under the new chips.
+    m_window->close();
+    m_view->clearSelection();
+    openDecoding();
+    m_marks->setTopic(m_session->config().client, m_place.name);
+    m_window->setCommitted(m_query.committed);
+    m_window->setPartitions({m_query.partitions.cbegin(), m_query.partitions.cend()});
+    m_window->open(m_session->config().client, m_place.name, at);
+}
+
+void MessagesPage::showWanted() {
+    if (!m_wanted || !m_browsed || m_window->isLoading() || m_window->state() != MessageWindow::State::Ready)
+        return;
+    const auto [id, isLinked] = *std::exchange(m_wanted, std::nullopt);
+    if (m_view->choose(id.partition, id.offset) || !isLinked)
+        return;
+    m_linkProblem = (m_query.committed
+                         ? tr("Partition %1 has no committed message at offset %2. The list starts at the next one.")
+                         : tr("Partition %1 has no message at offset %2: it was deleted or compacted. The list starts at the next one."))
+                        .arg(id.partition)
+                        .arg(format::count(id.offset));
+}
+
+void MessagesPage::learnNames() {
+    QList<const models::client::Record*> records;
+    for (int row = 0; row < m_window->rowCount() && row < kRowsToLearnFrom; ++row)
+        records.append(&m_window->row(row));
+    m_names.learn(records);
+    m_bar->field()->setNames(m_names.sorted());
+    m_hasDeadLetters = std::ranges::any_of(
+        records, [](const auto* record) { return models::deadletters::deadLetterOf(record->headers).has_value(); });
+}
+
+ResultText MessagesPage::showBrowsing() {
+    using query::Limit;
+    const bool isReady = m_window->state() == MessageWindow::State::Ready;
+    const int rows = m_window->rowCount();
+    // The topic was empty when it was opened, so its first messages are what the user is waiting for.
+    if (m_window->newCount() > 0 && rows == 0 && isReady && !m_window->isLoading())
+        QMetaObject::invokeMethod(
+            m_window, [window = m_window] { if (window->rowCount() == 0 && !window->isLoading()) window->goToEnd(); }, Qt::QueuedConnection);
+    const QString limits = m_pinned.limitsText(Limit::Partitions | Limit::Start | Limit::Committed);
+    const auto errors = m_window->partitionErrors();
+    auto* again = m_actions.value("again"_L1);
+    auto* state = m_stack->state();
+    const QString icon = u"message"_s;
+    if (rows > 0) {
+        m_stack->showContent();
+    } else if (m_session->state() != models::session::SessionState::Connected || (m_place.name.isEmpty() && !m_session->topics())) {
+        shell::showNoAnswerYet(state, context().actions(), *m_session, tr("Connecting to %1").arg(m_session->name()), again);
+    } else if (m_place.name.isEmpty()) {
+        if (!shell::showHiddenByAcls(state, *m_session))
+            state->showEmpty(tr("No topics yet"), tr("Create a topic first."), nullptr, icon);
+    } else if (m_topicGone && m_session->hasLimitedAccess()) {
+        state->showEmpty(tr("%1 is no longer visible").arg(m_place.name), tr("The topic was deleted, or this login may no longer see it."), nullptr, icon);
+    } else if (m_topicGone) {
+        state->showEmpty(tr("%1 no longer exists").arg(m_place.name), tr("If the topic is created again, its messages appear here."), nullptr, icon);
+    } else if (m_window->state() == MessageWindow::State::Failed || !errors.isEmpty()) {
+        const auto& error = m_window->state() == MessageWindow::State::Failed ? m_window->error() : errors.first();
+        state->showFailed(tr("Could not read the messages"), shell::whatFailed(error), shell::nextStep(error), again);
+    } else if (isReady) {
+        state->showEmpty(tr("No messages"),
+                         limits.isEmpty() ? tr("%1 has no messages. Turn on Live to see new ones as they arrive.").arg(m_place.name)
+                                          : tr("%1 has no messages within these limits: %2.").arg(m_place.name, limits),
+                         nullptr, icon);
+    } else {
+        state->showLoading(tr("Reading %1").arg(m_place.name));
+    }
+    const bool byTime = m_window->order() == models::messages::Order::Merged;
+    m_view->setSortMark(byTime ? u"time"_s : u"partition"_s, false);
+    ResultText text;
+    if (rows == 0) {
+        m_stack->showState();
+    } else {
+        text.count = tr("%1 message(s)", nullptr, widgets::many(rows)).arg(format::count(rows));
+        const QString order = !byTime                        ? tr("by partition")
+                              : hasRowsOutOfOrder(*m_window) ? tr("by time, but some timestamps are out of order")
+                                                             : tr("by time");
+        text.sentence = m_window->atBeginning() && m_window->atEnd()
+                            ? tr("sorted %1.").arg(order)
+                            : tr("loaded of up to %1, sorted %2.").arg(format::count(m_window->totalOffsets()), order);
+    }
+    if (!limits.isEmpty())
+        text.sentence = (text.sentence + u' ' + tr("Showing %1.").arg(limits)).trimmed();
+    if (m_query.start.kind == query::Start::Kind::Time && rows > 0)
+        text.notes << tr("Messages that were written late are further down.");
+    if (m_window->heldBack() > 0)
+        text.notes << tr("%1 behind an open transaction.").arg(format::count(m_window->heldBack()));
+    if (!m_linkProblem.isEmpty())
+        text.notes << m_linkProblem;
+    if (rows > 0 && m_window->state() == MessageWindow::State::Failed)
+        text.notes << shell::whatFailed(m_window->error());
+    if (rows > 0 && !errors.isEmpty())
+        text.notes << tr("Partition %1 could not be read: %2").arg(errors.firstKey()).arg(errors.first().why);
+    text.isAlarming = !errors.isEmpty() || !m_linkProblem.isEmpty() || m_window->state() == MessageWindow::State::Failed;
+    return text;
+}
+
+} // namespace ui::messages
