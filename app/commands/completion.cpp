@@ -81,11 +81,11 @@ QByteArrayList candidatesFor(models::workbench::Workbench& workbench, const QByt
     if (words.size() < 3)
         return {};
     const QString command = QString::fromUtf8(words[1]);
-    const auto* operation = words.size() > 3
-                                ? models::workbench::allOperations().find(command + u' ' + QString::fromUtf8(words[2]))
-                                : nullptr;
+    const bool isSend = command == u"send";
+    const QString id = isSend ? kSendOperation.toString() : QString(command + u' ' + QString::fromUtf8(words[2]));
+    const auto* operation = isSend || words.size() > 3 ? models::workbench::allOperations().find(id) : nullptr;
     const Syntax syntax = operation != nullptr ? syntaxOf(*operation) : namesInOtherCommands(command);
-    const Parsed parsed = parse(syntax, words.first(words.size() - 1).sliced(operation != nullptr ? 3 : 2));
+    const Parsed parsed = parse(syntax, words.first(words.size() - 1).sliced(operation != nullptr && !isSend ? 3 : 2));
 
     const QByteArray& typed = words.last();
     qsizetype nameStart = 0;

@@ -98,6 +98,8 @@ int dispatch(int argc, char** argv) {
         return runCompletion(words.mid(1));
 
     const auto& registry = models::workbench::allOperations();
+    if (command == "send")
+        return runSend(*registry.find(kSendOperation.toString()), words.mid(1));
     if (command == "help" && !verbsOf(registry, QString::fromUtf8(words.value(1))).isEmpty())
         return runNoun(registry, words.mid(1, 2) << "--help");
     if (words.isEmpty() || command == "help" || isHelpOption(command))

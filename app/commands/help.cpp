@@ -18,6 +18,7 @@ HelpEntries fixedCommands() {
     return {{u"undo"_s, Text::tr("take back the last change, or one from the audit log")},
             {u"search"_s, Text::tr("find messages in a topic")},
             {u"replay"_s, Text::tr("send a topic's messages again, to any cluster")},
+            {u"send"_s, Text::tr("send a message or test data, with the topic's schema")},
             {u"import"_s, Text::tr("send the messages in a file")},
             {u"watch"_s, Text::tr("report a cluster's alerts without a window")},
             {u"mcp"_s, Text::tr("serve AI assistants over the Model Context Protocol")},

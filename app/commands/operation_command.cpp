@@ -8,6 +8,8 @@
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
 
+#include <unistd.h>
+
 namespace app::commands {
 namespace {
 
@@ -31,17 +33,46 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     return printOutput(parsed.json() ? jsonText(toJson(answer)) : answerText(answer), answer.ok ? kOk : kNotOk);
 }
 
-} // namespace
+/// Standard input is data, unless --generate makes it a template. With --generate or --template it is read only for
+/// "-", because a script's standard input may never end.
+Arguments withStandardInput(const Arguments& given) {
+    using namespace Qt::StringLiterals;
+    const auto has = [&given](const QString& name) { return given.has(name); };
+    const QStringList sources{u"value"_s, u"value-file"_s, u"input"_s, u"tombstone"_s, u"generate"_s, u"template"_s};
+    const bool isDash = given.text(u"value"_s) == u"-";
+    if (!isDash && (std::ranges::any_of(sources, has) || ::isatty(STDIN_FILENO) != 0))
+        return given;
+    Arguments arguments;
+    for (const auto& name : given.names())
+        for (const auto& value : name == u"value" ? QStringList() : given.texts(name))
+            arguments.addBytes(name, name == u"header" ? value.toUtf8() : given.bytes(name));
+    arguments.add(has(u"generate"_s) ? u"value-file"_s : u"input"_s, u"-"_s);
+    return arguments;
+}
 
-int runOperation(const models::operations::Operation& operation, const QByteArrayList& words) {
-    const Syntax syntax = syntaxOf(operation);
-    const Parsed parsed = parse(syntax, words);
+int runOrAnswer(const models::operations::Operation& operation, const Syntax& syntax, const Parsed& parsed) {
     if (const auto code = answerEarly(syntax, parsed))
         return *code;
     const auto code = runParsed(operation, syntax, parsed);
     if (code)
         return *code;
     return printError(code.error(), parsed.json(), operation.change ? unappliedJson() : QJsonObject());
+}
+
+} // namespace
+
+int runOperation(const models::operations::Operation& operation, const QByteArrayList& words) {
+    const Syntax syntax = syntaxOf(operation);
+    return runOrAnswer(operation, syntax, parse(syntax, words));
+}
+
+int runSend(const models::operations::Operation& operation, const QByteArrayList& words) {
+    Syntax syntax = syntaxOf(operation);
+    syntax.command = operation.verb();
+    Parsed parsed = parse(syntax, words);
+    if (!words.endsWith("-") || words.value(words.size() - 2) != "--") // "-- -" is a dash as the value.
+        parsed.own = withStandardInput(parsed.own);
+    return runOrAnswer(operation, syntax, parsed);
 }
 
 } // namespace app::commands

@@ -208,8 +208,11 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
                   .summary = u"%1. %2"_s.arg(operation.title, operation.description).trimmed(),
                   .examples = operation.examples,
                   .needsCluster = operation.needs.cluster()};
-    for (const auto& parameter : operation.parameters)
+    for (const auto& parameter : operation.parameters) {
         syntax.addParameter(parameter);
+        if (operation.id == kSendOperation && parameter.name == u"topic") // as in search, replay and import
+            syntax.options.last().spellings.prepend(u"-t"_s);
+    }
     syntax.addClusterOptions();
     syntax.addOutputOptions(operation.change != nullptr);
     return syntax;

@@ -40,6 +40,9 @@ struct Syntax {
     [[nodiscard]] const Option* positional(qsizetype index) const;
 };
 
+/// `samsa send` is the short name of this operation.
+inline constexpr QStringView kSendOperation = u"message send";
+
 Syntax syntaxOf(const models::operations::Operation& operation);
 
 struct Parsed {

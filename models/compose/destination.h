@@ -51,6 +51,10 @@ Result<DestinationPointer> loadDestination(const client::ClientConfig& config, c
 DestinationPointer loadDestination(const client::ClientConfig& config, const Draft& draft,
                                    const replay::TopicProfile& profile);
 
+/// Gives a draft without a key the likeliest one: the value's ID field, or else `generated` if the key has a schema,
+/// or else a UUID if the topic is compacted.
+void chooseKey(Draft& draft, const Destination& destination, const QString& generated);
+
 struct StartedDraft {
     Draft draft;
     DestinationPointer destination;

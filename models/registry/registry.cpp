@@ -51,6 +51,9 @@ struct Described {
     QJsonArray references;
     QString note;
     QString subject; ///< empty if the registry does not name it
+    int version = 0; ///< this and what follows are only set in the answer for a subject's version
+    serdes::SchemaIds ids;
+    bool hasRules = false;
 };
 
 QString percentEncoded(const QString& text) {
@@ -112,9 +115,13 @@ struct Registry::Private {
     std::optional<Outage> outage;
     int serverErrors = 0;
 
+    void openConnection() {
+        http = std::make_unique<RegistryConnection>(connection, patience.answer, patience.firstRetry, cancelFd);
+    }
+
     void run() {
         ::pthread_setname_np(::pthread_self(), "schemas");
-        http = std::make_unique<RegistryConnection>(connection, patience.answer, patience.firstRetry, cancelFd);
+        openConnection();
         std::unique_lock lock(mutex);
         for (;;) {
             changed.wait(lock, [this] { return stopping || !queue.empty(); });
@@ -224,6 +231,23 @@ struct Registry::Private {
         }
         return unusable(QStringLiteral("HTTP %1").arg(status));
     }
+    /// Other registries have one number for each schema, which also serves as its global ID.
+    Result<std::int64_t> globalIdOf(const QString& subject, const Described& described, Clock::time_point deadline) {
+        const QString address = http->apicurioAddress();
+        if (address.isEmpty())
+            return described.ids.number;
+        const QString what = Text::tr("subject %1").arg(subject);
+        for (const char* path : {"/apis/registry/v3/groups/default/artifacts/%1/versions/%2",
+                                 "/apis/registry/v2/groups/default/artifacts/%1/versions/%2/meta"}) {
+            const auto answer =
+                TRY(get(address + QLatin1String(path).arg(percentEncoded(subject), QString::number(described.version)),
+                        what, deadline));
+            if (const QJsonValue id = QJsonDocument::fromJson(answer.body).object().value(u"globalId"); id.isDouble())
+                return id.toInteger();
+        }
+        return fail(ErrorCode::Unsupported, what,
+                    Text::tr("the schema registry did not name its global ID, so choose another framing"));
+    }
     static Result<std::shared_ptr<serdes::Schema>> parse(const Described& from, const QList<SchemaText>& references) {
         if (from.type == QLatin1String("PROTOBUF"))
             return serdes::parseProtobuf({{}, from.text}, references);
@@ -327,9 +351,71 @@ struct Registry::Private {
         described.references = object.value(QLatin1String("references")).toArray();
         described.subject = object.value(QLatin1String("subject")).toString();
         described.note = noteOf(object);
+        described.version = object.value(QLatin1String("version")).toInt();
+        described.ids.number = object.value(QLatin1String("id")).toInteger();
+        described.ids.guid = QByteArray::fromHex(object.value(QLatin1String("guid")).toString().toLatin1());
+        const auto rules = object.value(QLatin1String("ruleSet")).toObject();
+        described.hasRules = !rules.value(QLatin1String("domainRules")).toArray().isEmpty() ||
+                             !rules.value(QLatin1String("encodingRules")).toArray().isEmpty();
         return described;
     }
 };
+
+Result<WritableSchema> fetchWritableSchema(const client::ClientConfig& connection, const QString& subject, int version,
+                                           bool needsGlobalId) {
+    const QString what = Text::tr("subject %1").arg(subject);
+    const Registry registry(connection);
+    auto& fetcher = *registry.m_private;
+    fetcher.openConnection();
+    const auto deadline = Clock::now() + fetcher.patience.schema;
+    const QString number = version < 0 ? QStringLiteral("latest") : QString::number(version);
+    const auto described = fetcher.describe(
+        QStringLiteral("/subjects/%1/versions/%2").arg(percentEncoded(subject), number), what, deadline);
+    if (!described && described.error().code == ErrorCode::NotFound)
+        return fail(ErrorCode::NotFound, what,
+                    version < 0 ? Text::tr("the schema registry has no such subject")
+                                : Text::tr("the schema registry has no version %1 of it").arg(version));
+    if (!described)
+        return std::unexpected(described.error());
+    QString missing;
+    const auto references = TRY(fetcher.collect(described->references, contextPrefix(subject), missing, deadline));
+    if (!missing.isEmpty())
+        return fail(ErrorCode::Refused, what, missing);
+    const auto schema = Registry::Private::parse(*described, references);
+    if (!schema)
+        return fail(ErrorCode::Unsupported, what, schema.error().why);
+    WritableSchema found{described->version, described->ids, *schema, described->hasRules};
+    if (needsGlobalId)
+        found.ids.globalId = TRY(fetcher.globalIdOf(subject, *described, deadline));
+    return found;
+}
+
+QStringList fetchSubjectsOf(const client::ClientConfig& connection, const SchemaId& id, const QString& subject) {
+    const Registry registry(connection);
+    auto& fetcher = *registry.m_private;
+    fetcher.openConnection();
+    const auto deadline = Clock::now() + fetcher.patience.schema;
+    const auto ask = [&](const QString& path) {
+        const auto answer = fetcher.get(path, Text::tr("schema %1").arg(id.text()), deadline);
+        return answer ? QJsonDocument::fromJson(answer->body).array() : QJsonArray();
+    };
+    QString number = id.kind == SchemaId::Kind::Number ? id.text() : QString();
+    QString within = subject;
+    if (id.kind == SchemaId::Kind::Guid) {
+        const auto first = ask(QStringLiteral("/schemas/guids/%1/ids").arg(id.text())).at(0).toObject();
+        number = first.isEmpty() ? QString() : QString::number(first.value(QLatin1String("id")).toInteger());
+        within = contextPrefix(u':' + first.value(QLatin1String("context")).toString() + u':') + subject;
+    }
+    QStringList subjects;
+    if (number.isEmpty())
+        return subjects;
+    for (const auto& each :
+         ask(QStringLiteral("/schemas/ids/%1/versions?subject=%2").arg(number, percentEncoded(within))))
+        subjects.append(each.toObject().value(QLatin1String("subject")).toString());
+    subjects.removeAll(QString());
+    subjects.removeDuplicates();
+    return subjects;
+}
 
 Registry::Registry(const client::ClientConfig& connection, const Timeouts& patience)
     : m_private(std::make_unique<Private>(connection, patience)) {}

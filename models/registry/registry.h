@@ -5,6 +5,7 @@
 
 #include "models/registry/registry_config.h"
 #include "models/serdes/decoder.h"
+#include "models/serdes/encoder.h"
 
 #include <chrono>
 #include <functional>
@@ -20,6 +21,22 @@ struct Timeouts {
     std::chrono::milliseconds afterFailure{30'000}; ///< before the same is asked for again
     std::chrono::milliseconds firstRetry{1'000};    ///< before a busy registry is asked again; doubles each time
 };
+
+/// One version of a subject, with all that is needed to write messages with it.
+struct WritableSchema {
+    int version = 0;
+    serdes::SchemaIds ids = {};
+    serdes::SchemaPointer schema = {};
+    bool hasRules = false; ///< It has data contract rules, such as field encryption, which Samsa does not run.
+};
+
+/// Fetches a version, or the latest for -1, with its references. It blocks and keeps nothing. NotFound: there is no
+/// such subject or version. Apicurio is asked for its global ID only if `needsGlobalId`.
+Result<WritableSchema> fetchWritableSchema(const client::ClientConfig& connection, const QString& subject, int version,
+                                           bool needsGlobalId);
+/// The subjects that have the schema with this ID; empty if the registry does not say. `subject` selects the context.
+/// It blocks.
+QStringList fetchSubjectsOf(const client::ClientConfig& connection, const serdes::SchemaId& id, const QString& subject);
 
 class Registry : public serdes::SchemaSource {
 public:
@@ -43,6 +60,8 @@ public:
     [[nodiscard]] std::shared_ptr<void> onAnswer(std::function<void()> told);
 
 private:
+    friend Result<WritableSchema> fetchWritableSchema(const client::ClientConfig&, const QString&, int, bool);
+    friend QStringList fetchSubjectsOf(const client::ClientConfig&, const serdes::SchemaId&, const QString&);
     struct Private;
     std::unique_ptr<Private> m_private;
 };

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/base/task.h"
 #include "models/client/bulk_producer.h"
+#include "models/replay/import_encoder.h"
 #include "models/replay/text.h"
 #include "models/serdes/decode.h"
 
@@ -50,7 +51,14 @@ QString judge(const ImportUnit& unit, FileFacts& facts) {
         return {};
     if (const auto refused = client::BulkProducer::cannotSend(**message))
         return refused->why;
-    count(**message, facts);
+    client::Record encoded = **message;
+    if (facts.encoder) {
+        const auto hadSchema = facts.encoder->encode(encoded, facts.caveats);
+        if (!hadSchema)
+            return hadSchema.error();
+        facts.alreadyEncoded += *hadSchema ? 1 : 0;
+    }
+    count(encoded, facts);
     if (facts.first.size() < FileFacts::kFirstMax)
         facts.first.append(std::move(**message));
     return {};
@@ -58,7 +66,8 @@ QString judge(const ImportUnit& unit, FileFacts& facts) {
 
 } // namespace
 
-Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const ImportOptions& options) {
+Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const ImportOptions& options,
+                              const ImportTarget& target) {
     auto format = recognise(path, options);
     if (!format)
         return std::unexpected(format.error());
@@ -66,6 +75,10 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     FileFacts facts;
     facts.format = std::move(*format);
     facts.options = options;
+    if (options.encodes()) {
+        facts.encoder = TRY(ImportEncoder::open(target, options, facts.format));
+        facts.encoder->describe(facts);
+    }
     facts.sizeBytes = info.size();
     facts.modifiedMs = info.lastModified().toMSecsSinceEpoch();
     ImportUnits units(path, facts.format.framing, facts.format.separator);
@@ -100,11 +113,11 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
 }
 
 QFuture<Result<FileFacts>> inspectFileAsync(const QString& path, const ImportOptions& options,
-                                            std::shared_ptr<ReplayControl> control) {
+                                            std::shared_ptr<ReplayControl> control, const ImportTarget& target) {
     auto promise = std::make_shared<QPromise<Result<FileFacts>>>();
     promise->start();
-    task::start([path, options, promise, control = std::move(control)] {
-        promise->addResult(inspectFile(path, *control, options));
+    task::start([path, options, target, promise, control = std::move(control)] {
+        promise->addResult(inspectFile(path, *control, options, target));
         promise->finish();
     });
     return promise->future();
@@ -131,6 +144,7 @@ struct FileSource::Private {
     QString path;
     ImportFormat format;
     ImportOptions options;
+    std::shared_ptr<const ImportEncoder> encoder;
     qint64 last = 0;
     std::unique_ptr<ImportUnits> units;
     qint64 skipBefore = 0;
@@ -150,6 +164,7 @@ Result<std::unique_ptr<Source>> FileSource::open(const QString& path, const File
     made->path = path;
     made->format = facts.format;
     made->options = facts.options;
+    made->encoder = facts.encoder;
     made->last = facts.lines;
     return std::unique_ptr<Source>(new FileSource(std::move(made)));
 }
@@ -187,6 +202,8 @@ Result<Source::Batch> FileSource::poll(int recordsMax, qint64 bytesMax, std::chr
         if (!*message)
             continue;
         auto& record = **message;
+        if (const auto encoded = d->encoder ? d->encoder->encode(record, caveats) : false; !encoded)
+            return fail(ErrorCode::Invalid, Text::tr("line %1 of %2").arg(unit.line).arg(d->path), encoded.error());
         d->places.insert(unit.number, record.partition);
         record.partition = 0; // the file is one partition
         record.offset = unit.number;

@@ -121,6 +121,19 @@ Result<operations::Change> makeProduceMessage(const operations::Arguments& argum
 
 } // namespace
 
+void describeOrigin(const ProduceMessage& message, const operations::ClusterInfo& cluster, operations::Plan& plan) {
+    if (!message.basedOn.isEmpty())
+        plan.lines.append({Text::tr("based on"), {}, message.basedOn});
+    if (const auto& original = message.original) {
+        plan.lines.append({Text::tr("original"),
+                           {},
+                           messageLink(cluster, original->topic, original->partition, original->record.offset)});
+        describeChangedFields(message, *original, plan);
+    }
+    if (message.sentBefore)
+        plan.warnings.append(Text::tr("It has been sent back before. Sending it again creates a duplicate."));
+}
+
 operations::ChangeType ProduceMessage::type() {
     return {{{u"ProduceMessage"_s, Text::tr("Send message")}}, {.kafka = true}};
 }
@@ -168,17 +181,7 @@ Result<operations::Plan> ProduceMessage::plan(operations::Context& context) cons
     plan.target = plan.subject = topic;
     plan.lines.append({Text::tr("partition"), {}, partition < 0 ? Text::tr("by key") : QString::number(partition)});
     describeContent(*this, plan);
-    if (!basedOn.isEmpty())
-        plan.lines.append({Text::tr("based on"), {}, basedOn});
-    if (original) {
-        plan.lines.append(
-            {Text::tr("original"),
-             {},
-             messageLink(context.cluster(), original->topic, original->partition, original->record.offset)});
-        describeChangedFields(*this, *original, plan);
-    }
-    if (sentBefore)
-        plan.warnings.append(Text::tr("It has been sent back before. Sending it again creates a duplicate."));
+    describeOrigin(*this, context.cluster(), plan);
     if (!value)
         plan.warnings.append(Text::tr("A null value is a tombstone: in a compacted topic it deletes its key."));
     plan.consequences.append(Text::tr("All consumers of the topic will receive it."));
@@ -214,8 +217,9 @@ void declareProduceMessage(operations::Registry& registry) {
     registry.add(
         {.id = u"topic send"_s,
          .title = Text::tr("Send one message"),
-         .description =
-             Text::tr("The key and the value are sent as they are given. To send many messages, use samsa import."),
+         .description = Text::tr("The key and the value are sent as they are given. To encode them with a schema or to "
+                                 "generate test data, use "
+                                 "samsa send. To send a file of messages, use samsa import."),
          .parameters =
              {topics::topicParameter(Text::tr("The topic.")),
               {.name = u"value"_s, .help = Text::tr("The value, as text."), .positional = true},

@@ -29,4 +29,7 @@ struct ProduceMessage {
     SAMSA_CHANGE(ProduceMessage);
 };
 
+/// Adds to a plan what the message is based on, and which of its fields were changed.
+void describeOrigin(const ProduceMessage& message, const operations::ClusterInfo& cluster, operations::Plan& plan);
+
 } // namespace models::replay

@@ -42,6 +42,9 @@ struct AvroType {
 /// schema can have this name.
 inline constexpr std::string_view kAvroBranchField = "@type";
 
+/// The label of a string with the logical type "uuid".
+inline constexpr std::string_view kAvroUuidTextLabel = "string, uuid";
+
 /// Whether the bytes start like Avro's single-object encoding: a marker and the fingerprint of the writer's schema.
 inline constexpr std::size_t kAvroSingleObjectHeaderBytes = 10;
 inline bool isAvroSingleObject(std::string_view bytes) {
@@ -61,6 +64,11 @@ public:
     [[nodiscard]] const std::vector<AvroType>& all() const { return m_types; }
     [[nodiscard]] int root() const { return m_root; }
     [[nodiscard]] std::uint64_t fingerprint() const;
+    /// Whether the whole schema is "bytes". Confluent's serializers then write the bytes without their length.
+    [[nodiscard]] bool isPlainBytes() const {
+        const auto& type = m_types[static_cast<std::size_t>(m_root)];
+        return type.kind == AvroType::Kind::Bytes && type.meaning == AvroType::LogicalType::None;
+    }
 
 private:
     const std::vector<AvroType> m_types;

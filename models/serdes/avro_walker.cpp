@@ -289,6 +289,12 @@ Fault AvroSchema::walk(const Payload& payload, Sink& sink) const {
     const auto end = walkOne(payload.bytes, begin, size, sink, &fault);
     if (!fault && end < size)
         fault = {Fault::Kind::LeftOver, end};
+    if (fault && isPlainBytes()) {
+        sink.restart();
+        sink.leaf({.kind = Leaf::Kind::Bytes, .text = payload.bytes.substr(static_cast<std::size_t>(begin))},
+                  {begin, size, "bytes"});
+        return {};
+    }
     return fault;
 }
 

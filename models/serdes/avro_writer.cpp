@@ -4,6 +4,7 @@
 #include "models/serdes/text.h"
 #include "models/serdes/value_writer.h"
 
+#include <QVarLengthArray>
 #include <algorithm>
 
 namespace models::serdes {
@@ -33,6 +34,9 @@ private:
     using Kind = AvroType::Kind;
     using LogicalType = AvroType::LogicalType;
     using Of = JsonValue::Kind;
+    using Candidates = QVarLengthArray<int, 8>;
+    /// Unions within unions multiply the attempts for a value that fits none of them.
+    static constexpr int kFailedAttemptsMax = 200'000;
 
     [[nodiscard]] const AvroType& of(int index) const { return m_types[static_cast<std::size_t>(index)]; }
 
@@ -83,13 +87,13 @@ private:
         return full == name || full.substr(full.rfind('.') + 1) == name;
     }
     /// Keeps only the record that `name` selects. A map can have such a key too, and stays if no record has the name.
-    bool narrowToNamedBranch(const AvroType& type, const JsonValue& name, std::vector<int>& candidates) {
+    bool narrowToNamedBranch(const AvroType& type, const JsonValue& name, Candidates& candidates) {
         const auto branchAt = [&](int i) -> const AvroType& { return of(type.branches[static_cast<std::size_t>(i)]); };
-        std::vector<int> records;
+        Candidates records;
         std::ranges::copy_if(candidates, std::back_inserter(records),
                              [&](int i) { return branchAt(i).kind == Kind::Record; });
         if (records.size() > 1) // the short name is in several namespaces
-            std::erase_if(records, [&](int i) { return branchAt(i).name != name.text; });
+            records.removeIf([&](int i) { return branchAt(i).name != name.text; });
         else if (records.empty() && !candidates.empty())
             return true;
         candidates = records;
@@ -110,13 +114,13 @@ private:
             before = static_cast<int>(in.zigzag());
             content = in.at();
         }
-        std::vector<int> candidates;
+        Candidates candidates;
         const bool wasNaN = was != nullptr && was->kind == Of::Text; // of a real number: it is a text in JSON
         for (int i = 0; i < static_cast<int>(type.branches.size()); ++i)
             if (const auto& one = of(type.branches[static_cast<std::size_t>(i)]);
                 mayBe(one, now) || (i == before && wasNaN && now.kind == Of::Text && isReal(one)))
                 candidates.insert(i == before ? candidates.begin() : candidates.end(), i); // what it was, if it can
-        if (const auto* name = now.find(kAvroBranchField); name != nullptr && type.hasSeveralRecords)
+        if (const auto* name = type.hasSeveralRecords ? now.find(kAvroBranchField) : nullptr)
             if (!narrowToNamedBranch(type, *name, candidates))
                 return false;
         const auto size = to.size();
@@ -130,6 +134,8 @@ private:
             if (plain(of(index), stays ? was : nullptr, stays ? content : -1, now, to, depth + 1))
                 return true;
             to.resize(size);
+            if (++m_failedAttempts > kFailedAttemptsMax)
+                return false;
             if (candidates.size() > 1)
                 m_path.forget(); // another one may take it
         }
@@ -164,8 +170,10 @@ private:
             return variableDecimal(type, now, to);
         if (now.kind != Of::Object)
             return m_path.refuse(wanted(type), now);
+        const bool inOrder =
+            std::ranges::equal(now.children, type.fields, {}, &JsonValue::name, &std::pair<std::string, int>::first);
         for (const auto& member : now.children)
-            if (!(member.name == kAvroBranchField && isNamed(type, member.text)) &&
+            if (!inOrder && !(member.name == kAvroBranchField && isNamed(type, member.text)) &&
                 std::none_of(type.fields.begin(), type.fields.end(),
                              [&member](const auto& field) { return field.first == member.name; })) {
                 QStringList names;
@@ -176,7 +184,7 @@ private:
         for (std::size_t i = 0; i < type.fields.size(); ++i) {
             const auto& [name, field] = type.fields[i];
             const PathScope inside(m_path, name);
-            const auto* next = now.find(name);
+            const auto* next = inOrder ? &now.children[i] : now.find(name);
             if (!(next != nullptr ? value(field, was == nullptr ? nullptr : was->find(name), *next, to, depth + 1)
                                   : absent(field, type.defaults[i], to, depth + 1)))
                 return false;
@@ -227,14 +235,14 @@ private:
             return blocks(type, before, content, was->end, next, to, depth);
         if (!next.empty())
             appendZigzag(to, static_cast<std::int64_t>(next.size()));
-        const auto places = partners(before, next, map);
+        const auto places = before.empty() ? std::vector<int>() : partners(before, next, map);
         for (std::size_t i = 0; i < next.size(); ++i) {
             if (map) {
                 appendZigzag(to, static_cast<std::int64_t>(next[i].name.size()));
                 to += next[i].name;
             }
-            if (!item(type, places[i] < 0 ? nullptr : &before[static_cast<std::size_t>(places[i])], next[i], i, to,
-                      depth))
+            const bool isNew = places.empty() || places[i] < 0;
+            if (!item(type, isNew ? nullptr : &before[static_cast<std::size_t>(places[i])], next[i], i, to, depth))
                 return false;
         }
         appendZigzag(to, 0);
@@ -317,6 +325,10 @@ private:
         case Kind::String:
             if (!text)
                 return refuse();
+            // Readers that know the logical type fail on other text. An existing message may have such text already.
+            if (m_bytes.empty() && !m_isPreset && type.label == kAvroUuidTextLabel &&
+                (now.text.size() != 36 || !uuidBytes(now.text)))
+                return m_path.refuse(ValueWriterText::tr("a UUID"), now);
             appendZigzag(to, static_cast<std::int64_t>(now.text.size()));
             to += now.text;
             return true;
@@ -465,6 +477,7 @@ private:
     const std::vector<AvroType>& m_types;
     const std::string_view m_bytes;
     WritePath& m_path;
+    int m_failedAttempts = 0;
     bool m_isPreset = false; ///< within the default of a field
 };
 
@@ -472,7 +485,20 @@ private:
 
 bool writeAvro(const AvroSchema& schema, std::string_view bytes, const JsonValue& was, const JsonValue& now,
                std::string& to, WritePath& path) {
+    const auto stored = schema.isPlainBytes() ? base64Bytes(was.text) : std::nullopt;
+    if (stored && std::ssize(*stored) == was.end - was.begin) // it was written without its length
+        return writeAvro(schema, now, to, path);
     return Writer(schema.all(), bytes, path).value(schema.root(), &was, now, to, 0);
+}
+
+bool writeAvro(const AvroSchema& schema, const JsonValue& value, std::string& to, WritePath& path) {
+    const auto raw =
+        schema.isPlainBytes() && value.kind == JsonValue::Kind::Text ? base64Bytes(value.text) : std::nullopt;
+    if (raw) {
+        to += *raw;
+        return true;
+    }
+    return Writer(schema.all(), {}, path).value(schema.root(), nullptr, value, to, 0);
 }
 
 } // namespace models::serdes

@@ -105,14 +105,6 @@ private:
 // ---- wording
 // ---------------------------------------------------------------------------------------------------------
 
-/// Returns a member or an element, or null.
-const JsonValue* childAt(const JsonValue& parent, const std::string& step) {
-    if (parent.kind != JsonValue::Kind::Array)
-        return parent.find(step);
-    const auto index = unsignedOf(step);
-    return index && *index < parent.children.size() ? &parent.children[*index] : nullptr;
-}
-
 /// The value that a violation is about.
 struct ViolatingValue {
     const JsonValue* value = nullptr;
@@ -127,7 +119,7 @@ ViolatingValue locate(const JsonValue& root, const SchemaViolation& violation) {
         const bool element = found.value != nullptr && found.value->kind == JsonValue::Kind::Array;
         found.path += element ? u'[' + name + u']' : found.path.isEmpty() ? name : u'.' + name;
         found.pattern += element ? QStringLiteral("[]") : u'.' + name;
-        found.value = found.value != nullptr ? childAt(*found.value, step) : nullptr;
+        found.value = found.value != nullptr ? found.value->child(step) : nullptr;
     }
     return found;
 }
@@ -137,7 +129,7 @@ const JsonValue* subschemaOf(const JsonValue& root, const SchemaViolation& viola
     const auto& path = violation.rulePath;
     const JsonValue* at = &root;
     for (std::size_t i = 0; at != nullptr && i + 1 < path.size(); ++i) {
-        const JsonValue* next = childAt(*at, path[i]);
+        const JsonValue* next = at->child(path[i]);
         if (next == nullptr || (at != &root && at->find("$id") != nullptr))
             return nullptr;
         at = next;
@@ -148,7 +140,7 @@ const JsonValue* subschemaOf(const JsonValue& root, const SchemaViolation& viola
                 return nullptr;
             at = &root;
             for (const auto& step : QString::fromStdString(next->text).split(u'/').mid(1))
-                at = at != nullptr ? childAt(*at, step.toStdString()) : nullptr;
+                at = at != nullptr ? at->child(step.toStdString()) : nullptr;
         }
     }
     return at != nullptr && at->find(violation.keyword) != nullptr ? at : nullptr;
@@ -236,7 +228,7 @@ QString describeViolation(const JsonValue& schema, const JsonValue& value, const
                           : ValueWriterText::tr("%1 must be %2.").arg(path, wanted);
 }
 
-SchemaCheck notChecked(const ValidatorError& error) {
+SchemaCheck notChecked(const ValidatorError& error, bool isEdit) {
     const auto reason = [&error] {
         const QString detail = safeText(QByteArray::fromStdString(error.detail));
         switch (error.kind) {
@@ -251,7 +243,9 @@ SchemaCheck notChecked(const ValidatorError& error) {
         }
         return ValueWriterText::tr("it is not a valid schema (%1)").arg(detail);
     };
-    return {.unchecked = ValueWriterText::tr("The edit was not checked against the JSON Schema: %1.").arg(reason())};
+    return {.unchecked = (isEdit ? ValueWriterText::tr("The edit was not checked against the JSON Schema: %1.")
+                                 : ValueWriterText::tr("The message was not checked against the JSON Schema: %1."))
+                             .arg(reason())};
 }
 
 // ---- which faults are new
@@ -310,22 +304,27 @@ const JsonSchema::Compiled& JsonSchema::compiled() const {
 SchemaCheck JsonSchema::check(const JsonValue& value, const JsonValue* original) const {
     const auto& [document, validator] = compiled();
     if (!validator)
-        return notChecked(validator.error());
+        return notChecked(validator.error(), original != nullptr);
     auto verdict = validator->validate(value, true);
     if (!verdict)
-        return notChecked(verdict.error());
+        return notChecked(verdict.error(), original != nullptr);
     SchemaCheck result;
     auto& violations = verdict->violations;
     if (!verdict->skippedPattern.empty()) {
         constexpr qsizetype kPatternShownMax = 80;
         result.unchecked =
-            ValueWriterText::tr("The edit was not checked against the pattern %1 of the JSON Schema, which Samsa "
-                                "cannot run.")
+            (original != nullptr
+                 ? ValueWriterText::tr(
+                       "The edit was not checked against the pattern %1 of the JSON Schema, which Samsa "
+                       "cannot run.")
+                 : ValueWriterText::tr(
+                       "The message was not checked against the pattern %1 of the JSON Schema, which Samsa "
+                       "cannot run."))
                 .arg(safeText(QByteArray::fromStdString(verdict->skippedPattern)).left(kPatternShownMax));
         // A fault is certain only if it remains when the pattern is assumed not to match.
         const auto opposite = validator->validate(value, false);
         if (!opposite)
-            return notChecked(opposite.error());
+            return notChecked(opposite.error(), original != nullptr);
         filterViolations(violations, value, opposite->violations, value, true);
     }
     if (!violations.empty() && original != nullptr) {
@@ -336,11 +335,27 @@ SchemaCheck JsonSchema::check(const JsonValue& value, const JsonValue* original)
     }
     if (violations.empty())
         return result;
-    result.fault = describeViolation(document, value, violations.front());
-    if (violations.front().ofAlternative)
+    const auto& first = violations.front();
+    result.fault = describeViolation(document, value, first);
+    result.location = first.location;
+    if (first.keyword == "required") {
+        result.kind = ValueFault::Kind::Missing;
+        result.location.push_back(QString::fromStdString(first.message).section(u'\'', 1, -2).toStdString());
+    } else if (!first.location.empty() && (first.keyword == "false" || first.keyword == "additionalProperties")) {
+        result.kind = ValueFault::Kind::Unknown;
+    }
+    if (first.ofAlternative)
         result.fault =
             ValueWriterText::tr("None of the schema's alternatives fits. For the nearest one: %1").arg(result.fault);
     return result;
+}
+
+Outline JsonSchema::outline() const {
+    JsonValue document;
+    (void)readJson(m_text, &document); // what cannot be read allows any value
+    ReferencedSchemas references(m_references);
+    return outlineOfJsonSchema(document,
+                               [&references](const std::string& address) { return references.find(address); });
 }
 
 std::shared_ptr<Schema> jsonSchema(const QByteArray& text, const QList<SchemaText>& references) {

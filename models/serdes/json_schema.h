@@ -1,7 +1,8 @@
 #pragma once
-// JSON Schema: messages are read without it, and edits are checked against it.
+// JSON Schema: messages are read without it, and new and edited ones are checked against it.
 
 #include "models/serdes/json_value.h"
+#include "models/serdes/outline.h"
 #include "models/serdes/schema.h"
 
 #include <mutex>
@@ -12,6 +13,8 @@ namespace models::serdes {
 struct SchemaCheck {
     QString fault = {};     ///< names the first field that is wrong, and what it must be
     QString unchecked = {}; ///< says what could not be checked, and why
+    ValueFault::Kind kind = ValueFault::Kind::Wrong; ///< of `fault`
+    std::vector<std::string> location = {};          ///< of `fault`, as in ValueFault
 };
 
 class JsonSchema : public Schema {
@@ -26,6 +29,7 @@ public:
 
     /// Checks `value`. If it is an edit of `original`, the faults that `original` already had do not count.
     [[nodiscard]] SchemaCheck check(const JsonValue& value, const JsonValue* original = nullptr) const;
+    [[nodiscard]] Outline outline() const;
 
 private:
     struct Compiled;

@@ -1,5 +1,6 @@
 #include "models/serdes/json_value.h"
 
+#include "models/serdes/number_parse.h"
 #include "models/serdes/number_text.h"
 
 #include <algorithm>
@@ -46,6 +47,13 @@ const JsonValue* JsonValue::find(std::string_view member) const {
     const auto it = std::find_if(children.rbegin(), children.rend(),
                                  [member](const JsonValue& child) { return child.name == member; });
     return kind == Kind::Object && it != children.rend() ? &*it : nullptr;
+}
+
+const JsonValue* JsonValue::child(std::string_view step) const {
+    if (kind != Kind::Array)
+        return find(step);
+    const auto index = unsignedOf(step);
+    return index && *index < children.size() ? &children[*index] : nullptr;
 }
 
 bool same(const JsonValue& a, const JsonValue& b) {

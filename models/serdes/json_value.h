@@ -26,6 +26,11 @@ struct JsonValue {
     [[nodiscard]] JsonValue* find(std::string_view member) {
         return const_cast<JsonValue*>(std::as_const(*this).find(member));
     }
+    /// A member by its name, or an element by its index as text; null = none.
+    [[nodiscard]] const JsonValue* child(std::string_view step) const;
+    [[nodiscard]] JsonValue* child(std::string_view step) {
+        return const_cast<JsonValue*>(std::as_const(*this).child(step));
+    }
     static JsonValue number(std::string digits) { return {.kind = Kind::Number, .text = std::move(digits)}; }
     static JsonValue string(std::string text) { return {.kind = Kind::Text, .text = std::move(text)}; }
     static JsonValue object(std::vector<JsonValue> members) {
@@ -35,6 +40,14 @@ struct JsonValue {
         name = std::move(member);
         return std::move(*this);
     }
+};
+
+/// Why a value does not fit a schema.
+struct ValueFault {
+    enum class Kind { Wrong, Missing, Unknown };
+    Kind kind = Kind::Wrong;
+    std::vector<std::string> location = {}; ///< The names and indexes that lead to the value, from the root.
+    QString text = {};                      ///< A translated sentence that names the field.
 };
 
 /// The same JSON, wherever it came from. Names of elements and of the values themselves do not count.

@@ -167,6 +167,8 @@ std::optional<std::int64_t> unitsOf(const Instant& time, int digits) {
 } // namespace
 
 std::optional<std::int64_t> integerOf(std::string_view number) {
+    if (const auto simple = plain<std::int64_t>(number))
+        return simple;
     const auto found = digitsOf(number);
     const auto whole = found ? wholeOf(*found, 0) : std::nullopt;
     return whole ? plain<std::int64_t>(found->negative ? '-' + *whole : *whole) : std::nullopt;

@@ -264,6 +264,7 @@ private:
         const auto features = featuresOf(*from);
         made.packed = features.packed;
         made.map = from->is_map();
+        made.required = from->is_required();
         made.presence = features.presence;
         made.oneof =
             from->containing_oneof() != nullptr && !from->is_extension() ? from->containing_oneof()->index() : -1;

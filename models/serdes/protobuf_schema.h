@@ -34,6 +34,7 @@ struct ProtobufField {
     bool packed = false;   ///< its writers put all values of it into one field
     bool map = false;      ///< `message` is the type of its entries
     bool presence = false; ///< when it is not there it is not set; else it has its default
+    bool required = false;
     int message = -1;      ///< a type of the schema
     int enumeration = -1;
     int oneof = -1;

@@ -223,6 +223,10 @@ private:
             const auto& field = type.fields[static_cast<std::size_t>(i)];
             const auto* next = given[static_cast<std::size_t>(i)];
             const auto* old = was == nullptr ? nullptr : was->find(field.name);
+            if (field.required && begin < 0 && how == How::Whole && (next == nullptr || next->kind == Of::Null)) {
+                const PathScope inside(m_path, field.name);
+                return next == nullptr ? m_path.missing(wanted(field)) : m_path.refuse(wanted(field), *next);
+            }
             if (next == nullptr && (how != How::Whole || old == nullptr || old->isDefault))
                 continue;
             if (next != nullptr && old != nullptr && same(*next, *old))
@@ -393,7 +397,7 @@ private:
         if (piece == nullptr) {
             const auto key = type.fields[0].type;
             JsonValue name = key == Type::String ? JsonValue::string(now.name) : JsonValue::number(now.name);
-            if (key == Type::Bool)
+            if (key == Type::Bool && (now.name == "true" || now.name == "false"))
                 name = {.kind = Of::Bool, .truth = now.name == "true"};
             members.push_back(std::move(name).named("key"));
         }
@@ -601,6 +605,10 @@ bool writeProtobuf(const ProtobufSchema& schema, int type, std::string_view byte
                    const JsonValue& now, std::string& to, WritePath& path) {
     return Writer(schema.all(), bytes, path)
         .message(type, was.begin, static_cast<qsizetype>(bytes.size()), &was, now, to, 0);
+}
+
+bool writeProtobuf(const ProtobufSchema& schema, int type, const JsonValue& value, std::string& to, WritePath& path) {
+    return Writer(schema.all(), {}, path).message(type, -1, -1, nullptr, value, to, 0);
 }
 
 } // namespace models::serdes

@@ -17,20 +17,43 @@ QString shown(const JsonValue& value) {
 
 } // namespace
 
+QString WritePath::text() const {
+    QStringList steps;
+    for (const auto* scope = m_innermost; scope != nullptr; scope = scope->m_outer) {
+        if (scope->m_element != PathScope::kNoElement)
+            steps.prepend(QStringLiteral("[%1]").arg(scope->m_element));
+        else
+            steps.prepend(QLatin1String(scope->m_outer != nullptr ? "." : "") +
+                          QString::fromUtf8(scope->m_field.data(), std::ssize(scope->m_field)));
+    }
+    return steps.join(QString());
+}
+
+bool WritePath::fail(const QString& why, ValueFault::Kind kind) {
+    if (!m_fault.text.isEmpty())
+        return false;
+    m_fault = {kind, {}, why};
+    for (const auto* scope = m_innermost; scope != nullptr; scope = scope->m_outer)
+        m_fault.location.push_back(scope->m_element != PathScope::kNoElement ? std::to_string(scope->m_element)
+                                                                             : std::string(scope->m_field));
+    std::ranges::reverse(m_fault.location);
+    return false;
+}
+
 bool WritePath::refuse(const QString& wanted, const JsonValue& found) {
-    return fail(m_text.empty() ? tr("It must be %1, not %2.").arg(wanted, shown(found))
-                               : tr("%1 must be %2, not %3.").arg(text(), wanted, shown(found)));
+    return fail(m_innermost == nullptr ? tr("It must be %1, not %2.").arg(wanted, shown(found))
+                                       : tr("%1 must be %2, not %3.").arg(text(), wanted, shown(found)));
 }
 
 bool WritePath::missing(const QString& wanted) {
-    return fail(tr("%1 is missing. It must be %2.").arg(text(), wanted));
+    return fail(tr("%1 is missing. It must be %2.").arg(text(), wanted), ValueFault::Kind::Missing);
 }
 
 bool WritePath::unknownField(const QString& type, std::string_view name, const QStringList& known) {
     const PathScope inside(*this, name);
     const QString some = known.mid(0, kNamesMax).join(QStringLiteral(", ")) +
                          (known.size() > kNamesMax ? QStringLiteral(", \u2026") : QString());
-    return fail(tr("There is no field %1. %2 has %3.").arg(text(), type, some));
+    return fail(tr("There is no field %1. %2 has %3.").arg(text(), type, some), ValueFault::Kind::Unknown);
 }
 
 std::vector<int> partners(const std::vector<JsonValue>& before, const std::vector<JsonValue>& now, bool byName) {
@@ -63,12 +86,6 @@ std::vector<int> partners(const std::vector<JsonValue>& before, const std::vecto
             found[i] = static_cast<int>(i);
     }
     return found;
-}
-
-void appendVarint(std::string& to, std::uint64_t value) {
-    for (; value >= 0x80; value >>= 7)
-        to += static_cast<char>(value | 0x80);
-    to += static_cast<char>(value);
 }
 
 } // namespace models::serdes

@@ -1,6 +1,6 @@
 #pragma once
-// Inside models/serdes: writes an edited value over the one that was decoded. What did not change is copied from the
-// message, so it keeps its very bytes: unknown fields, their order, numbers that are longer than they need to be.
+// Inside models/serdes: writes a new value, or an edited one over the one that was decoded. What did not change is
+// copied from the message, so unknown fields, their order and numbers that are longer than necessary are kept.
 
 #include "models/serdes/json_value.h"
 
@@ -11,53 +11,52 @@ namespace models::serdes {
 class AvroSchema;
 class ProtobufSchema;
 
-/// Where a writer is, and why it could not go on. One for each message.
+class PathScope;
+
+/// Where a writer is, and why it stopped. One for each message.
 class WritePath {
     Q_DECLARE_TR_FUNCTIONS(ValueWriter)
 public:
     /// The first one counts; translated, with the field's name. Empty = all was written.
-    [[nodiscard]] const QString& problem() const { return m_problem; }
-    bool fail(const QString& why) {
-        if (m_problem.isEmpty())
-            m_problem = why;
-        return false;
-    }
+    [[nodiscard]] const QString& problem() const { return m_fault.text; }
+    [[nodiscard]] const ValueFault& fault() const { return m_fault; }
+    bool fail(const QString& why, ValueFault::Kind kind = ValueFault::Kind::Wrong);
     /// "lines[2].count must be a whole number, not "abc"."
     bool refuse(const QString& wanted, const JsonValue& found);
     bool missing(const QString& wanted);
     bool unknownField(const QString& type, std::string_view name, const QStringList& known);
     /// "lines[2].count"
-    [[nodiscard]] QString text() const { return QString::fromStdString(m_text); }
-    void forget() { m_problem.clear(); } ///< it was an attempt
+    [[nodiscard]] QString text() const;
+    void forget() { m_fault = {}; } ///< it was an attempt
 
 private:
     friend class PathScope;
-    std::string m_text;
-    QString m_problem;
+    const PathScope* m_innermost = nullptr;
+    ValueFault m_fault;
 };
 
-/// In a member or an element, for as long as it lives.
+/// Marks the member or element that a writer is in. It copies nothing, so `field` must outlive it.
 class PathScope {
 public:
     PathScope(WritePath& path, std::string_view field)
         : m_path(path)
-        , m_before(path.m_text.size()) {
-        if (m_before > 0)
-            path.m_text += '.';
-        path.m_text += field;
-    }
+        , m_outer(std::exchange(path.m_innermost, this))
+        , m_field(field) {}
     PathScope(WritePath& path, std::size_t element)
         : m_path(path)
-        , m_before(path.m_text.size()) {
-        path.m_text += '[' + std::to_string(element) + ']';
-    }
-    ~PathScope() { m_path.m_text.resize(m_before); }
+        , m_outer(std::exchange(path.m_innermost, this))
+        , m_element(element) {}
+    ~PathScope() { m_path.m_innermost = m_outer; }
     PathScope(const PathScope&) = delete;
     PathScope& operator=(const PathScope&) = delete;
 
 private:
+    friend class WritePath;
+    static constexpr std::size_t kNoElement = SIZE_MAX;
     WritePath& m_path;
-    const std::size_t m_before;
+    const PathScope* const m_outer;
+    const std::string_view m_field;
+    const std::size_t m_element = kNoElement;
 };
 
 /// For each value of `now` the one of `before` that it was, -1 = it is new. Members by their names, each once; elements
@@ -67,7 +66,11 @@ std::vector<int> partners(const std::vector<JsonValue>& before, const std::vecto
 inline void appendRange(std::string& to, std::string_view bytes, qsizetype begin, qsizetype end) {
     to.append(bytes, static_cast<std::size_t>(begin), static_cast<std::size_t>(end - begin));
 }
-void appendVarint(std::string& to, std::uint64_t value);
+inline void appendVarint(std::string& to, std::uint64_t value) {
+    for (; value >= 0x80; value >>= 7)
+        to += static_cast<char>(value | 0x80);
+    to += static_cast<char>(value);
+}
 inline void appendZigzag(std::string& to, std::int64_t value) {
     appendVarint(to, static_cast<std::uint64_t>(value) << 1 ^ static_cast<std::uint64_t>(value >> 63));
 }
@@ -87,6 +90,9 @@ bool writeAvro(const AvroSchema& schema, std::string_view bytes, const JsonValue
 /// `type`: a message of the schema, as ProtobufSchema::find said.
 bool writeProtobuf(const ProtobufSchema& schema, int type, std::string_view bytes, const JsonValue& was,
                    const JsonValue& now, std::string& to, WritePath& path);
+/// The same for a new message.
+bool writeAvro(const AvroSchema& schema, const JsonValue& value, std::string& to, WritePath& path);
+bool writeProtobuf(const ProtobufSchema& schema, int type, const JsonValue& value, std::string& to, WritePath& path);
 bool writeMessagePack(std::string_view bytes, const JsonValue& was, const JsonValue& now, std::string& to,
                       WritePath& path);
 bool writeCbor(std::string_view bytes, const JsonValue& was, const JsonValue& now, std::string& to, WritePath& path);

@@ -1,0 +1,412 @@
+// `samsa message send`, whose short name is `samsa send`: from options to a draft, and back.
+#include "models/base/moment.h"
+#include "models/compose/library.h"
+#include "models/compose/send_run.h"
+#include "models/compose/text.h"
+#include "models/operations/operation.h"
+#include "models/operations/shell_text.h"
+#include "models/serdes/json_reader.h"
+#include "models/store/database.h"
+
+using namespace Qt::StringLiterals;
+
+namespace models::compose {
+namespace {
+
+using operations::Arguments;
+
+constexpr QStringView kWholeValueGenerated = u"{{any}}";
+
+std::unexpected<Error> badOptions(const QString& why) {
+    return fail(ErrorCode::Invalid, {}, why);
+}
+
+int countGiven(const Arguments& arguments, const QStringList& names) {
+    return static_cast<int>(std::ranges::count_if(names, [&arguments](const QString& name) {
+        return arguments.has(name) && (arguments.flag(name) || (name != u"tombstone" && name != u"no-key"));
+    }));
+}
+
+Result<qint64> wholeNumber(const Arguments& arguments, const QString& name, qint64 otherwise, qint64 least,
+                           qint64 most) {
+    bool isNumber = true;
+    const qint64 number = arguments.has(name) ? arguments.text(name).toLongLong(&isNumber) : otherwise;
+    if (arguments.has(name) && (!isNumber || number < least || number > most))
+        return badOptions(Text::tr("--%1 must be a whole number from %2 to %3").arg(name).arg(least).arg(most));
+    return number;
+}
+
+Result<Draft> templateDraft(const QString& name, operations::Context& context) {
+    auto* database = TRY(context.backend<store::Database>());
+    const auto all = TRY(listTemplates(*database, context.cluster().key, TemplateKind::Compose));
+    QStringList names;
+    for (const auto& saved : all) {
+        if (saved.name == name)
+            return Draft::fromJson(saved.form);
+        names.append(saved.name);
+    }
+    return fail(ErrorCode::NotFound, Text::tr("template %1").arg(name),
+                names.isEmpty() ? Text::tr("this cluster has no templates; save one on the Send page")
+                                : Text::tr("this cluster's templates are: %1").arg(names.join(u", ")));
+}
+
+Result<QString> textOfFile(const Arguments& arguments, const QString& name) {
+    QString text = arguments.fileText(name);
+    if (text.contains(QChar::Null))
+        return badOptions(
+            Text::tr("--%1 takes text; to send binary data, use samsa topic send --value-file").arg(name));
+    return text;
+}
+
+/// One JSON value is one message, however many lines it has. Otherwise each line that is not blank is one.
+Result<QByteArrayList> valuesOfInput(const Arguments& arguments) {
+    const QByteArray text = TRY(textOfFile(arguments, u"input"_s)).toUtf8().replace("\r\n", "\n");
+    if (serdes::checkJson(text))
+        return QByteArrayList{text.trimmed()};
+    QByteArrayList lines = text.split('\n');
+    lines.removeIf([](const QByteArray& line) { return line.trimmed().isEmpty(); });
+    if (lines.isEmpty())
+        return badOptions(Text::tr("the input is empty, so there is nothing to send"));
+    const QByteArray first = lines.first().trimmed();
+    if (lines.size() > 1 && (first == "{" || first == "["))
+        return badOptions(Text::tr("the input looks like JSON over several lines, but is not one valid value; to send "
+                                   "several such values, use samsa import"));
+    return lines;
+}
+
+/// Applies --format, --subject and their kin. If `isNew`, the part has no format yet and gets the topic's.
+Result<void> readFormat(const Arguments& arguments, const replay::TopicProfile& profile, bool ofKey, bool isNew,
+                        DraftPart& part) {
+    const QString prefix = ofKey ? u"key-"_s : QString();
+    const auto option = [&](QStringView name) { return QString(prefix).append(name); };
+    const bool namesSchema =
+        countGiven(arguments, {option(u"subject"), option(u"version"), option(u"message"), option(u"framing")}) > 0;
+    const QString format = arguments.text(option(u"format"));
+    if (namesSchema && !format.isEmpty() && format != u"schema")
+        return badOptions(
+            Text::tr("--%1 %2 cannot be combined with the options of a schema").arg(option(u"format"), format));
+    if (part.format == PartFormat::Null)
+        return {};
+    if (arguments.has(option(u"subject")))
+        part.schema = {arguments.text(option(u"subject"))};
+    part.schema.version =
+        static_cast<int>(TRY(wholeNumber(arguments, option(u"version"), part.schema.version, 1, INT32_MAX)));
+    if (arguments.has(option(u"message")))
+        part.schema.message = arguments.text(option(u"message"));
+    if (arguments.has(option(u"framing")))
+        part.schema.placement = serdes::idPlacementFromId(arguments.text(option(u"framing")));
+    if (namesSchema || !format.isEmpty())
+        part.format = format == u"text"     ? PartFormat::Text
+                      : format == u"base64" ? PartFormat::Base64
+                                            : PartFormat::Schema;
+    else if (isNew && profile.registryError)
+        return fail(profile.registryError->code, Text::tr("find out whether %1 has a schema").arg(profile.topic),
+                    Text::tr("%1 (to send plain text anyway, use --%2 text)")
+                        .arg(profile.registryError->why, option(u"format")));
+    else if (isNew)
+        part.format = profile.part(ofKey).subject.isEmpty() ? PartFormat::Text : PartFormat::Schema;
+    return {};
+}
+
+Result<void> readSendOptions(const Arguments& arguments, Draft& draft) {
+    draft.count = TRY(wholeNumber(arguments, u"generate"_s, 1, 1, kCountMax));
+    draft.rate = TRY(wholeNumber(arguments, u"rate"_s, draft.rate, 0, INT32_MAX));
+    draft.seed = static_cast<quint32>(TRY(wholeNumber(arguments, u"seed"_s, newSeed(), 0, UINT32_MAX)));
+    draft.skip = TRY(wholeNumber(arguments, u"skip"_s, 0, 0, kCountMax * 1000));
+    draft.partition = static_cast<int>(TRY(wholeNumber(arguments, u"partition"_s, draft.partition, 0, INT32_MAX)));
+    if (arguments.has(u"partitioner"_s))
+        draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
+    if (arguments.has(u"timestamp"_s))
+        draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
+    const auto headers = arguments.texts(u"header"_s) +
+                         arguments.fileText(u"headers-file"_s).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
+    for (const auto& header : headers) {
+        const auto equals = header.indexOf(u'=');
+        if (equals <= 0)
+            return badOptions(Text::tr("write each header as NAME=VALUE"));
+        const QString text = header.mid(equals + 1);
+        draft.headers.append({header.left(equals), arguments.flag(u"literal"_s) ? escapePlaceholders(text) : text});
+    }
+    return {};
+}
+
+/// Returns the text of --NAME or --NAME-file, if one is given.
+Result<std::optional<QString>> givenText(const Arguments& arguments, const QString& name) {
+    const QString file = name + u"-file"_s;
+    if (!arguments.has(name) && !arguments.has(file))
+        return std::nullopt;
+    if (arguments.has(name) && arguments.text(name).toUtf8() != arguments.bytes(name))
+        return badOptions(Text::tr("the %1 is not UTF-8; to send other bytes, use samsa topic send").arg(name));
+    const QString text = arguments.has(name) ? arguments.text(name) : TRY(textOfFile(arguments, file));
+    return arguments.flag(u"literal"_s) ? escapePlaceholders(text) : text;
+}
+
+Result<void> checkSources(const Arguments& arguments) {
+    const int values = countGiven(arguments, {u"value"_s, u"value-file"_s, u"input"_s, u"tombstone"_s});
+    if (values > 1)
+        return badOptions(Text::tr("give only one of VALUE, --value-file, --input and --tombstone"));
+    if (values == 0 && !arguments.has(u"generate"_s) && !arguments.has(u"template"_s))
+        return badOptions(Text::tr("give a VALUE, --value-file, --input, --generate, --template or --tombstone"));
+    if (countGiven(arguments, {u"key"_s, u"key-file"_s, u"key-field"_s, u"no-key"_s}) > 1)
+        return badOptions(Text::tr("give only one of --key, --key-file, --key-field and --no-key"));
+    if (arguments.has(u"input"_s) && (arguments.has(u"generate"_s) || arguments.text(u"format"_s) == u"base64"))
+        return badOptions(Text::tr("--input cannot be combined with --generate or --format base64; use --value-file"));
+    if (arguments.text(u"topic"_s).isEmpty() && (arguments.has(u"topic"_s) || !arguments.has(u"template"_s)))
+        return badOptions(Text::tr("name the topic with --topic"));
+    return {};
+}
+
+Result<operations::Change> makeSendMessages(const Arguments& arguments, operations::Context& context) {
+    TRY(checkSources(arguments));
+    const bool hasTemplate = arguments.has(u"template"_s);
+    SendMessages change{hasTemplate ? TRY(templateDraft(arguments.text(u"template"_s), context)) : Draft()};
+    Draft& draft = change.draft;
+    if (arguments.has(u"topic"_s))
+        draft.topic = arguments.text(u"topic"_s);
+    TRY(readSendOptions(arguments, draft));
+
+    auto value = TRY(givenText(arguments, u"value"_s));
+    if (arguments.has(u"input"_s)) {
+        change.values = TRY(valuesOfInput(arguments));
+        value = escapePlaceholders(QString::fromUtf8(change.values.first()));
+    }
+    const bool isTombstone = arguments.flag(u"tombstone"_s);
+    const bool generatesValue = !value && !hasTemplate && !isTombstone;
+    const bool isValueNew = !hasTemplate || (value && draft.value.format != PartFormat::Schema);
+    if (isValueNew)
+        draft.value = {};
+    draft.value.text = generatesValue ? kWholeValueGenerated.toString() : value.value_or(draft.value.text);
+    if (isTombstone)
+        draft.value.format = PartFormat::Null;
+
+    const auto key = TRY(givenText(arguments, u"key"_s));
+    const bool hasKey = key || arguments.has(u"key-field"_s);
+    const bool choosesKey = generatesValue && !hasKey && !arguments.flag(u"no-key"_s);
+    const bool isKeyNew = choosesKey || (hasKey && draft.key.format != PartFormat::Schema);
+    if (isKeyNew)
+        draft.key = {};
+    if (hasKey) {
+        draft.key.text = key.value_or(QString());
+        draft.key.field = arguments.text(u"key-field"_s);
+    } else if (arguments.flag(u"no-key"_s)) {
+        draft.key.format = PartFormat::Null;
+    }
+
+    const auto& config = context.cluster().config;
+    const auto profile = TRY(replay::profileTopic(config, draft.topic));
+    TRY(readFormat(arguments, profile, false, isValueNew, draft.value));
+    TRY(readFormat(arguments, profile, true, isKeyNew, draft.key));
+    if (generatesValue && draft.value.format != PartFormat::Schema)
+        return badOptions(Text::tr("%1 has no schema to generate values from; give --subject, or a VALUE with "
+                                   "placeholders such as '{\"id\": {{sequence}}}'")
+                              .arg(draft.topic));
+    change.destination = loadDestination(config, draft, profile);
+    if (choosesKey)
+        chooseKey(draft, *change.destination, kWholeValueGenerated.toString());
+    return change;
+}
+
+/// The options for a part's format, with the schema as it was loaded.
+QStringList formatOptions(const Draft& draft, const Destination* destination, bool ofKey) {
+    const DraftPart& part = draft.part(ofKey);
+    const QString option = ofKey ? u"--key-format"_s : u"--format"_s;
+    if (part.format == PartFormat::Base64)
+        return {option, u"base64"_s};
+    if (part.format == PartFormat::Text &&
+        (destination == nullptr || !destination->profile.part(ofKey).subject.isEmpty()))
+        return {option, u"text"_s};
+    if (part.format != PartFormat::Schema)
+        return {};
+    auto choice = part.schema;
+    if (destination != nullptr && destination->part(ofKey).schema) {
+        choice = destination->part(ofKey).schema->choice;
+        choice.placement = part.schema.placement;
+    }
+    return choice == replay::SchemaChoice() ? QStringList{option, u"schema"_s} : replay::toOptions(choice, ofKey);
+}
+
+QList<operations::Parameter> schemaParameters(bool ofKey) {
+    using Parameter = operations::Parameter;
+    const auto name = [ofKey](QStringView option) { return (ofKey ? u"key-"_s : QString()).append(option); };
+    const auto help = [ofKey](QStringView option, const QString& text) {
+        return ofKey ? Text::tr("Like --%1, for the key.").arg(option) : text;
+    };
+    QStringList placements;
+    for (const auto placement : serdes::kIdPlacements)
+        placements.append(serdes::toId(placement));
+    return {
+        {.name = name(u"subject"),
+         .help = help(u"subject", Text::tr("The subject whose schema encodes the value. Without it, the topic's.")),
+         .completion = Parameter::Names::Subjects},
+        {.name = name(u"version"),
+         .type = Parameter::Type::Integer,
+         .help = help(u"version", Text::tr("The version of the subject. Without it, the latest."))},
+        {.name = name(u"message"),
+         .help = help(u"message", Text::tr("The Protobuf message type, such as shop.Order."))},
+        {.name = name(u"framing"),
+         .help =
+             help(u"framing", Text::tr("Where the schema's ID goes. Without it, as in the topic's newest messages.")),
+         .choices = placements},
+        {.name = name(u"format"),
+         .help = help(
+             u"format",
+             Text::tr("How the value is written. Without it, with a schema if the topic has one, and else as text.")),
+         .choices = {u"schema"_s, u"text"_s, u"base64"_s}}};
+}
+
+} // namespace
+
+bool usesPlaceholders(const Draft& draft) {
+    const auto has = [](PartFormat format, const QString& text) {
+        return format != PartFormat::Null && !placeholderSpans(text).isEmpty();
+    };
+    return has(draft.value.format, draft.value.text) ||
+           (draft.key.field.isEmpty() && has(draft.key.format, draft.key.text)) ||
+           std::ranges::any_of(draft.headers,
+                               [&has](const DraftHeader& header) { return has(header.format, header.text); });
+}
+
+QStringList sendOptions(const Draft& draft, const Destination* destination, bool withContent) {
+    QStringList words{u"--topic"_s, draft.topic};
+    const auto add = [&words](bool applies, const QString& option, const QString& value) {
+        if (applies)
+            words << option << value;
+    };
+    const bool generatesValue =
+        draft.value.format == PartFormat::Schema && draft.value.text.trimmed() == kWholeValueGenerated;
+    add(draft.count != 1 || generatesValue, u"--generate"_s, QString::number(draft.count));
+    add(draft.count != 1 && draft.rate > 0, u"--rate"_s, QString::number(draft.rate));
+    add(usesPlaceholders(draft), u"--seed"_s, QString::number(draft.seed));
+    add(usesPlaceholders(draft) && draft.skip > 0, u"--skip"_s, QString::number(draft.skip));
+    words += formatOptions(draft, destination, false);
+    words += formatOptions(draft, destination, true);
+    if (draft.key.format == PartFormat::Null)
+        words += generatesValue ? QStringList{u"--no-key"_s} : QStringList();
+    else if (!draft.key.field.isEmpty() && draft.key.format != PartFormat::Base64)
+        words << u"--key-field"_s << draft.key.field;
+    else if (withContent || draft.key.text == kWholeValueGenerated || draft.key.text == u"{{uuid}}")
+        words += draft.key.text.startsWith(u'-') ? QStringList{u"--key="_s + draft.key.text}
+                                                 : QStringList{u"--key"_s, draft.key.text};
+    else
+        words << u"--key-file"_s << u"key.txt"_s;
+    for (const auto& header : draft.headers)
+        add(withContent, u"--header"_s, header.name + u'=' + header.text);
+    add(!withContent && !draft.headers.isEmpty(), u"--headers-file"_s, u"headers.txt"_s);
+    add(draft.partition >= 0, u"--partition"_s, QString::number(draft.partition));
+    if (draft.partitioner)
+        words << u"--partitioner"_s << client::toId(*draft.partitioner);
+    if (draft.timestampMs >= 0)
+        words << u"--timestamp"_s << momentText(draft.timestampMs);
+    if (draft.value.format == PartFormat::Null)
+        words << u"--tombstone"_s;
+    else if (!generatesValue)
+        words += withContent ? QStringList{u"--"_s, draft.value.text} : QStringList{u"--value-file"_s, u"value.txt"_s};
+    return words;
+}
+
+Result<QString> sendCommand(const Draft& draft, const Destination& destination,
+                            const operations::ClusterInfo& cluster) {
+    const QString what = Text::tr("show this as a command");
+    if (std::ranges::any_of(draft.headers, [](const DraftHeader& header) {
+            return header.format != PartFormat::Text || header.name.isEmpty() || header.name.contains(u'=');
+        }))
+        return fail(
+            ErrorCode::Unsupported, what,
+            Text::tr(
+                "a command takes only headers of the form NAME=TEXT; save a template and use samsa send --template"));
+    Draft plain = draft;
+    for (const bool ofKey : {false, true}) {
+        auto& part = plain.part(ofKey);
+        if (part.format == PartFormat::Edited) {
+            Composer composer(draft, destination);
+            client::Record record;
+            if (!placeholderSpans(part.text).isEmpty() || !composer.problems().isEmpty() || composer.compose(0, record))
+                return fail(ErrorCode::Unsupported, what,
+                            Text::tr("an edited message must be valid and have no placeholders; save a template and "
+                                     "use samsa send --template"));
+            part = {PartFormat::Base64, QString::fromLatin1((ofKey ? record.key : record.value)->toBase64())};
+        } else if (part.format == PartFormat::Schema && formatText(part.text)) {
+            // The layout of JSON is not sent, and a command is easier to paste as one line.
+            QStringList lines = part.text.split(u'\n');
+            for (auto& line : lines)
+                line = line.trimmed();
+            part.text = lines.join(u' ').trimmed();
+        }
+    }
+    if (plain.value.format == PartFormat::Base64 && !plain.key.field.isEmpty() &&
+        draft.value.format == PartFormat::Edited)
+        return fail(
+            ErrorCode::Unsupported, what,
+            Text::tr(
+                "a command cannot take the key from an edited message; save a template and use samsa send --template"));
+    return operations::shellLine(QStringList{u"samsa"_s, u"send"_s} + cluster.commandOptions +
+                                 sendOptions(plain, &destination, true));
+}
+
+void declareSendCommand(operations::Registry& registry) {
+    using Parameter = operations::Parameter;
+    using Type = Parameter::Type;
+    const QList<Parameter> content{
+        {.name = u"value"_s,
+         .help = Text::tr("The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}."),
+         .positional = true},
+        {.name = u"topic"_s,
+         .help = Text::tr("The topic. A template has its own."),
+         .completion = Parameter::Names::Topics},
+        {.name = u"generate"_s,
+         .type = Type::Integer,
+         .help = Text::tr("Send this many messages. Without a value, they are made up from the schema.")},
+        {.name = u"rate"_s, .type = Type::Integer, .help = Text::tr("Send at most this many messages per second.")},
+        {.name = u"seed"_s,
+         .help = Text::tr("A number. The same seed gives the same messages; without it, they differ each time.")},
+        {.name = u"skip"_s,
+         .help = Text::tr("Pass over this many of the seed's messages, to continue an earlier run.")},
+        {.name = u"template"_s,
+         .help = Text::tr("Start from this template of the Send page. Other options override it.")},
+        {.name = u"value-file"_s, .type = Type::File, .help = Text::tr("A file whose text is the value.")},
+        {.name = u"input"_s,
+         .type = Type::File,
+         .help = Text::tr("A file with one JSON value, or with one value on each line. It has no placeholders.")},
+        {.name = u"tombstone"_s,
+         .type = Type::Flag,
+         .help = Text::tr("Send a null value, which deletes the key in a compacted topic.")},
+        {.name = u"literal"_s, .type = Type::Flag, .help = Text::tr("Take no text for a placeholder.")}};
+    const QList<Parameter> key{
+        {.name = u"key"_s, .help = Text::tr("The key, written like the value. Without one, the key is null.")},
+        {.name = u"key-file"_s, .type = Type::File, .help = Text::tr("A file whose text is the key.")},
+        {.name = u"key-field"_s,
+         .help = Text::tr("Take the key from this field of the value, such as customer.id. Values that are made up "
+                          "from the schema use their ID field by default.")},
+        {.name = u"no-key"_s,
+         .type = Type::Flag,
+         .help = Text::tr("Send a null key with made-up values or with a template.")}};
+    const QList<Parameter> rest{
+        {.name = u"header"_s,
+         .help = Text::tr("A header as NAME=VALUE. The value may have placeholders."),
+         .repeated = true},
+        {.name = u"headers-file"_s,
+         .type = Type::File,
+         .help = Text::tr("A file with one header on each line, as NAME=VALUE.")},
+        {.name = u"partition"_s,
+         .type = Type::Integer,
+         .help = Text::tr("The partition. Without it, the key decides.")},
+        {.name = u"partitioner"_s,
+         .help = Text::tr("How a key decides. Without it, as the keys in the topic show."),
+         .choices = {u"murmur2"_s, u"crc32"_s, u"fnv1a"_s}},
+        {.name = u"timestamp"_s,
+         .help = Text::tr("The messages' timestamp, such as 2026-11-26T14:00. Without it, the time is now.")}};
+    registry.addChange<SendMessages>();
+    registry.add(
+        {.id = u"message send"_s,
+         .title = Text::tr("Send messages or test data"),
+         .description = Text::tr("Values and keys are encoded with the topic's schemas, if it has any. The short "
+                                 "name, samsa send, reads standard input if no value is given."),
+         .parameters = content + schemaParameters(false) + key + schemaParameters(true) + rest,
+         .examples = {{u"--topic"_s, u"orders"_s, u"--generate"_s, u"100"_s, u"--seed"_s, u"42"_s},
+                      {u"--topic"_s, u"payments"_s, uR"({"id": "P-7", "amount": 12.5})"_s, u"--key-field"_s, u"id"_s},
+                      {u"--topic"_s, u"clicks"_s, uR"({"user": "{{email}}", "at": "{{now}}"})"_s, u"--generate"_s,
+                       u"1000"_s, u"--rate"_s, u"50"_s}},
+         .change = makeSendMessages});
+}
+
+} // namespace models::compose

@@ -1,0 +1,136 @@
+#include "models/replay/import_encoder.h"
+
+#include "models/messages/topic_decoding.h"
+#include "models/replay/text.h"
+#include "models/serdes/encoder.h"
+#include "models/serdes/json_reader.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+using namespace Qt::StringLiterals;
+
+namespace models::replay {
+namespace {
+
+constexpr auto kEncodingWordAlphabet = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
+
+/// Some tools export the decoded JSON of a message together with the header that names its schema.
+bool isAlreadyEncoded(const client::Record& record, bool ofKey, const serdes::Encoder& encoder) {
+    const messages::PartOf part(record, ofKey);
+    const auto framing = serdes::framingOf(part.part());
+    if (!framing.inHeaders || encoder.schema().kind() == serdes::SchemaKind::Json)
+        return static_cast<bool>(framing.id);
+    const QByteArray& bytes = ofKey ? *record.key : *record.value;
+    return !bytes.startsWith('{') || !serdes::checkJson(bytes);
+}
+
+} // namespace
+
+QString encodingWord(const ImportOptions& options) {
+    if (!options.encodes())
+        return {};
+    QJsonObject json{{u"encode"_s, options.encode}};
+    if (options.valueSchema)
+        json.insert(u"value", toJson(*options.valueSchema));
+    if (options.keySchema)
+        json.insert(u"key", toJson(*options.keySchema));
+    return QString::fromLatin1(QJsonDocument(json).toJson(QJsonDocument::Compact).toBase64(kEncodingWordAlphabet));
+}
+
+void readEncodingWord(const QString& word, ImportOptions& options) {
+    const auto json = QJsonDocument::fromJson(QByteArray::fromBase64(word.toLatin1(), kEncodingWordAlphabet)).object();
+    const auto choice = [&json](QStringView part) {
+        return json.contains(part) ? std::optional(schemaChoiceFromJson(json[part].toObject())) : std::nullopt;
+    };
+    options.encode = json[u"encode"].toBool();
+    options.valueSchema = choice(u"value");
+    options.keySchema = choice(u"key");
+}
+
+QStringList encodingOptions(const ImportOptions& options) {
+    QStringList words;
+    bool needsFlag = options.encode;
+    for (const bool ofKey : {false, true}) {
+        if (const auto& choice = ofKey ? options.keySchema : options.valueSchema) {
+            words += toOptions(*choice, ofKey);
+            needsFlag = needsFlag || *choice == SchemaChoice();
+        }
+    }
+    return needsFlag ? QStringList{u"--encode"_s} + words : words;
+}
+
+Result<std::shared_ptr<const ImportEncoder>>
+ImportEncoder::open(const ImportTarget& target, const ImportOptions& options, const ImportFormat& format) {
+    const QString what = Text::tr("encode messages for %1").arg(target.topic);
+    const auto profile = TRY(profileTopic(target.config, target.topic));
+    if (options.encode && profile.registryError)
+        return fail(profile.registryError->code, what, profile.registryError->why);
+    const auto load = [&](bool ofKey) -> Result<std::optional<LoadedSchema>> {
+        const auto& choice = ofKey ? options.keySchema : options.valueSchema;
+        if (!choice && (!options.encode || profile.part(ofKey).subject.isEmpty()))
+            return std::nullopt;
+        return TRY(loadSchema(target.config, profile, choice.value_or(SchemaChoice()), ofKey));
+    };
+    auto key = TRY(load(true));
+    auto value = TRY(load(false));
+    if (!key && !value) // This fails, and says whether the registry or the subject is missing.
+        value = TRY(loadSchema(target.config, profile, {}, false));
+    return std::make_shared<const ImportEncoder>(std::move(key), std::move(value),
+                                                 format.content == ImportFormat::Content::Cells);
+}
+
+void ImportEncoder::describe(FileFacts& facts) const {
+    if (m_key) {
+        facts.keyEncoding = m_key->description();
+        facts.caveats += m_key->warnings;
+    }
+    if (m_value) {
+        facts.valueEncoding = m_value->description();
+        facts.caveats += m_value->warnings;
+    }
+    facts.caveats.removeDuplicates();
+}
+
+std::expected<bool, QString> ImportEncoder::encode(client::Record& record, QStringList& caveats) const {
+    const bool keyHadSchema = TRY(encodePart(record, true, caveats));
+    const bool valueHadSchema = TRY(encodePart(record, false, caveats));
+    return keyHadSchema || valueHadSchema;
+}
+
+std::expected<bool, QString> ImportEncoder::encodePart(client::Record& record, bool ofKey, QStringList& caveats) const {
+    const auto& schema = ofKey ? m_key : m_value;
+    auto& bytes = ofKey ? record.key : record.value;
+    if (!schema || !bytes)
+        return false;
+    const auto& encoder = *schema->encoder;
+    if (isAlreadyEncoded(record, ofKey, encoder))
+        return true;
+    const auto refuse = [&](const QString& why) {
+        return std::unexpected(
+            (ofKey ? Text::tr("The key does not fit %1: %2") : Text::tr("The value does not fit %1: %2"))
+                .arg(schema->choice.subject, serdes::safeText(why)));
+    };
+    if (!serdes::isUtf8(viewOfBytes(*bytes)))
+        return refuse(Text::tr("It is binary data without a schema ID."));
+    QString problem;
+    auto value = serdes::readForOutline(*bytes, *encoder.outline(), false, &problem);
+    if (!value)
+        return refuse(Text::tr("It is not JSON (%1).").arg(problem));
+    if (m_hasCells && !ofKey)
+        serdes::convertCells(*value, *encoder.outline());
+    std::string encoded;
+    QString unchecked;
+    if (const auto fault = encoder.write(*value, encoded, &unchecked))
+        return refuse(fault->text);
+    if (!unchecked.isEmpty() && !caveats.contains(unchecked))
+        caveats.append(unchecked);
+    bytes = QByteArray::fromStdString(encoded);
+    record.headers.removeIf(
+        [ofKey](const client::Header& header) { return serdes::isSchemaHeader(header.name, ofKey); });
+    for (const auto& [name, content] : encoder.headers())
+        record.headers.append({name, content});
+    return false;
+}
+
+} // namespace models::replay

@@ -1,0 +1,32 @@
+#pragma once
+// Encodes the messages of a file with the target's schemas. Immutable; any thread.
+
+#include "models/replay/file_source.h"
+#include "models/replay/topic_profile.h"
+
+namespace models::replay {
+
+class ImportEncoder {
+public:
+    /// Loads the schemas that the options ask for. It blocks.
+    static Result<std::shared_ptr<const ImportEncoder>> open(const ImportTarget& target, const ImportOptions& options,
+                                                             const ImportFormat& format);
+    ImportEncoder(std::optional<LoadedSchema> key, std::optional<LoadedSchema> value, bool hasCells)
+        : m_key(std::move(key))
+        , m_value(std::move(value))
+        , m_hasCells(hasCells) {}
+
+    /// Adds the schemas, and the warnings about them.
+    void describe(FileFacts& facts) const;
+    /// Encodes the key and the value in place. Null parts, and parts that name a schema already, stay as they are; it
+    /// returns whether there was one of the latter. An error is a sentence without the number of the line.
+    std::expected<bool, QString> encode(client::Record& record, QStringList& caveats) const;
+
+private:
+    std::expected<bool, QString> encodePart(client::Record& record, bool ofKey, QStringList& caveats) const;
+
+    std::optional<LoadedSchema> m_key, m_value;
+    bool m_hasCells; ///< The values are rows of a table, in which every cell is text.
+};
+
+} // namespace models::replay

@@ -1,0 +1,196 @@
+#include "models/replay/topic_profile.h"
+
+#include "models/changes/cluster_reads.h"
+#include "models/messages/topic_decoding.h"
+#include "models/registry/registry.h"
+#include "models/registry/subject_client.h"
+#include "models/replay/consumer_check.h"
+#include "models/replay/sampling.h"
+#include "models/replay/text.h"
+#include "models/wire/admin_client.h"
+
+using namespace Qt::StringLiterals;
+
+namespace models::replay {
+namespace {
+
+constexpr std::chrono::seconds kProfileRegistryTimeout{5};
+
+/// Returns nothing if the part names no schema, or names it in a way that Samsa cannot write.
+std::optional<serdes::IdPlacement> placementOf(const serdes::Part& part) {
+    using Id = serdes::SchemaId::Kind;
+    using Place = serdes::IdPlacement;
+    const auto framing = serdes::framingOf(part);
+    if (framing.id.kind == Id::Guid)
+        return framing.inHeaders ? Place::GuidHeader : Place::GuidPrefix;
+    if (framing.id.kind == Id::GlobalId)
+        return framing.inHeaders ? Place::ApicurioHeader : Place::ApicurioPrefix;
+    if (framing.id.kind != Id::Number)
+        return std::nullopt;
+    if (!framing.inHeaders)
+        return Place::Prefix;
+    return framing.payload.where == serdes::Payload::Indexes::Header ? Place::IdHeader : Place::ApicurioContentHeader;
+}
+
+/// Counts how the sampled keys, or values, name their schemas.
+struct PlacementTally {
+    struct Use {
+        qint64 count = 0;
+        client::Record newest;
+    };
+    bool ofKey = false;
+    std::map<serdes::IdPlacement, Use> uses = {};
+
+    void add(const client::Record& record) {
+        if (!(ofKey ? record.key : record.value))
+            return;
+        const messages::PartOf part(record, ofKey);
+        if (const auto placement = placementOf(part.part())) {
+            auto& use = uses[*placement];
+            if (use.count++ == 0 || record.timestampMs >= use.newest.timestampMs)
+                use.newest = record;
+        }
+    }
+};
+
+/// Of subjects with the same schema, one that is named after the topic is the likeliest.
+QString likeliestSubject(const QStringList& subjects, const QString& topic) {
+    for (const auto& subject : subjects)
+        if (registry::topicOfSubject(subject, [&topic](const QString& name) { return name == topic; }) == topic)
+            return subject;
+    return subjects.value(0);
+}
+
+void profilePart(const client::ClientConfig& config, const PlacementTally& tally, registry::SubjectClient& subjects,
+                 TopicProfile& profile) {
+    auto& part = tally.ofKey ? profile.key : profile.value;
+    const QString own = profile.topic + (tally.ofKey ? u"-key"_s : u"-value"_s);
+    if (const auto versions = subjects.versions(own, false))
+        part.subject = own;
+    else if (versions.error().code != ErrorCode::NotFound)
+        profile.registryError = versions.error();
+    const auto commonest = std::ranges::max_element(tally.uses, {}, [](const auto& use) { return use.second.count; });
+    if (commonest == tally.uses.end() || profile.registryError)
+        return;
+    // Other binary data, such as a 64-bit number, can start like an ID. It counts only if it fits that schema.
+    const messages::PartOf example(commonest->second.newest, tally.ofKey);
+    serdes::NullSink nothing;
+    const serdes::Decoder decoder({}, std::make_shared<registry::Registry>(config), profile.topic);
+    const auto read = decoder.tell(example.part(), nothing, serdes::SchemaSource::Wait::Yes, nullptr);
+    if (!read.schema && !serdes::framingOf(example.part()).inHeaders)
+        return;
+    part.placement = commonest->first;
+    part.isPlacementSeen = true;
+    if (read.schema && read.format == serdes::Format::Protobuf)
+        part.message = QString::fromUtf8(read.variant.data(), std::ssize(read.variant));
+    if (read.schema && part.subject.isEmpty())
+        part.subject = likeliestSubject(registry::fetchSubjectsOf(config, read.id, own), profile.topic);
+}
+
+QString languageOf(serdes::SchemaKind kind) {
+    return kind == serdes::SchemaKind::Avro   ? u"Avro"_s
+           : kind == serdes::SchemaKind::Json ? u"JSON Schema"_s
+                                              : u"Protobuf"_s;
+}
+
+} // namespace
+
+Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QString& topic) {
+    wire::AdminClient admin(config);
+    const auto metadata = TRY(admin.metadata());
+    const auto* state = changes::topicIn(metadata, topic);
+    if (state == nullptr || state->partitions.isEmpty())
+        return fail(ErrorCode::NotFound, Text::tr("send to %1").arg(topic),
+                    Text::tr("there is no such topic, or this login may not describe it"));
+    TopicProfile profile{.topic = topic, .partitionCount = static_cast<int>(state->partitions.size())};
+    const auto settings = admin.configs({client::ResourceKind::Topic, topic}).value_or(QList<client::ConfigEntry>());
+    for (const auto& entry : settings)
+        if (entry.name == u"cleanup.policy")
+            profile.isCompacted = entry.value.value_or(QString()).contains(u"compact");
+
+    PlacementTally keys{true}, values{false};
+    KeySample placed{profile.partitionCount};
+    const auto read = sampleNewest(config, topic, profile.partitionCount, [&](const client::Record& record) {
+        keys.add(record);
+        values.add(record);
+        placed.add(record);
+    });
+    if (!read)
+        profile.readError = read.error();
+    profile.partitioner = detectPartitioner(placed);
+
+    registry::SubjectClient subjects(config, kProfileRegistryTimeout);
+    profile.hasRegistry = subjects.isNamed();
+    for (const auto* tally : {&values, &keys})
+        if (profile.hasRegistry && !profile.registryError)
+            profilePart(config, *tally, subjects, profile);
+    if (!profile.key.isPlacementSeen) // One producer writes both parts, usually in the same way.
+        profile.key.placement = profile.value.placement;
+    return profile;
+}
+
+Result<QStringList> listSubjects(const client::ClientConfig& config) {
+    registry::SubjectClient subjects(config, kProfileRegistryTimeout);
+    return subjects.isNamed() ? TRY(subjects.subjects(false)).names : QStringList();
+}
+
+QString LoadedSchema::title() const {
+    return Text::tr("%1, schema ID %2").arg(language).arg(id);
+}
+
+QString LoadedSchema::description() const {
+    return Text::tr("%1, %2 version %3, schema ID %4, %5")
+        .arg(choice.message.isEmpty() ? language : QString(language + u' ' + choice.message), choice.subject,
+             QString::number(choice.version), QString::number(id),
+             serdes::toTitle(choice.placement.value_or(serdes::IdPlacement::Prefix)));
+}
+
+Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicProfile& profile,
+                                const SchemaChoice& choice, bool ofKey) {
+    const auto& usual = profile.part(ofKey);
+    const QString what =
+        (ofKey ? Text::tr("find the schema of the keys of %1") : Text::tr("find the schema of the values of %1"))
+            .arg(profile.topic);
+    if (!profile.hasRegistry)
+        return fail(ErrorCode::Invalid, what,
+                    Text::tr("the connection has no schema registry; add one to it, or use --registry"));
+    LoadedSchema loaded{.choice = choice};
+    auto& chosen = loaded.choice;
+    if (chosen.subject.isEmpty())
+        chosen.subject = usual.subject;
+    if (chosen.subject.isEmpty() && profile.registryError)
+        return fail(profile.registryError->code, what, profile.registryError->why);
+    if (chosen.subject.isEmpty())
+        return fail(ErrorCode::NotFound, what,
+                    Text::tr("the schema registry has no subject %1, so choose a subject")
+                        .arg(profile.topic + (ofKey ? u"-key"_s : u"-value"_s)));
+    if (!chosen.placement && profile.readError)
+        loaded.warnings.append(Text::tr("Samsa could not read the newest messages of %1 (%2), so it assumes that they "
+                                        "have their schema ID before the data.")
+                                   .arg(profile.topic, profile.readError->why));
+    chosen.placement = chosen.placement.value_or(usual.placement);
+    const bool needsGlobalId = chosen.placement == serdes::IdPlacement::ApicurioPrefix ||
+                               chosen.placement == serdes::IdPlacement::ApicurioHeader;
+    const auto fetched = TRY(registry::fetchWritableSchema(config, chosen.subject, chosen.version, needsGlobalId));
+    loaded.messages = serdes::messageTypesOf(*fetched.schema);
+    if (chosen.message.isEmpty() && loaded.messages.contains(usual.message))
+        chosen.message = usual.message;
+    const auto encoder = serdes::Encoder::make(fetched.schema, {fetched.ids, *chosen.placement, chosen.message, ofKey});
+    if (!encoder)
+        return fail(encoder.error().code, Text::tr("subject %1").arg(chosen.subject), encoder.error().why);
+    loaded.encoder = *encoder;
+    chosen.message = loaded.encoder->message();
+    chosen.version = fetched.version;
+    loaded.id = static_cast<int>(fetched.ids.number);
+    loaded.language = languageOf(fetched.schema->kind());
+    loaded.versions = registry::SubjectClient(config, kProfileRegistryTimeout)
+                          .versions(chosen.subject, false)
+                          .value_or(QList<int>{fetched.version});
+    if (fetched.hasRules)
+        loaded.warnings.append(Text::tr("The subject %1 has data contract rules, which Samsa does not run. Fields that "
+                                        "they would encrypt are sent unencrypted.")
+                                   .arg(chosen.subject));
+    return loaded;
+}
+
+} // namespace models::replay
