@@ -24,15 +24,16 @@ QString headerText(const client::Record& record, const QString& name) {
 
 constexpr int kOtherFieldsLength = 300;
 
-void appendOtherFields(QString& to, const serdes::JsonNode& group, const FieldPath& path, const QList<FieldPath>& columns,
-                       const QStringList& masked) {
+void appendOtherFields(QString& to, const serdes::JsonNode& group, const FieldPath& path,
+                       const QList<FieldPath>& columns, const QStringList& masked) {
     for (const auto& node : group.children) {
         const FieldPath place = path + FieldPath{node.name};
         if (to.size() > kOtherFieldsLength)
             return;
         if (columns.contains(place))
             continue;
-        const bool isMasked = std::ranges::any_of(masked, [&](const QString& field) { return masking::covers(field, place); });
+        const bool isMasked =
+            std::ranges::any_of(masked, [&](const QString& field) { return masking::covers(field, place); });
         if (node.kind == serdes::JsonNode::Kind::Object && !isMasked) {
             appendOtherFields(to, node, place, columns, masked);
             continue;

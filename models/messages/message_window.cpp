@@ -274,7 +274,8 @@ struct MessageWindow::Private {
                     d.takeOpened(opened);
             });
         };
-        handler.read = [post, masks = masks, topic = topic, key = keyDecoder, value = valueDecoder](quint64 n, bool forward, QList<Piece> pieces) {
+        handler.read = [post, masks = masks, topic = topic, key = keyDecoder,
+                        value = valueDecoder](quint64 n, bool forward, QList<Piece> pieces) {
             if (masks.appliesTo(topic)) {
                 masking::Masker masker(masks, topic, key, value);
                 for (auto& piece : pieces)

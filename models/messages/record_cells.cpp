@@ -169,8 +169,8 @@ Cell RecordCells::field(const Column& column) {
         // Base64 would look harmless and still hold every field, also those of columns that were left out.
         const QByteArray& bytes = ofKey ? *m_record.key : *m_record.value;
         return ofKey ? Cell{Cell::Kind::Text, u"0x"_s + QString::fromLatin1(bytes.toHex())}
-                     : Cell{Cell::Kind::Unknown,
-                            CellText::tr("(%n byte(s) that could not be decoded)", nullptr, static_cast<int>(bytes.size()))};
+                     : Cell{Cell::Kind::Unknown, CellText::tr("(%n byte(s) that could not be decoded)", nullptr,
+                                                              static_cast<int>(bytes.size()))};
     }
     if (!column.without.isEmpty()) {
         JsonValue rest = *root;
@@ -225,7 +225,8 @@ QString RecordCells::toJson() {
     add("headers", {Column::Kind::Headers});
     add("value", {.path = {u"value"_s}});
     if (m_record.mask && !m_record.mask->fields.isEmpty())
-        message.children.push_back(JsonValue::string(m_record.mask->fields.join(u", "_s).toStdString()).named("masked"));
+        message.children.push_back(
+            JsonValue::string(m_record.mask->fields.join(u", "_s).toStdString()).named("masked"));
     return jsonOf(message, serdes::JsonWriter::Style::Lines);
 }
 
@@ -260,7 +261,9 @@ QString rowsAsText(const RowSet& rows, const QList<Column>& columns) {
 Result<qint64> exportColumns(const RowSet& rows, const QList<Column>& columns, const QString& path, TableFormat format,
                              JobControl& control) {
     QSaveFile file(path);
-    const auto refused = [&] { return fail(ErrorCode::Storage, CellText::tr("write %1").arg(path), file.errorString()); };
+    const auto refused = [&] {
+        return fail(ErrorCode::Storage, CellText::tr("write %1").arg(path), file.errorString());
+    };
     const bool isCsv = format == TableFormat::Spreadsheet;
     // Excel reads a file without a byte order mark in the system's legacy encoding.
     if (!file.open(QIODevice::WriteOnly) ||

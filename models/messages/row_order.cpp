@@ -17,7 +17,8 @@ struct SortKey {
 SortKey sortKeyOf(const RowSet& rows, qsizetype row, const Column& column) {
     const auto& record = rows.records[row];
     if (column.kind == Column::Kind::Time)
-        return record.timestampMs < 0 ? SortKey() : SortKey{SortKey::Rank::Number, static_cast<double>(record.timestampMs)};
+        return record.timestampMs < 0 ? SortKey()
+                                      : SortKey{SortKey::Rank::Number, static_cast<double>(record.timestampMs)};
     const Cell cell = RecordCells(record, rows.topicOf(row)).at(column);
     if (cell.kind == Cell::Kind::Missing || cell.kind == Cell::Kind::Unknown || cell.kind == Cell::Kind::Null)
         return {};
@@ -50,7 +51,8 @@ auto placeOf(const RowSet& rows, int row) {
 
 } // namespace
 
-QList<int> orderByColumn(const RowSet& rows, const Column& column, bool descending, const std::atomic<bool>& cancelled) {
+QList<int> orderByColumn(const RowSet& rows, const Column& column, bool descending,
+                         const std::atomic<bool>& cancelled) {
     std::vector<SortKey> keys;
     keys.reserve(static_cast<std::size_t>(rows.records.size()));
     for (qsizetype row = 0; row < rows.records.size(); ++row) {

@@ -158,8 +158,10 @@ void TopicDecoding::makeLines() {
                 const PartOf part(one.record, one.id.ofKey);
                 Line line;
                 const auto& decoder = *(one.id.ofKey ? key : value);
-                line.text = !one.id.without.isEmpty() ? otherFieldsText(one.record, one.id.without, decoder, &line.pending) : one.id.field.isEmpty() ? decoder.preview(part.part(), one.charactersMax, &line.pending)
-                                                   : fieldText(one.record, one.id.field, decoder, &line.pending);
+                line.text = !one.id.without.isEmpty()
+                                ? otherFieldsText(one.record, one.id.without, decoder, &line.pending)
+                            : one.id.field.isEmpty() ? decoder.preview(part.part(), one.charactersMax, &line.pending)
+                                                     : fieldText(one.record, one.id.field, decoder, &line.pending);
                 lines.append({one.id, line});
             }
             return lines;

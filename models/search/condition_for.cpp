@@ -33,9 +33,11 @@ void appendSized(QByteArray& to, const std::optional<QByteArray>& bytes) {
 }
 
 /// The first of `conditions` that is valid and true of the record.
-QString firstThatHolds(const QStringList& conditions, const client::Record& record, const messages::ExportedTopic& topic) {
+QString firstThatHolds(const QStringList& conditions, const client::Record& record,
+                       const messages::ExportedTopic& topic) {
     const QByteArray padding(kEvaluatorPadding, '\0');
-    const QByteArray key = record.key.value_or(QByteArray()) + padding, value = record.value.value_or(QByteArray()) + padding;
+    const QByteArray key = record.key.value_or(QByteArray()) + padding,
+                     value = record.value.value_or(QByteArray()) + padding;
     QByteArray headers;
     for (const auto& header : record.headers) {
         appendSized(headers, header.name);
@@ -53,7 +55,8 @@ QString firstThatHolds(const QStringList& conditions, const client::Record& reco
     const auto orPlain = [](const std::shared_ptr<const serdes::Decoder>& decoder) {
         return decoder ? decoder : std::make_shared<const serdes::Decoder>();
     };
-    const Decoders decoders{orPlain(topic.decoders.key), orPlain(topic.decoders.value), std::make_shared<serdes::Unread>()};
+    const Decoders decoders{orPlain(topic.decoders.key), orPlain(topic.decoders.value),
+                            std::make_shared<serdes::Unread>()};
     for (const auto& condition : conditions)
         if (const auto expression = Expression::parse(condition);
             expression && Evaluator(*expression, decoders).matches(raw, record.partition))
@@ -91,8 +94,9 @@ QString conditionForField(const client::Record& record, const messages::Exported
     }
     place += u" == "_s;
     if (cell.kind != Cell::Kind::Text)
-        return firstThatHolds({place + (cell.kind == Cell::Kind::Null ? u"null"_s : cell.text), place + textLiteral(cell.text)},
-                              record, topic);
+        return firstThatHolds(
+            {place + (cell.kind == Cell::Kind::Null ? u"null"_s : cell.text), place + textLiteral(cell.text)}, record,
+            topic);
     // JSON writes long numbers as text and bytes as base64, but conditions compare what the message holds.
     static const QRegularExpression digits(u"^-?[0-9.]+\\z"_s);
     QStringList conditions{place + textLiteral(cell.text)};

@@ -370,9 +370,15 @@ private:
             advance();
             return addOperand(std::move(made));
         }
-        static const std::array<std::pair<QStringView, Operand::Kind>, 8> places{{{u"key", Operand::Kind::Key}, {u"value", Operand::Kind::Value},
-            {u"headers", Operand::Kind::Header}, {u"timestamp", Operand::Kind::Timestamp}, {u"partition", Operand::Kind::Partition}, {u"offset", Operand::Kind::Offset},
-            {u"size", Operand::Kind::Size}, {u"keyHex", Operand::Kind::KeyHex}}};
+        static const std::array<std::pair<QStringView, Operand::Kind>, 8> places{
+            {{u"key", Operand::Kind::Key},
+             {u"value", Operand::Kind::Value},
+             {u"headers", Operand::Kind::Header},
+             {u"timestamp", Operand::Kind::Timestamp},
+             {u"partition", Operand::Kind::Partition},
+             {u"offset", Operand::Kind::Offset},
+             {u"size", Operand::Kind::Size},
+             {u"keyHex", Operand::Kind::KeyHex}}};
         const auto place = std::find_if(places.begin(), places.end(), [&](const auto& each) { return each.first == at.text; });
         if (place == places.end())
             return wrong(Kind::UnknownName);

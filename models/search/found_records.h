@@ -1,7 +1,7 @@
 #pragma once
 // What a search found, as rows for the message view: exact 64-bit numbers. While it runs they stand in the order in
-// which they were found, so that nothing moves under the reader; then the page sorts them. Bounded; what does not fit is counted by
-// the search and not kept. Interface thread.
+// which they were found, so that nothing moves under the reader; then the page sorts them. Bounded; what does not fit
+// is counted by the search and not kept. Interface thread.
 
 #include "models/messages/message_window.h"
 
@@ -18,7 +18,8 @@ public:
     void setTopics(const QStringList& topics) { m_topics = topics; }
     [[nodiscard]] QStringList topics() const override { return m_topics; }
     void append(QList<client::Record> records, int source = 0); ///< `source`: index into topics()
-    /// `order` has every present row number once. The message in row `top` becomes the anchor; with -1 the first row does.
+    /// `order` has every present row number once. The message in row `top` becomes the anchor; with -1 the first row
+    /// does.
     void reorder(const QList<int>& order, int top);
     /// Whether no row was appended since the last reorder().
     [[nodiscard]] bool isSorted() const { return m_sorted; }

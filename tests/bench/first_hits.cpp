@@ -6,11 +6,10 @@
 // Prints a line per round: milliseconds, and how many rows were found by then. tests/bench/window hits makes cluster, topic and screen.
 #include "tests/ui/connections/desk.h"
 #include "ui/messages/message_view.h"
-#include "ui/messages/search_field.h"
-#include "ui/messages/search_panel.h"
+#include "ui/messages/messages_page.h"
+#include "ui/query/search_field.h"
 
 #include <QApplication>
-#include <QComboBox>
 #include <QElapsedTimer>
 #include <csignal>
 #include <cstdio>
@@ -78,19 +77,19 @@ int main(int argc, char** argv) {
         profile.config.set(u"schema.registry.url"_s, given[u"--registry"_s]);
     const QString key = desk.services->connections->save(profile);
     desk.main().go({key, u"messages"_s, given[u"-t"_s], {}});
-    auto* panel = desk.main().findChild<ui::messages::SearchPanel*>();
-    auto* field = desk.main().findChild<ui::messages::SearchField*>();
-    if (!panel || !field)
+    auto* page = desk.main().findChild<ui::messages::MessagesPage*>();
+    auto* field = desk.main().findChild<ui::query::SearchField*>();
+    if (!page || !field)
         die("the page of messages is not there");
     ui::messages::MessageView* all = nullptr;
     for (auto* view : desk.main().findChildren<ui::messages::MessageView*>()) {
-        if (view->window() == panel->search()->results())
+        if (view->window() == page->search()->results())
             application.watched = view;
         else
             all = view;
     }
     waitFor([&] { return all->window()->rowCount() > 0; }, "the topic's messages do not come");
-    panel->findChild<QComboBox*>()->setCurrentIndex(where ? 2 : 0);
+    field->setKind(where ? models::search::PatternKind::Condition : models::search::PatternKind::Text);
 
     for (int round = 0; round < given.value(u"--rounds"_s, u"9"_s).toInt(); ++round) {
         field->setText(where ? given[u"--where"_s] : given[u"--text"_s]);
@@ -107,6 +106,6 @@ int main(int argc, char** argv) {
         std::printf("%.1f ms %d rows\n", application.ms, application.rows);
         std::fflush(stdout);
         desk.action("messages.searchClose")->trigger();
-        waitFor([&] { return !panel->isShown(); }, "the search does not close");
+        waitFor([&] { return page->shownView() == all; }, "the search does not close");
     }
 }

@@ -193,7 +193,7 @@ public:
         auto* tree = m_desk.main().findChild<QTreeWidget*>();
         step([&] {
             tree->setFocus();
-            tree->setCurrentItem(tree->topLevelItem(tree->topLevelItemCount() - 1));
+            tree->setCurrentItem(tree->topLevelItem(0));
             QTest::keyClick(tree, Qt::Key_Asterisk);
         });
         step([&] { QTest::keyClick(tree, Qt::Key_End); });

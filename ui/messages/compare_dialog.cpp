@@ -52,7 +52,8 @@ QString stateText(State state) {
 /// A stack trace takes one row. Selecting the row shows all of it.
 QString firstLine(const QString& text) {
     const auto lines = static_cast<int>(text.count(u'\n')) + 1;
-    return lines == 1 ? text : ComparisonText::tr("%1 … %n line(s)", nullptr, lines).arg(text.left(text.indexOf(u'\n')));
+    return lines == 1 ? text
+                      : ComparisonText::tr("%1 … %n line(s)", nullptr, lines).arg(text.left(text.indexOf(u'\n')));
 }
 
 struct Row {
@@ -92,8 +93,10 @@ private:
             return {};
         switch (column) {
         case FieldColumn: return QString(qsizetype(line.depth) * 3, QChar(0x00A0)) + line.name;
-        case LeftColumn: return firstLine(line.left);
-        case RightColumn: return firstLine(line.right);
+        case LeftColumn:
+            return firstLine(line.left);
+        case RightColumn:
+            return firstLine(line.right);
         case StateColumn: return line.group && line.state == State::Differs ? QString() : stateText(line.state);
         default: return {};
         }
@@ -195,7 +198,9 @@ QString headerOf(const PinnedMessage& message, const PinnedMessage& other) {
     brief.clusterName = inShort(message.clusterName);
     // The topic is left out where both sides have the same.
     return message.topic == other.topic && message.clusterKey == other.clusterKey
-               ? ComparisonText::tr("Partition %1, offset %2").arg(message.record.partition).arg(format::count(message.record.offset))
+               ? ComparisonText::tr("Partition %1, offset %2")
+                     .arg(message.record.partition)
+                     .arg(format::count(message.record.offset))
                : nameOf(brief, other);
 }
 

@@ -32,8 +32,8 @@ public:
         return {{tr("CSV for spreadsheets"), csv,
                  tr("Has the decoded columns. An apostrophe keeps formulas, long numbers and leading zeros as text."),
                  TableFormat::Spreadsheet},
-                {tr("JSON lines with the chosen columns"), lines, tr("Has one object for each message, with exact values."),
-                 TableFormat::JsonLines},
+                {tr("JSON lines with the chosen columns"), lines,
+                 tr("Has one object for each message, with exact values."), TableFormat::JsonLines},
                 {tr("JSON lines, as printed by samsa search"), lines, whole, ExportFormat::JsonLines},
                 {tr("JSON lines with bytes and decoded values"), lines, whole, ExportFormat::DecodedLines},
                 {tr("CSV with bytes, formulas disabled"), csv, whole, ExportFormat::Csv},
@@ -43,7 +43,8 @@ public:
 
 } // namespace
 
-widgets::Dialog* openExportDialog(const ExportOffer& offer, QWidget* near, const std::function<void(const ExportOrder&)>& start) {
+widgets::Dialog* openExportDialog(const ExportOffer& offer, QWidget* near,
+                                  const std::function<void(const ExportOrder&)>& start) {
     auto* dialog = new widgets::Dialog(ExportDialog::tr("Export messages"), offer.description.left(400), near);
     dialog->setPanelSize({600, 580});
     auto* form = widgets::formLayout();
@@ -52,7 +53,8 @@ widgets::Dialog* openExportDialog(const ExportOffer& offer, QWidget* near, const
     rows->setAccessibleName(ExportDialog::tr("Rows"));
     rows->addItem(offer.listedText);
     if (const auto count = offer.selected.records.size(); count > 0)
-        rows->addItem(ExportDialog::tr("%1 selected message(s)", nullptr, widgets::many(count)).arg(models::format::count(count)));
+        rows->addItem(ExportDialog::tr("%1 selected message(s)", nullptr, widgets::many(count))
+                          .arg(models::format::count(count)));
     rows->setCurrentIndex(offer.selected.records.size() > 1 || (offer.notLoaded > 0 && rows->count() > 1) ? 1 : 0);
     form->addRow(ExportDialog::tr("Rows"), rows);
     const auto formats = ExportDialog::formats();
@@ -73,12 +75,14 @@ widgets::Dialog* openExportDialog(const ExportOffer& offer, QWidget* near, const
     auto* masking = new QHBoxLayout;
     QCheckBox* applyMasks = nullptr;
     if (offer.liftedMasks) {
-        applyMasks = new QCheckBox(ExportDialog::tr("Mask %n field(s)", nullptr, static_cast<int>(offer.maskedFields.size())), dialog);
+        applyMasks = new QCheckBox(
+            ExportDialog::tr("Mask %n field(s)", nullptr, static_cast<int>(offer.maskedFields.size())), dialog);
         applyMasks->setToolTip(fields.toHtmlEscaped());
         applyMasks->setChecked(true);
         masking->addWidget(applyMasks, 1);
     } else {
-        const QString text = fields.isEmpty() ? ExportDialog::tr("No field is masked.") : ExportDialog::tr("Masked: %1").arg(fields);
+        const QString text =
+            fields.isEmpty() ? ExportDialog::tr("No field is masked.") : ExportDialog::tr("Masked: %1").arg(fields);
         masking->addWidget((new widgets::PlainLabel(text, dialog))->shrinkable(), 1);
     }
     if (offer.editRules) {

@@ -15,7 +15,7 @@ struct ExportOffer {
     models::messages::RowSet listed = {};
     QString listedText = {}; ///< "All 18,383 results"
     models::messages::RowSet selected = {};
-    qint64 notLoaded = 0; ///< Selected messages that are no longer loaded.
+    qint64 notLoaded = 0;                                          ///< Selected messages that are no longer loaded.
     QList<std::pair<models::messages::Column, bool>> columns = {}; ///< With whether the list shows it.
     QStringList maskedFields = {};
     /// Set while the list shows the originals of its first topic. The export then applies these masks by default.
@@ -23,6 +23,7 @@ struct ExportOffer {
     std::function<void()> editRules = {};
 };
 
-widgets::Dialog* openExportDialog(const ExportOffer& offer, QWidget* near, const std::function<void(const ExportOrder&)>& start);
+widgets::Dialog* openExportDialog(const ExportOffer& offer, QWidget* near,
+                                  const std::function<void(const ExportOrder&)>& start);
 
 } // namespace ui::messages

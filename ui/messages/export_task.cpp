@@ -79,8 +79,9 @@ QString savedSentence(qint64 count, const QString& path) {
 shell::RunningTask startExport(const ExportOrder& order, const models::session::ClusterSession& session,
                                models::JobRunner& jobs, models::audit::AuditLog* audit) {
     const auto& topics = order.rows.topics;
-    const QString title = topics.size() == 1 ? ExportTask::tr("Exporting %1").arg(topics.first().name)
-                                             : ExportTask::tr("Exporting %n topic(s)", nullptr, static_cast<int>(topics.size()));
+    const QString title = topics.size() == 1
+                              ? ExportTask::tr("Exporting %1").arg(topics.first().name)
+                              : ExportTask::tr("Exporting %n topic(s)", nullptr, static_cast<int>(topics.size()));
     const auto state = std::make_shared<ExportTask>();
     const auto written = [state, audit, runner = &jobs, key = session.key(), name = session.name(),
                           principal = models::changes::principalOf(session.config().client), path = order.path,
@@ -92,10 +93,12 @@ shell::RunningTask startExport(const ExportOrder& order, const models::session::
                 state->outcome = {shell::failureSentence(exported.error()), theme::Tone::Bad};
             return;
         }
-        state->outcome = {savedSentence(std::accumulate(exported->counts.begin(), exported->counts.end(), qint64(0)), path),
-                          theme::Tone::Good};
+        state->outcome = {
+            savedSentence(std::accumulate(exported->counts.begin(), exported->counts.end(), qint64(0)), path),
+            theme::Tone::Good};
         if (notLoaded > 0)
-            state->warn(ExportTask::tr("%Ln selected message(s) could not be included: no longer loaded", nullptr, widgets::many(notLoaded)));
+            state->warn(ExportTask::tr("%Ln selected message(s) could not be included: no longer loaded", nullptr,
+                                       widgets::many(notLoaded)));
         if (exported->withheld > 0)
             state->warn(ExportTask::tr("Withheld the contents of %Ln message(s) that could not be masked", nullptr,
                                        widgets::many(exported->withheld)));
@@ -110,7 +113,8 @@ shell::RunningTask startExport(const ExportOrder& order, const models::session::
                 .then(runner, [state](const models::Result<qint64>& entry) {
                     --state->entriesPending;
                     if (!entry)
-                        state->warn(ExportTask::tr("The audit log could not record the export: %1").arg(entry.error().why));
+                        state->warn(
+                            ExportTask::tr("The audit log could not record the export: %1").arg(entry.error().why));
                 });
         }
     };
@@ -121,11 +125,13 @@ shell::RunningTask startExport(const ExportOrder& order, const models::session::
             .progress =
                 [job, state] {
                     shell::TaskProgress progress;
-                    progress.finished = (state->isWritten || job == nullptr || job->isOver()) && state->entriesPending == 0;
+                    progress.finished =
+                        (state->isWritten || job == nullptr || job->isOver()) && state->entriesPending == 0;
                     progress.outcome = state->outcome;
                     if (job != nullptr && job->total() > 0) {
                         progress.share = static_cast<double>(job->done()) / static_cast<double>(job->total());
-                        progress.text = ExportTask::tr("%1 of %2").arg(format::count(job->done()), format::count(job->total()));
+                        progress.text =
+                            ExportTask::tr("%1 of %2").arg(format::count(job->done()), format::count(job->total()));
                     }
                     return progress;
                 },

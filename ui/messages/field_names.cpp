@@ -50,7 +50,8 @@ void FieldNames::learn(const QList<const models::client::Record*>& records) {
             if (header.name.size() < 100 && m_names.size() < kNamesMax)
                 m_names.insert(QStringLiteral("headers") + models::search::memberStep(QString::fromUtf8(header.name)));
         for (const auto& [part, place] : {std::pair{&record->value, "value"}, {&record->key, "key"}})
-            if (JsonNode root; *part && (*part)->size() < (64 << 10) && models::serdes::parseJson(**part, &root, nullptr, 2000))
+            if (JsonNode root;
+                *part && (*part)->size() < (64 << 10) && models::serdes::parseJson(**part, &root, nullptr, 2000))
                 add(root, QLatin1String(place), 0);
     }
 }

@@ -79,7 +79,8 @@ void FieldTools::copy(const QTreeWidgetItem* item) {
     // The bytes of a group may be Avro, and the tree's text of a decoded string has escapes.
     const bool isDecoded = item != nullptr && item->data(0, WholeRole).isValid() && item->text(1).contains(u'\\') &&
                            FieldTree::placeOf(item).value(0) != u"headers";
-    if (const auto place = FieldTree::placeOf(item); !place.isEmpty() && (item->childCount() > 0 || item->data(0, GroupRole).toBool() || isDecoded)) {
+    if (const auto place = FieldTree::placeOf(item);
+        !place.isEmpty() && (item->childCount() > 0 || item->data(0, GroupRole).toBool() || isDecoded)) {
         m_latest.drop();
         emit m_fields->decodedCopyRequested(place);
         return;
@@ -91,7 +92,10 @@ void FieldTools::copy(const Part& part, const QString& shown) {
     m_latest.run<QString>(
         this, part.bytes.size(),
         [part, shown] { return part.bytes.isEmpty() ? shown : serdes::safeText(plain(part), true); },
-        [this](const QString& text) { QGuiApplication::clipboard()->setText(text); emit m_fields->copied(); });
+        [this](const QString& text) {
+            QGuiApplication::clipboard()->setText(text);
+            emit m_fields->copied();
+        });
 }
 
 void FieldTools::read(const QString& name, const Part& part) {
@@ -129,7 +133,8 @@ void FieldTools::showMenu(const QPoint& at) {
                     [this, path] { emit m_fields->columnToggled(path); })
         ->setEnabled(!path.isEmpty());
     menu->addSeparator();
-    menu->addAction(tr("Show in full"), this, [this, name, part] { read(name, part); })->setEnabled(!part.bytes.isEmpty());
+    menu->addAction(tr("Show in full"), this, [this, name, part] { read(name, part); })
+        ->setEnabled(!part.bytes.isEmpty());
     menu->addAction(tr("Copy value"), this, [this, index] {
         if (index.isValid())
             copy(m_tree->itemFromIndex(index));

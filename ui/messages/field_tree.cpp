@@ -87,8 +87,9 @@ QString FieldItem::name() const {
 
 QString shownOf(const serdes::JsonNode& node) {
     if (node.isGroup())
-        return node.kind == Kind::Array ? FieldTree::tr("%Ln item(s)", nullptr, static_cast<int>(node.children.size()))
-                                        : FieldTree::tr("%Ln field(s)", nullptr, static_cast<int>(node.children.size()));
+        return node.kind == Kind::Array
+                   ? FieldTree::tr("%Ln item(s)", nullptr, static_cast<int>(node.children.size()))
+                   : FieldTree::tr("%Ln field(s)", nullptr, static_cast<int>(node.children.size()));
     QString shown = models::messages::leafText(node);
     if (shown.size() > serdes::kLineMax) // it is measured with every stroke; JSON has the whole
         shown = shown.left(serdes::kLineMax) + QChar(0x2026);
@@ -111,10 +112,10 @@ QVariant FieldItem::range(int role) const {
 
 QColor inkOf(const serdes::JsonNode& node, const theme::Theme& theme) {
     return node.isDefault || node.kind == Kind::Null ? theme.ink3
-           : node.isGroup()            ? theme.ink2
-           : node.kind == Kind::String ? theme.good
-           : node.kind == Kind::Number ? theme.warn
-                                       : theme.info;
+           : node.isGroup()                          ? theme.ink2
+           : node.kind == Kind::String               ? theme.good
+           : node.kind == Kind::Number               ? theme.warn
+                                                     : theme.info;
 }
 
 QVariant wholeOf(const serdes::JsonNode& node) {
@@ -173,7 +174,8 @@ QStringList FieldTree::placeOf(const QTreeWidgetItem* item) {
     QStringList path;
     for (; item != nullptr && item->parent() != nullptr; item = item->parent()) {
         const auto* field = dynamic_cast<const FieldItem*>(item);
-        if (field != nullptr ? !field->isPart() && !field->isWhole() : item->parent()->data(0, PartRole) == QStringLiteral("headers"))
+        if (field != nullptr ? !field->isPart() && !field->isWhole()
+                             : item->parent()->data(0, PartRole) == QStringLiteral("headers"))
             path.prepend(item->text(0));
     }
     const QString part = item != nullptr ? item->data(0, PartRole).toString() : QString();
@@ -235,7 +237,8 @@ void FieldTree::add(QTreeWidgetItem* group, const std::shared_ptr<const serdes::
                     continue;
                 // Connect's schema would push the payload out of sight.
                 const bool isSchema = reading->format == serdes::Format::Connect && field->text(0) == u"schema";
-                const bool opens = (depth == 0 || (depth == 1 && i == 0 && field->text(0) == u"0")) && field->fieldCount() <= kBranchesMax && !isSchema;
+                const bool opens = (depth == 0 || (depth == 1 && i == 0 && field->text(0) == u"0")) &&
+                                   field->fieldCount() <= kBranchesMax && !isSchema;
                 if (!whole && !opens)
                     continue;
                 field->fill();
@@ -252,12 +255,10 @@ void FieldTree::add(QTreeWidgetItem* group, const std::shared_ptr<const serdes::
             group->setToolTip(1, serdes::safeText(root.type).toHtmlEscaped());
         group->setData(0, WholeRole, wholeOf(root));
     } else if (reading->isCut) {
-        new QTreeWidgetItem(group,
-                            {FieldTree::tr("…"), FieldTree::tr("too many fields for a tree: see JSON")});
+        new QTreeWidgetItem(group, {FieldTree::tr("…"), FieldTree::tr("too many fields for a tree: see JSON")});
     } else if (!ofKey) {
         auto* item = new QTreeWidgetItem(group);
-        item->setText(0, reading->format == serdes::Format::Hex ? FieldTree::tr("bytes")
-                                                                : FieldTree::tr("text"));
+        item->setText(0, reading->format == serdes::Format::Hex ? FieldTree::tr("bytes") : FieldTree::tr("text"));
         item->setText(1, serdes::preview(bytes));
         item->setData(0, BeginRole, 0);
         item->setData(0, EndRole, qlonglong(bytes.size()));

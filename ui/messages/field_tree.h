@@ -16,7 +16,15 @@ namespace ui::messages {
 
 /// Data of an item. A field of the value has the bytes that it came from, [BeginRole, EndRole); one of the key has them
 /// apart. WholeRole is the text that is copied of a field whose bytes are no text.
-enum ItemRole { BeginRole = Qt::UserRole, EndRole, KeyBeginRole, KeyEndRole, PartRole, GroupRole, WholeRole = Qt::UserRole + 16 };
+enum ItemRole {
+    BeginRole = Qt::UserRole,
+    EndRole,
+    KeyBeginRole,
+    KeyEndRole,
+    PartRole,
+    GroupRole,
+    WholeRole = Qt::UserRole + 16
+};
 
 inline constexpr int kFieldsMax = 250'000; ///< of a message; what comes after them is in its text
 

@@ -58,11 +58,13 @@ QMap<FieldView::Offer, QRect> FieldView::offersOf(const QTreeWidgetItem* item) c
     int right = row.right() - kOfferPad;
     for (const auto offer : {Offer::Copy, Offer::Find, Offer::Column}) {
         const QString text = textOf(offer);
-        const int width = kOfferIcon + 2 * kOfferPad +
-                          (text.isEmpty() ? 0 : kOfferPad + theme::textWidth(theme::of(this).font(theme::Face::Small), text));
+        const int width =
+            kOfferIcon + 2 * kOfferPad +
+            (text.isEmpty() ? 0 : kOfferPad + theme::textWidth(theme::of(this).font(theme::Face::Small), text));
         if (offer == Offer::Find && (!FieldTree::canFind(item) || m_fields->maskedText(item)))
             continue;
-        if (offer == Offer::Column && (FieldTree::pathOf(item).isEmpty() || right - width - columnWidth(0) < kValueRoomLeast))
+        if (offer == Offer::Column &&
+            (FieldTree::pathOf(item).isEmpty() || right - width - columnWidth(0) < kValueRoomLeast))
             continue;
         right -= width;
         offers.insert(offer, {right, row.top(), width, row.height()});
@@ -75,10 +77,15 @@ int FieldView::drawOffers(QPainter* painter, const QTreeWidgetItem* item) const 
     int left = viewport()->width();
     const auto offers = offersOf(item);
     for (const auto& [offer, box] : offers.asKeyValueRange()) {
-        const bool lit = box.contains(m_pointer) || (offer == Offer::Column && m_fields->isColumn(FieldTree::pathOf(item)));
+        const bool lit =
+            box.contains(m_pointer) || (offer == Offer::Column && m_fields->isColumn(FieldTree::pathOf(item)));
         const QColor color = lit ? theme.accent : theme.ink2;
-        theme::drawIcon(painter, {box.left() + kOfferPad, box.center().y() - kOfferIcon / 2 + 1, kOfferIcon, kOfferIcon},
-                        QLatin1String(offer == Offer::Find ? "search" : offer == Offer::Copy ? "copy" : "columns"), color);
+        theme::drawIcon(painter,
+                        {box.left() + kOfferPad, box.center().y() - kOfferIcon / 2 + 1, kOfferIcon, kOfferIcon},
+                        QLatin1String(offer == Offer::Find   ? "search"
+                                      : offer == Offer::Copy ? "copy"
+                                                             : "columns"),
+                        color);
         painter->setPen(color);
         theme::drawLine(painter, theme.font(theme::Face::Small), box.adjusted(kOfferIcon + 2 * kOfferPad, 0, 0, 0),
                         Qt::AlignLeft | Qt::AlignVCenter, textOf(offer));

@@ -9,7 +9,8 @@
 
 namespace ui::messages {
 
-HexView::HexView(QWidget* parent) : QAbstractScrollArea(parent) {
+HexView::HexView(QWidget* parent)
+    : QAbstractScrollArea(parent) {
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::StrongFocus);
     widgets::setAccessibleRole(this, QAccessible::StaticText);
@@ -20,11 +21,14 @@ HexView::HexView(QWidget* parent) : QAbstractScrollArea(parent) {
 
 int HexView::bytesPerLine() const {
     constexpr int kMost = 16, kOffsetDigits = 8;
-    const int digits = viewport()->width() / theme::textWidth(theme::of(this).font(theme::Face::Mono), QStringLiteral("0"));
+    const int digits =
+        viewport()->width() / theme::textWidth(theme::of(this).font(theme::Face::Mono), QStringLiteral("0"));
     return digits >= kOffsetDigits + 4 * kMost ? kMost : digits >= kOffsetDigits + 2 * kMost ? kMost / 2 : kMost / 4;
 }
 
-int HexView::lineHeight() const { return QFontMetrics(theme::of(this).font(theme::Face::Mono)).height() + 5; }
+int HexView::lineHeight() const {
+    return QFontMetrics(theme::of(this).font(theme::Face::Mono)).height() + 5;
+}
 
 void HexView::setBytes(const QByteArray& bytes) {
     m_bytes = bytes;

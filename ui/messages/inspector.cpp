@@ -119,7 +119,13 @@ void Inspector::makeViews() {
             m_open[static_cast<std::size_t>(section)] = item->isExpanded();
         if (std::exchange(m_fitPending, true)) // Many items may open at once.
             return;
-        QMetaObject::invokeMethod(this, [this] { m_fitPending = false; fitNames(); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(
+            this,
+            [this] {
+                m_fitPending = false;
+                fitNames();
+            },
+            Qt::QueuedConnection);
     };
     connect(m_tree, &QTreeWidget::itemExpanded, this, toggled);
     connect(m_tree, &QTreeWidget::itemCollapsed, this, toggled);
@@ -169,8 +175,9 @@ void Inspector::show(const Record* record) {
     showProblems({});
     m_changeBar->hide();
     if (record == nullptr) {
-        m_stack->state()->showEmpty(tr("No message selected"), tr("Select a message to see its value, key and headers."),
-                                    nullptr, QStringLiteral("message"));
+        m_stack->state()->showEmpty(tr("No message selected"),
+                                    tr("Select a message to see its value, key and headers."), nullptr,
+                                    QStringLiteral("message"));
         m_stack->showState();
         m_key->setText({});
         m_hex->setBytes({});
@@ -195,7 +202,8 @@ void Inspector::showBytes(bool ofKey) {
     m_keyShown = ofKey;
     const auto& bytes = ofKey ? m_record->key : m_record->value;
     m_hex->setBytes(bytes.value_or(QByteArray()));
-    const QString note = !bytes ? tr("null") : (ofKey ? tr("%1 of the key") : tr("%1 of the value")).arg(format::bytes(bytes->size()));
+    const QString note =
+        !bytes ? tr("null") : (ofKey ? tr("%1 of the key") : tr("%1 of the value")).arg(format::bytes(bytes->size()));
     m_bytesNote->setText(models::messages::isWithheld(*m_record) ? tr("withheld")
                          : m_record->mask                        ? tr("%1, after masking").arg(note)
                                                                  : note);
@@ -249,7 +257,9 @@ void Inspector::repopulate() {
 
 void Inspector::fillRecordSection(QTreeWidgetItem* section) const {
     const Record& record = *m_record;
-    const auto add = [section](const QString& name, const QString& value) { new QTreeWidgetItem(section, {name, value}); };
+    const auto add = [section](const QString& name, const QString& value) {
+        new QTreeWidgetItem(section, {name, value});
+    };
     add(tr("partition"), QString::number(record.partition));
     add(tr("offset"), QString::number(record.offset));
     if (record.timestampMs >= 0) {
@@ -290,7 +300,10 @@ void Inspector::fillTree(const Readings& readings) {
         m_items->add(value, readValue, bytes, false);
     }
     const bool keyHasFields = readKey->hasTree && readKey->root.isGroup();
-    auto* key = section(tr("Key"), "key", !record.key ? tr("null") : keyHasFields ? readKey->title() : serdes::preview(*record.key));
+    auto* key = section(tr("Key"), "key",
+                        !record.key    ? tr("null")
+                        : keyHasFields ? readKey->title()
+                                       : serdes::preview(*record.key));
     if (record.key) {
         key->setData(0, WholeRole, *record.key);
         m_items->add(key, readKey, *record.key, true);
@@ -300,7 +313,9 @@ void Inspector::fillTree(const Readings& readings) {
     QStringList keyParts;
     for (const auto& field : readKey->root.children.mid(0, 4))
         keyParts << models::messages::leafText(field).left(80);
-    m_key->setText(keyHasFields ? keyParts.join(QStringLiteral(", ")) : record.key || record.mask ? key->text(1) : tr("no key"));
+    m_key->setText(keyHasFields                ? keyParts.join(QStringLiteral(", "))
+                   : record.key || record.mask ? key->text(1)
+                                               : tr("no key"));
     auto* headers = section(tr("Headers"), "headers", QString::number(record.headers.size()));
     for (const auto& header : record.headers) {
         auto* item = new QTreeWidgetItem(

@@ -71,7 +71,9 @@ void MessageView::setSources(const QList<Source>& sources) {
 }
 
 int MessageView::rowHeight() const { return theme::of(this).rowHeight(); }
-int MessageView::headHeight() const { return rowHeight(); }
+int MessageView::headHeight() const {
+    return rowHeight();
+}
 int MessageView::pageRows() const { return qMax(1, (viewport()->height() - headHeight()) / rowHeight()); }
 
 QRect MessageView::cellRect(int row, int column) const {

@@ -1,11 +1,13 @@
 #pragma once
-// Rows of messages, painted when they are seen. The scroll bar does not scroll pixels of a whole topic: its thumb is a fraction of the
-// offsets, and moving it far reads anew around there. What arrives never moves the row under the reader.
+// Rows of messages, painted when they are seen. The scroll bar does not scroll pixels of a whole topic: its thumb is a
+// fraction of the offsets, and moving it far reads anew around there. What arrives never moves the row under the
+// reader.
 //
-// Rows are selected as in a table: a click or an arrow takes one, with Shift up to there, with Ctrl one more; Ctrl+A all that are loaded. What is selected stays so
-// when it is not loaded any more.
+// Rows are selected as in a table: a click or an arrow takes one, with Shift up to there, with Ctrl one more; Ctrl+A
+// all that are loaded. What is selected stays so when it is not loaded any more.
 //
-// Keyboard: arrows, Page Up/Down, Home (beginning), End (end), Ctrl+C copies the shown columns of the selected messages, the Menu key opens the menu. Interface thread.
+// Keyboard: arrows, Page Up/Down, Home (beginning), End (end), Ctrl+C copies the shown columns of the selected
+// messages, the Menu key opens the menu. Interface thread.
 
 #include "models/messages/field_path.h"
 #include "models/messages/message_window.h"
@@ -52,7 +54,8 @@ public:
 
     enum Column { OffsetColumn, PartitionColumn, TimeColumn, KeyColumn, ValueColumn, SizeColumn, DateColumn, HeadersColumn, ColumnCount };
     /// From left to right.
-    static constexpr int kColumnOrder[] = {TimeColumn, DateColumn, PartitionColumn, OffsetColumn, KeyColumn, HeadersColumn, ValueColumn, SizeColumn};
+    static constexpr int kColumnOrder[] = {TimeColumn, DateColumn,    PartitionColumn, OffsetColumn,
+                                           KeyColumn,  HeadersColumn, ValueColumn,     SizeColumn};
     /// After those: the topic, shown while there are several, and the fields.
     static constexpr int kTopicColumn = ColumnCount, kFirstFieldColumn = ColumnCount + 1;
     static constexpr int kFieldColumnsMax = 8;

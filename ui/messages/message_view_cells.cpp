@@ -74,7 +74,8 @@ QString MessageView::cellText(int row, int column) {
     switch (column) {
     case OffsetColumn:
         return textsOf(row).offset;
-    case PartitionColumn: return QString::number(record.partition);
+    case PartitionColumn:
+        return QString::number(record.partition);
     case TimeColumn:
         return textsOf(row).time;
     case KeyColumn:
@@ -176,7 +177,8 @@ QList<int> MessageView::wantedWidths() const {
         if (column == TimeColumn) {
             width = digits(12);
             const QDate today = models::zone::today();
-            if (m_oldestMs >= 0 && (models::zone::at(m_oldestMs).date() != today || models::zone::at(m_newestMs).date() != today)) {
+            if (m_oldestMs >= 0 &&
+                (models::zone::at(m_oldestMs).date() != today || models::zone::at(m_newestMs).date() != today)) {
                 for (int month = 1; month <= 12; ++month)
                     width = std::max(width, theme::textWidth(mono, format::day({2000, month, 28})) + digits(13));
             }
@@ -191,7 +193,8 @@ QList<int> MessageView::wantedWidths() const {
             width = digits(kValueLeast);
         }
         const int title = theme::textWidth(theme.font(theme::Face::Small), names[column]) + 1 +
-                          (isColumnMasked(column) ? kHeadIconRoom : 0) + (columnId(column) == m_sortId ? kHeadIconRoom : 0);
+                          (isColumnMasked(column) ? kHeadIconRoom : 0) +
+                          (columnId(column) == m_sortId ? kHeadIconRoom : 0);
         widths[column] = std::max(width, std::min(title, digits(kTextColumnMax))) + 2 * kCellPad;
     }
     return widths;
@@ -268,7 +271,8 @@ void MessageView::paintRow(QPainter& painter, int row, int y, const QList<QRect>
         }
         const bool faint = column == SizeColumn || (column == KeyColumn && !record.key) ||
                            (!path.isEmpty() && MaskedFields::isMasked(record, path));
-        const bool second = column == TimeColumn || column == DateColumn || column == OffsetColumn || column == HeadersColumn;
+        const bool second =
+            column == TimeColumn || column == DateColumn || column == OffsetColumn || column == HeadersColumn;
         put(cell, cellText(row, column), faint ? theme.ink3 : second ? theme.ink2 : theme.ink, isRightAligned(column));
     }
     if (!value.isValid()) {
@@ -294,9 +298,11 @@ void MessageView::paintHead(QPainter& painter, const QList<QRect>& places) {
         const QRect& place = places[column];
         if (!place.isValid())
             continue;
-        const int before = isColumnMasked(column) ? kHeadIconRoom : 0, after = columnId(column) == m_sortId ? kHeadIconRoom : 0;
-        const QString title = theme::elided(small, names[column], column < kFirstFieldColumn ? Qt::ElideRight : Qt::ElideLeft,
-                                            place.width() - before - after);
+        const int before = isColumnMasked(column) ? kHeadIconRoom : 0,
+                  after = columnId(column) == m_sortId ? kHeadIconRoom : 0;
+        const QString title =
+            theme::elided(small, names[column], column < kFirstFieldColumn ? Qt::ElideRight : Qt::ElideLeft,
+                          place.width() - before - after);
         const int width = theme::textWidth(small, title);
         const int x = isRightAligned(column) ? place.right() + 1 - before - width - after : place.left();
         const auto icon = [&](int left, const QString& name) {
@@ -305,9 +311,11 @@ void MessageView::paintHead(QPainter& painter, const QList<QRect>& places) {
         if (before > 0)
             icon(x, QStringLiteral("masked"));
         painter.setPen(theme.ink2);
-        theme::drawLine(&painter, small, QRect(x + before, 0, width + 1, head), Qt::AlignLeft | Qt::AlignVCenter, title);
+        theme::drawLine(&painter, small, QRect(x + before, 0, width + 1, head), Qt::AlignLeft | Qt::AlignVCenter,
+                        title);
         if (after > 0)
-            icon(x + before + width + after - kHeadIcon, m_descending ? QStringLiteral("chevron-down") : QStringLiteral("chevron-up"));
+            icon(x + before + width + after - kHeadIcon,
+                 m_descending ? QStringLiteral("chevron-down") : QStringLiteral("chevron-up"));
     }
     painter.fillRect(0, head - 1, viewport()->width(), 1, theme.line);
 }
@@ -329,7 +337,8 @@ void MessageView::paintEvent(QPaintEvent* event) {
         painter.setPen(QPen(theme.accent, theme::kFocusRing));
         painter.setBrush(Qt::NoBrush);
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.drawRoundedRect(QRectF(viewport()->rect()).adjusted(1, 1, -1, -1), theme::kControlRadius, theme::kControlRadius);
+        painter.drawRoundedRect(QRectF(viewport()->rect()).adjusted(1, 1, -1, -1), theme::kControlRadius,
+                                theme::kControlRadius);
     }
 }
 

@@ -109,8 +109,15 @@ void MessageView::copySelected() {
 }
 
 QStringList MessageView::titles() const {
-    QStringList all{tr("Offset"), tr("Partition"), tr("Time"), tr("Key"), m_fields.isEmpty() ? tr("Value") : tr("Other fields"),
-                    tr("Size"),   tr("Date and time"), tr("Headers"), tr("Topic")};
+    QStringList all{tr("Offset"),
+                    tr("Partition"),
+                    tr("Time"),
+                    tr("Key"),
+                    m_fields.isEmpty() ? tr("Value") : tr("Other fields"),
+                    tr("Size"),
+                    tr("Date and time"),
+                    tr("Headers"),
+                    tr("Topic")};
     for (const auto& field : m_fields)
         all.append(models::messages::fieldTitle(field));
     return all;
@@ -151,7 +158,8 @@ QString MessageView::columnId(int column) const {
 bool MessageView::isColumnMasked(int column) const {
     if (column != KeyColumn && column != ValueColumn && column < kFirstFieldColumn)
         return false;
-    const QStringList path = column < kFirstFieldColumn ? QStringList{columnIds()[column]} : m_fields[column - kFirstFieldColumn];
+    const QStringList path =
+        column < kFirstFieldColumn ? QStringList{columnIds()[column]} : m_fields[column - kFirstFieldColumn];
     return std::ranges::any_of(m_sources, [&path](const Source& source) { return source.masked.covers(path); });
 }
 
@@ -251,7 +259,9 @@ void MessageView::contextMenuEvent(QContextMenuEvent* event) {
     menu.addSeparator();
     fillSortMenu(menu.addMenu(tr("Sort by")));
     menu.addAction(tr("Columns…"), this, [this, at = event->globalPos()] { showColumnChooser(at); });
-    const QPoint at = event->reason() == QContextMenuEvent::Keyboard && currentRow() >= 0 ? viewport()->mapToGlobal(cellRect(currentRow(), shownColumns().first()).bottomLeft()) : event->globalPos();
+    const QPoint at = event->reason() == QContextMenuEvent::Keyboard && currentRow() >= 0
+                          ? viewport()->mapToGlobal(cellRect(currentRow(), shownColumns().first()).bottomLeft())
+                          : event->globalPos();
     menu.exec(at);
 }
 

@@ -32,7 +32,8 @@ constexpr int kInspectorWidth = 368, kInspectorNarrow = 312, kWidePage = 1100, k
 
 /// The part of a query that decides what is read while browsing.
 Query browsedPart(const Query& query) {
-    return {.topics = {query.topic()}, .partitions = query.partitions, .start = query.start, .committed = query.committed};
+    return {
+        .topics = {query.topic()}, .partitions = query.partitions, .start = query.start, .committed = query.committed};
 }
 
 } // namespace
@@ -82,7 +83,9 @@ void MessagesPage::makeWidgets() {
     auto* top = new QHBoxLayout;
     top->setSpacing(theme::kGap);
     m_bar = new query::QueryBar(query::kAllLimits, this);
-    m_bar->addTool((new widgets::Button(m_actions.value("searchSaved"_L1), tr("Saved ▾"), theme::ButtonKind::Quiet, m_bar))->small());
+    m_bar->addTool(
+        (new widgets::Button(m_actions.value("searchSaved"_L1), tr("Saved ▾"), theme::ButtonKind::Quiet, m_bar))
+            ->small());
     top->addWidget(m_bar, 1, Qt::AlignTop);
     auto* run = new widgets::Button(m_actions.value("search"_L1), theme::ButtonKind::Primary, this);
     run->setMinimumHeight(m_bar->sizeHint().height());
@@ -97,7 +100,8 @@ void MessagesPage::makeWidgets() {
     card->body()->setSpacing(0);
     m_line = new ResultLine(card);
     m_stopButton = m_line->addButton(m_actions.value("searchStop"_L1), tr("Stop"), theme::ButtonKind::Normal);
-    m_continueButton = m_line->addButton(m_actions.value("searchContinue"_L1), tr("Continue"), theme::ButtonKind::Normal);
+    m_continueButton =
+        m_line->addButton(m_actions.value("searchContinue"_L1), tr("Continue"), theme::ButtonKind::Normal);
     m_newer = widgets::localAction(this, {}, [this] { m_actions.value("newest"_L1)->trigger(); });
     m_line->addButton(m_newer, {}, theme::ButtonKind::Normal);
     m_newer->setVisible(false);
@@ -136,7 +140,8 @@ void MessagesPage::open(const shell::Location& place) {
     const shell::Location page{place.cluster, place.kind, {}, {}};
     QString topic = place.name;
     if (const auto topics = m_session->topics(); topic.isEmpty() && topics)
-        topic = models::session::firstTopic(*topics, m_place.name.isEmpty() ? context().state(page, u"topic"_s).toString() : m_place.name);
+        topic = models::session::firstTopic(
+            *topics, m_place.name.isEmpty() ? context().state(page, u"topic"_s).toString() : m_place.name);
     const bool isOther = isFirst || topic != m_place.name;
     // Coming back from another sub-tab keeps the query.
     if (!isOther && (place.view.isEmpty() || place.view == location().view))
@@ -178,7 +183,8 @@ void MessagesPage::restoreTab() {
     const QByteArray columns = (own.isValid() ? own : context().state(m_place, u"columns"_s)).toByteArray();
     for (auto* view : {m_view, m_found})
         view->restoreState(QJsonDocument::fromJson(columns).object());
-    if (const auto current = context().tabState(u"messages.current"_s).toStringList(); current.value(0) == m_place.name && current.size() == 4)
+    if (const auto current = context().tabState(u"messages.current"_s).toStringList();
+        current.value(0) == m_place.name && current.size() == 4)
         m_wanted = Wanted{{current[1].toInt(), current[2].toLongLong(), current[3].toInt()}};
 }
 
@@ -199,7 +205,8 @@ void MessagesPage::submit(bool byChip) {
     const bool movesStart = query.start != m_query.start;
     if (movesStart && query.start.kind != query::Start::Kind::Newest && query.isSearch())
         context().notify({tr("A search has no start position. Clear the search first, or use a time range.")});
-    m_wanted.reset();
+    if (m_mode != Mode::NotRun || query != m_query) // A restored search keeps the message that its tab had selected.
+        m_wanted.reset();
     if (movesStart && query.start.partition >= 0)
         m_wanted = Wanted{{query.start.partition, query.start.offset}, true};
     if (m_sort.column == u"written" && query.text != m_query.text)
@@ -222,7 +229,10 @@ void MessagesPage::apply(Query query, bool run) {
     if (!query.isSearch())
         m_sort = {};
     context().setTabState(u"messages.searched"_s, query.isSearch() ? QVariant(m_place.name) : QVariant());
-    setMode(!query.problem().isEmpty() ? Mode::NotRun : !query.isSearch() ? Mode::Browsing : run ? Mode::Waiting : Mode::NotRun);
+    setMode(!query.problem().isEmpty() ? Mode::NotRun
+            : !query.isSearch()        ? Mode::Browsing
+            : run                      ? Mode::Waiting
+                                       : Mode::NotRun);
     advance();
     emit locationChanged();
 }
@@ -284,8 +294,9 @@ void MessagesPage::followTopics() {
     const auto* topic = topics->find(m_place.name);
     m_bar->setPartitionCount(topic != nullptr ? static_cast<int>(topic->partitions.size()) : 0);
     const bool isGone = topic == nullptr && m_topicId;
-    const bool isRecreated = topic != nullptr && (m_topicGone || (m_topicId && !m_topicId->isEmpty() &&
-                                                                  !topic->id.isEmpty() && topic->id != *m_topicId));
+    const bool isRecreated =
+        topic != nullptr &&
+        (m_topicGone || (m_topicId && !m_topicId->isEmpty() && !topic->id.isEmpty() && topic->id != *m_topicId));
     if (isGone || isRecreated) {
         leaveTopic();
         m_wanted.reset();
@@ -301,7 +312,8 @@ void MessagesPage::followTopics() {
 
 void MessagesPage::refresh() {
     ResultText text = m_mode == Mode::Browsing ? showBrowsing() : showResults();
-    if (const QString typed = m_bar->field()->text(); typed != m_query.text || (!typed.isEmpty() && m_bar->field()->kind() != m_query.kind))
+    if (const QString typed = m_bar->field()->text();
+        typed != m_query.text || (!typed.isEmpty() && m_bar->field()->kind() != m_query.kind))
         text.sentence += u' ' + tr("Press Enter to apply the edited query.");
     m_line->setText(text);
     const bool hasSearch = m_mode == Mode::Searching;
@@ -310,8 +322,9 @@ void MessagesPage::refresh() {
     m_line->histogram()->setCounts(counts);
     m_line->histogram()->setVisible(hasSearch && (isSearching() || !counts.empty()));
     m_stopButton->setVisible(isSearching());
-    m_continueButton->setVisible(hasSearch && !m_search.isRunning() &&
-                                 (m_search.end() != models::search::SearchEnd::Finished || !m_search.problems().isEmpty()));
+    m_continueButton->setVisible(
+        hasSearch && !m_search.isRunning() &&
+        (m_search.end() != models::search::SearchEnd::Finished || !m_search.problems().isEmpty()));
     m_closeButton->setVisible(m_mode != Mode::Browsing && !isSearching());
     const qint64 newer = m_mode == Mode::Browsing ? m_window->newCount() : 0;
     m_newer->setText(tr("%1 newer").arg(format::countShort(static_cast<double>(newer))));
@@ -349,7 +362,8 @@ void MessagesPage::resizeEvent(QResizeEvent* event) {
     m_line->histogram()->setCompact(height() < kTallPage);
     if (m_splitMoved)
         return;
-    const auto side = static_cast<int>((width() >= kWidePage ? kInspectorWidth : kInspectorNarrow) * theme::of(this).textScale);
+    const auto side =
+        static_cast<int>((width() >= kWidePage ? kInspectorWidth : kInspectorNarrow) * theme::of(this).textScale);
     m_split->setSizes({m_split->width() - m_split->handleWidth() - side, side});
 }
 
@@ -400,7 +414,8 @@ QString MessagesPage::tabTitle() const {
         return m_place.name;
     if (m_sort.column == u"written")
         return tr("Key history in %1").arg(m_place.name);
-    const QString saved = SavedSearches(context(), m_place).nameOf({m_place.cluster, m_place.kind, m_place.name, m_query.toView()});
+    const QString saved =
+        SavedSearches(context(), m_place).nameOf({m_place.cluster, m_place.kind, m_place.name, m_query.toView()});
     return saved.isEmpty() ? tr("Search in %1").arg(m_place.name) : saved;
 }
 

@@ -118,7 +118,8 @@ private:
     void followTopics();
     void restoreTab();
     // messages_page_actions.cpp
-    shell::Action* addCommand(QLatin1String name, const QString& text, const QKeySequence& key, const QString& explanation, const std::function<void()>& run);
+    shell::Action* addCommand(QLatin1String name, const QString& text, const QKeySequence& key,
+                              const QString& explanation, const std::function<void()>& run);
     void makeListActions();
     void makeSearchActions();
     void makeMessageActions();
@@ -169,8 +170,9 @@ private:
     [[nodiscard]] QString shownTopic() const;
     [[nodiscard]] shell::Location linkTo(const models::client::Record& record) const;
     /// Gives `use` what `make` returns for the current message. `make` runs on a worker.
-    void withCurrent(const std::function<QString(const models::client::Record&, const models::messages::ExportedTopic&)>& make,
-                     const std::function<void(const QString&)>& use);
+    void withCurrent(
+        const std::function<QString(const models::client::Record&, const models::messages::ExportedTopic&)>& make,
+        const std::function<void(const QString&)>& use);
     void findValue(const QStringList& place);
     void showKeyHistory();
     [[nodiscard]] models::messages::CompareClipboard& comparing() {
@@ -216,9 +218,9 @@ private:
     /// The page's actions by the second part of their ID.
     QHash<QLatin1String, shell::Action*> m_actions;
 
-    shell::Location m_place; ///< Without a view.
-    query::Query m_query;    ///< What the list answers, with its times as they were typed.
-    query::Query m_pinned;   ///< The same with the moments that those times meant.
+    shell::Location m_place;               ///< Without a view.
+    query::Query m_query;                  ///< What the list answers, with its times as they were typed.
+    query::Query m_pinned;                 ///< The same with the moments that those times meant.
     std::optional<query::Query> m_browsed; ///< What m_window was opened with.
     Mode m_mode = Mode::Browsing;
     Sort m_sort;

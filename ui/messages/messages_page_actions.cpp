@@ -45,19 +45,23 @@ shell::Action* MessagesPage::addCommand(QLatin1String name, const QString& text,
 }
 
 void MessagesPage::makeSearchActions() {
-    addCommand("find"_L1, tr("Find messages"), tr("Ctrl+F"), tr("Search by text, regular expression or condition"), [this] {
-        m_bar->field()->setFocus(Qt::ShortcutFocusReason);
-        m_bar->field()->selectAll();
-    });
+    addCommand("find"_L1, tr("Find messages"), tr("Ctrl+F"), tr("Search by text, regular expression or condition"),
+               [this] {
+                   m_bar->field()->setFocus(Qt::ShortcutFocusReason);
+                   m_bar->field()->selectAll();
+               });
     addCommand("search"_L1, tr("Search"), tr("Ctrl+Return"), tr("Run the query"), [this] { submit(false); });
     addCommand("searchMore"_L1, tr("Add a filter"), tr("Ctrl+Shift+F"),
-               tr("Limit the time or the partitions, choose where to start, or add topics"), [this] { m_bar->showFilterMenu(); });
-    addCommand("searchTopics"_L1, tr("Search more topics…"), {}, tr("Follow a customer or an order through several topics"),
+               tr("Limit the time or the partitions, choose where to start, or add topics"),
+               [this] { m_bar->showFilterMenu(); });
+    addCommand("searchTopics"_L1, tr("Search more topics…"), {},
+               tr("Follow a customer or an order through several topics"),
                [this] { m_bar->edit(query::Limit::Topics); });
     addCommand("searchStop"_L1, tr("Stop the search"), tr("Ctrl+."), tr("Stop the search. You can continue it later."),
                [this] { m_search.stop(); });
     addCommand("searchContinue"_L1, tr("Continue the search"), tr("Ctrl+Shift+Return"),
-               tr("Continue where the search stopped, or search the messages that arrived since"), [this] { m_search.goOn(); });
+               tr("Continue where the search stopped, or search the messages that arrived since"),
+               [this] { m_search.goOn(); });
     addCommand("searchClose"_L1, tr("Clear the search"), tr("Ctrl+Backspace"),
                tr("Remove the text, the time range and other topics, and browse the topic"), [this] {
                    query::Query query = m_query;
@@ -76,9 +80,11 @@ void MessagesPage::makeSearchActions() {
     addCommand("searchSave"_L1, tr("Save this search…"), {}, tr("Save this search with a name"), [this] {
         const auto query = m_bar->query();
         SavedSearches(context(), m_place)
-            .save({m_place.cluster, m_place.kind, m_place.name, query.toView()}, query.text.isEmpty() ? query.sentence() : query.text, this);
+            .save({m_place.cluster, m_place.kind, m_place.name, query.toView()},
+                  query.text.isEmpty() ? query.sentence() : query.text, this);
     });
-    addCommand("searchSaved"_L1, tr("Saved searches"), {}, tr("Run a saved search, or save this one"), [this] { showSavedSearches(); });
+    addCommand("searchSaved"_L1, tr("Saved searches"), {}, tr("Run a saved search, or save this one"),
+               [this] { showSavedSearches(); });
 }
 
 void MessagesPage::showSavedSearches() {
@@ -123,58 +129,75 @@ void MessagesPage::makeListActions() {
     addCommand("columns"_L1, tr("Columns"), {}, tr("Choose the columns of the list"), [this] {
         shownView()->showColumnChooser(m_line->mapToGlobal(QPoint(m_line->width() - 160, theme::kControlHeight)));
     });
-    addCommand("sort"_L1, tr("Sort by…"), {}, tr("Sort the list by a column; the same column again reverses it"), [this] {
-        auto* menu = new QMenu(this);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        shownView()->fillSortMenu(menu);
-        menu->popup(m_line->mapToGlobal(m_line->rect().bottomLeft()));
-    });
-    addCommand("export"_L1, tr("Export…"), tr("Ctrl+Shift+E"), tr("Save the listed or the selected messages as CSV or JSON lines"),
-               [this] { exportMessages(); });
+    addCommand("sort"_L1, tr("Sort by…"), {}, tr("Sort the list by a column; the same column again reverses it"),
+               [this] {
+                   auto* menu = new QMenu(this);
+                   menu->setAttribute(Qt::WA_DeleteOnClose);
+                   shownView()->fillSortMenu(menu);
+                   menu->popup(m_line->mapToGlobal(m_line->rect().bottomLeft()));
+               });
+    addCommand("export"_L1, tr("Export…"), tr("Ctrl+Shift+E"),
+               tr("Save the listed or the selected messages as CSV or JSON lines"), [this] { exportMessages(); });
     addCommand("copyToCluster"_L1, tr("Copy to a cluster…"), {},
-               tr("Copy what the query finds, or the selected messages, to another cluster"), [this] { replayChosen(true); });
+               tr("Copy what the query finds, or the selected messages, to another cluster"),
+               [this] { replayChosen(true); });
     addCommand("replay"_L1, tr("Replay…"), tr("Ctrl+R"),
                tr("Send the selected messages, or all search results, to any topic, unchanged or edited"),
                [this] { replayChosen(false); });
-    addCommand("letters"_L1, tr("Dead letters"), tr("Ctrl+Shift+X"), tr("Show why these messages failed, repair them and send them back"),
+    addCommand("letters"_L1, tr("Dead letters"), tr("Ctrl+Shift+X"),
+               tr("Show why these messages failed, repair them and send them back"),
                [this] { context().go({m_place.cluster, u"deadletters"_s, m_place.name, {}}); });
     addCommand("send"_L1, tr("Send a message"), {}, tr("Compose a new message for this topic"),
                [this] { context().goInNewTab({m_place.cluster, u"send"_s, m_place.name, {}}); });
 }
 
 void MessagesPage::makeMessageActions() {
-    addCommand("copy"_L1, tr("Copy message"), tr("Ctrl+Shift+C"), tr("Copy the selected message as JSON, with its fields decoded"), [this] {
-        withCurrent([](const auto& record, const auto& topic) { return models::messages::RecordCells(record, topic).toJson(); },
-                    [this](const QString& text) { context().copy(text, tr("the message")); });
-    });
-    addCommand("link"_L1, tr("Copy link to message"), {}, tr("A link that opens the topic at this message; it can be pasted into the palette"), [this] {
-        if (const auto* record = shownView()->current())
-            context().copy(linkTo(*record).toText(), tr("a link to this message"));
-    });
-    addCommand("edit"_L1, tr("Edit as a draft"), tr("Ctrl+E"), tr("Edit a copy of the selected message and send it"), [this] {
-        if (const auto* record = shownView()->current())
-            context().goInNewTab({m_place.cluster, u"send"_s, shownTopic(),
-                                  {{u"partition"_s, QString::number(record->partition)}, {u"offset"_s, QString::number(record->offset)}}});
-    });
-    addCommand("replayOne"_L1, tr("Send this message again…"), {}, tr("Replay only the message that the inspector shows"), [this] {
-        if (const auto* view = shownView(); view->current() != nullptr)
-            replay({view->window()->idAt(view->currentRow())}, tr("%Ln selected message(s)", nullptr, 1), false);
-    });
-    addCommand("keyHistory"_L1, tr("Key history"), tr("Ctrl+H"), tr("List every message with this key in a new tab, including tombstones"),
-               [this] { showKeyHistory(); });
+    addCommand("copy"_L1, tr("Copy message"), tr("Ctrl+Shift+C"),
+               tr("Copy the selected message as JSON, with its fields decoded"), [this] {
+                   withCurrent([](const auto& record,
+                                  const auto& topic) { return models::messages::RecordCells(record, topic).toJson(); },
+                               [this](const QString& text) { context().copy(text, tr("the message")); });
+               });
+    addCommand("link"_L1, tr("Copy link to message"), {},
+               tr("A link that opens the topic at this message; it can be pasted into the palette"), [this] {
+                   if (const auto* record = shownView()->current())
+                       context().copy(linkTo(*record).toText(), tr("a link to this message"));
+               });
+    addCommand("edit"_L1, tr("Edit as a draft"), tr("Ctrl+E"), tr("Edit a copy of the selected message and send it"),
+               [this] {
+                   if (const auto* record = shownView()->current())
+                       context().goInNewTab({m_place.cluster,
+                                             u"send"_s,
+                                             shownTopic(),
+                                             {{u"partition"_s, QString::number(record->partition)},
+                                              {u"offset"_s, QString::number(record->offset)}}});
+               });
+    addCommand("replayOne"_L1, tr("Send this message again…"), {},
+               tr("Replay only the message that the inspector shows"), [this] {
+                   if (const auto* view = shownView(); view->current() != nullptr)
+                       replay({view->window()->idAt(view->currentRow())}, tr("%Ln selected message(s)", nullptr, 1),
+                              false);
+               });
+    addCommand("keyHistory"_L1, tr("Key history"), tr("Ctrl+H"),
+               tr("List every message with this key in a new tab, including tombstones"), [this] { showKeyHistory(); });
     addCommand("compare"_L1, tr("Compare"), tr("Ctrl+D"),
-               tr("Show two selected messages side by side, or compare this one with the next you pick, in any topic or cluster"),
+               tr("Show two selected messages side by side, or compare this one with the next you pick, in any topic "
+                  "or cluster"),
                [this] { compareMessages(); });
-    addCommand("findInValue"_L1, tr("Find in value"), Qt::Key_F3, tr("Find text within the selected message; repeat for the next match"),
-               [this] { m_inspector->find(); });
-    addCommand("findValue"_L1, tr("Find this field's value"), tr("Alt+F3"), tr("Search for messages in which the selected field has the same value"),
+    addCommand("findInValue"_L1, tr("Find in value"), Qt::Key_F3,
+               tr("Find text within the selected message; repeat for the next match"), [this] { m_inspector->find(); });
+    addCommand("findValue"_L1, tr("Find this field's value"), tr("Alt+F3"),
+               tr("Search for messages in which the selected field has the same value"),
                [this] { findValue(m_inspector->currentField()); });
-    addCommand("fieldColumn"_L1, tr("Show field as a column"), tr("Alt+Insert"), tr("Add a column for the selected field or header, or remove it"),
+    addCommand("fieldColumn"_L1, tr("Show field as a column"), tr("Alt+Insert"),
+               tr("Add a column for the selected field or header, or remove it"),
                [this] { toggleFieldColumn(m_inspector->currentField()); });
 }
 
 void MessagesPage::refreshActions() {
-    const auto refuse = [this](QLatin1String name, const QString& reason) { m_actions.value(name)->setRefusal(reason); };
+    const auto refuse = [this](QLatin1String name, const QString& reason) {
+        m_actions.value(name)->setRefusal(reason);
+    };
     const auto unless = [](bool allowed, const QString& reason) { return allowed ? QString() : reason; };
     const QString noTopic = unless(!m_place.name.isEmpty(), tr("Select a topic first"));
     const auto typed = m_bar->query();
@@ -182,11 +205,13 @@ void MessagesPage::refreshActions() {
     refuse("search"_L1, cannotRun);
     refuse("searchSave"_L1, cannotRun.isEmpty() ? unless(typed.isSearch(), tr("Enter what to search for")) : cannotRun);
     refuse("searchStop"_L1, unless(m_search.state() == Search::State::Running, tr("No search is running")));
-    refuse("searchContinue"_L1, unless(m_search.state() == Search::State::Over,
-                                       m_search.isRunning() ? tr("The search is running") : tr("There is no search to continue")));
+    refuse("searchContinue"_L1,
+           unless(m_search.state() == Search::State::Over,
+                  m_search.isRunning() ? tr("The search is running") : tr("There is no search to continue")));
     refuse("searchClose"_L1, unless(m_mode != Mode::Browsing, tr("No search is shown")));
     refuse("searchAnyCase"_L1, unless(dependsOnCase(m_search), tr("Only after a case-sensitive text search")));
-    refuse("searchAsCondition"_L1, unless(looksLikeCondition(m_search), tr("Only after a search for text that is a valid condition")));
+    refuse("searchAsCondition"_L1,
+           unless(looksLikeCondition(m_search), tr("Only after a search for text that is a valid condition")));
     refuse("newest"_L1, unless(!m_query.isSearch(), tr("Clear the search first")));
     refuse("letters"_L1, noTopic);
 
@@ -197,23 +222,28 @@ void MessagesPage::refreshActions() {
     for (const auto name : {"copy"_L1, "link"_L1, "edit"_L1, "replayOne"_L1, "findInValue"_L1, "findValue"_L1})
         refuse(name, noMessage);
     refuse("keyHistory"_L1, current == nullptr ? noMessage
-                                               : unless(current->key || MaskedFields::touchesKey(*current), tr("This message has no key")));
+                                               : unless(current->key || MaskedFields::touchesKey(*current),
+                                                        tr("This message has no key")));
     refuse("export"_L1, unless(m_tools.jobs != nullptr && view->window()->rowCount() > 0, tr("There are no messages")));
     const auto ids = view->window()->topics().size() > 1 ? view->selectedIds() : QList<MessageView::Id>();
-    const QString mixed = unless(std::ranges::all_of(ids, [&](const auto& id) { return id.source == ids.first().source; }),
-                                 tr("Select messages from one topic"));
+    const QString mixed =
+        unless(std::ranges::all_of(ids, [&](const auto& id) { return id.source == ids.first().source; }),
+               tr("Select messages from one topic"));
     const bool hasRows = replaysAllResults() ? view->window()->rowCount() > 0 : selected > 0;
     refuse("replay"_L1, m_tools.selections == nullptr || !hasRows ? tr("Select messages first") : mixed);
     refuse("copyToCluster"_L1, selected > 1 ? mixed : noTopic.isEmpty() ? m_query.problem() : noTopic);
     const QString count = format::count(selected);
     m_actions.value("replay"_L1)->setText(selected > 1 ? tr("Replay %1…").arg(count) : tr("Replay…"));
-    m_actions.value("copyToCluster"_L1)->setText(selected > 1 ? tr("Copy %1 to a cluster…").arg(count) : tr("Copy to a cluster…"));
+    m_actions.value("copyToCluster"_L1)
+        ->setText(selected > 1 ? tr("Copy %1 to a cluster…").arg(count) : tr("Copy to a cluster…"));
     const auto& kept = comparing().kept;
     refuse("compare"_L1, selected > 2 ? tr("Select only two messages") : selected == 2 ? QString() : noMessage);
-    m_actions.value("compare"_L1)->setText(selected == 2 ? tr("Compare both")
-                  : !kept || current == nullptr || isKept(*current)
-                      ? tr("Compare")
-                      : tr("Compare with partition %1, offset %2").arg(kept->record.partition).arg(format::count(kept->record.offset)));
+    m_actions.value("compare"_L1)
+        ->setText(selected == 2                                     ? tr("Compare both")
+                  : !kept || current == nullptr || isKept(*current) ? tr("Compare")
+                                                                    : tr("Compare with partition %1, offset %2")
+                                                                          .arg(kept->record.partition)
+                                                                          .arg(format::count(kept->record.offset)));
 
     const bool isMasked = !masks().rulesFor(m_place.name).isEmpty();
     refuse("originals"_L1, unless(isMasked, tr("No field of this topic is masked")));

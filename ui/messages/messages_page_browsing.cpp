@@ -26,7 +26,8 @@ constexpr int kRowsToLearnFrom = 60;
 /// Whether a row is more than a second older than the one above it. Less than that is usual among several producers.
 bool hasRowsOutOfOrder(const MessageWindow& window) {
     for (int row = 1; row < window.rowCount(); ++row)
-        if (const qint64 above = window.row(row - 1).timestampMs; above > 0 && window.row(row).timestampMs < above - 1000)
+        if (const qint64 above = window.row(row - 1).timestampMs;
+            above > 0 && window.row(row).timestampMs < above - 1000)
             return true;
     return false;
 }
@@ -78,11 +79,12 @@ void MessagesPage::showWanted() {
     const auto [id, isLinked] = *std::exchange(m_wanted, std::nullopt);
     if (m_view->choose(id.partition, id.offset) || !isLinked)
         return;
-    m_linkProblem = (m_query.committed
-                         ? tr("Partition %1 has no committed message at offset %2. The list starts at the next one.")
-                         : tr("Partition %1 has no message at offset %2: it was deleted or compacted. The list starts at the next one."))
-                        .arg(id.partition)
-                        .arg(format::count(id.offset));
+    m_linkProblem =
+        (m_query.committed ? tr("Partition %1 has no committed message at offset %2. The list starts at the next one.")
+                           : tr("Partition %1 has no message at offset %2: it was deleted or compacted. The list "
+                                "starts at the next one."))
+            .arg(id.partition)
+            .arg(format::count(id.offset));
 }
 
 void MessagesPage::learnNames() {
@@ -102,7 +104,12 @@ ResultText MessagesPage::showBrowsing() {
     // The topic was empty when it was opened, so its first messages are what the user is waiting for.
     if (m_window->newCount() > 0 && rows == 0 && isReady && !m_window->isLoading())
         QMetaObject::invokeMethod(
-            m_window, [window = m_window] { if (window->rowCount() == 0 && !window->isLoading()) window->goToEnd(); }, Qt::QueuedConnection);
+            m_window,
+            [window = m_window] {
+                if (window->rowCount() == 0 && !window->isLoading())
+                    window->goToEnd();
+            },
+            Qt::QueuedConnection);
     const QString limits = m_pinned.limitsText(Limit::Partitions | Limit::Start | Limit::Committed);
     const auto errors = m_window->partitionErrors();
     auto* again = m_actions.value("again"_L1);
@@ -110,22 +117,27 @@ ResultText MessagesPage::showBrowsing() {
     const QString icon = u"message"_s;
     if (rows > 0) {
         m_stack->showContent();
-    } else if (m_session->state() != models::session::SessionState::Connected || (m_place.name.isEmpty() && !m_session->topics())) {
-        shell::showNoAnswerYet(state, context().actions(), *m_session, tr("Connecting to %1").arg(m_session->name()), again);
+    } else if (m_session->state() != models::session::SessionState::Connected ||
+               (m_place.name.isEmpty() && !m_session->topics())) {
+        shell::showNoAnswerYet(state, context().actions(), *m_session, tr("Connecting to %1").arg(m_session->name()),
+                               again);
     } else if (m_place.name.isEmpty()) {
         if (!shell::showHiddenByAcls(state, *m_session))
             state->showEmpty(tr("No topics yet"), tr("Create a topic first."), nullptr, icon);
     } else if (m_topicGone && m_session->hasLimitedAccess()) {
-        state->showEmpty(tr("%1 is no longer visible").arg(m_place.name), tr("The topic was deleted, or this login may no longer see it."), nullptr, icon);
+        state->showEmpty(tr("%1 is no longer visible").arg(m_place.name),
+                         tr("The topic was deleted, or this login may no longer see it."), nullptr, icon);
     } else if (m_topicGone) {
-        state->showEmpty(tr("%1 no longer exists").arg(m_place.name), tr("If the topic is created again, its messages appear here."), nullptr, icon);
+        state->showEmpty(tr("%1 no longer exists").arg(m_place.name),
+                         tr("If the topic is created again, its messages appear here."), nullptr, icon);
     } else if (m_window->state() == MessageWindow::State::Failed || !errors.isEmpty()) {
         const auto& error = m_window->state() == MessageWindow::State::Failed ? m_window->error() : errors.first();
         state->showFailed(tr("Could not read the messages"), shell::whatFailed(error), shell::nextStep(error), again);
     } else if (isReady) {
         state->showEmpty(tr("No messages"),
-                         limits.isEmpty() ? tr("%1 has no messages. Turn on Live to see new ones as they arrive.").arg(m_place.name)
-                                          : tr("%1 has no messages within these limits: %2.").arg(m_place.name, limits),
+                         limits.isEmpty()
+                             ? tr("%1 has no messages. Turn on Live to see new ones as they arrive.").arg(m_place.name)
+                             : tr("%1 has no messages within these limits: %2.").arg(m_place.name, limits),
                          nullptr, icon);
     } else {
         state->showLoading(tr("Reading %1").arg(m_place.name));
@@ -156,7 +168,8 @@ ResultText MessagesPage::showBrowsing() {
         text.notes << shell::whatFailed(m_window->error());
     if (rows > 0 && !errors.isEmpty())
         text.notes << tr("Partition %1 could not be read: %2").arg(errors.firstKey()).arg(errors.first().why);
-    text.isAlarming = !errors.isEmpty() || !m_linkProblem.isEmpty() || m_window->state() == MessageWindow::State::Failed;
+    text.isAlarming =
+        !errors.isEmpty() || !m_linkProblem.isEmpty() || m_window->state() == MessageWindow::State::Failed;
     return text;
 }
 

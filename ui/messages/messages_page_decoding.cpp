@@ -1,9 +1,9 @@
 // How the page reads each topic's messages, and which of their fields are columns. Both are remembered per topic.
 #include "models/session/cluster_session.h"
 #include "ui/messages/field_tree.h"
+#include "ui/messages/inspector.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
-#include "ui/messages/inspector.h"
 #include "ui/query/query_bar.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
@@ -33,7 +33,8 @@ void MessagesPage::makeDecoding() {
     connect(fields, &FieldTree::copied, this, [this] { context().notify({tr("Copied the value")}); });
     connect(fields, &FieldTree::decodedCopyRequested, this, [this](const QStringList& place) {
         using models::messages::Column;
-        const Column column{place == QStringList{u"headers"_s} ? Column::Kind::Headers : Column::Kind::Field, {}, place};
+        const Column column{
+            place == QStringList{u"headers"_s} ? Column::Kind::Headers : Column::Kind::Field, {}, place};
         withCurrent(
             [column](const auto& record, const auto& topic) {
                 return models::serdes::safeText(models::messages::RecordCells(record, topic).at(column).text, true);
@@ -117,10 +118,11 @@ void MessagesPage::takeDecoded(const models::serdes::Reading& key, const models:
         view->setKnownFields(m_knownFields);
     const auto* record = shownView()->current();
     // A value with few fields is readable as it is, and guessed fields have no names.
-    if (!m_choosesColumns || record == nullptr || value.guessed || value.root.kind != models::serdes::JsonNode::Kind::Object ||
-        value.root.children.size() <= kSuggestedColumns)
+    if (!m_choosesColumns || record == nullptr || value.guessed ||
+        value.root.kind != models::serdes::JsonNode::Kind::Object || value.root.children.size() <= kSuggestedColumns)
         return;
-    const QString keyText = key.hasTree ? models::messages::leafText(key.root) : QString::fromUtf8(record->key.value_or(QByteArray()).left(100));
+    const QString keyText = key.hasTree ? models::messages::leafText(key.root)
+                                        : QString::fromUtf8(record->key.value_or(QByteArray()).left(100));
     QList<QStringList> fields;
     for (const auto& node : value.root.children.mid(0, 50)) {
         const QString text = models::messages::leafText(node);
@@ -135,7 +137,8 @@ void MessagesPage::takeDecoded(const models::serdes::Reading& key, const models:
 /// The tab's own columns come first. A tab that opens a topic starts with those that were last chosen for it.
 void MessagesPage::loadFieldColumns() {
     const auto own = context().tabState(u"messages.fields"_s).toMap();
-    const QVariant stored = own.value(u"topic"_s) == m_place.name ? own.value(u"fields"_s) : context().state(m_place, kFieldsKey + m_place.name);
+    const QVariant stored = own.value(u"topic"_s) == m_place.name ? own.value(u"fields"_s)
+                                                                  : context().state(m_place, kFieldsKey + m_place.name);
     QList<QStringList> fields;
     for (const auto& path : stored.toList().mid(0, MessageView::kFieldColumnsMax))
         fields.append(path.toStringList());
@@ -150,7 +153,8 @@ void MessagesPage::setFieldColumns(const QList<QStringList>& fields) {
     for (auto* view : {m_view, m_found})
         view->setFieldColumns(fields);
     m_inspector->fields()->setColumns(fields);
-    context().setTabState(u"messages.fields"_s, QVariantMap{{u"topic"_s, m_place.name}, {u"fields"_s, QVariantList(fields.begin(), fields.end())}});
+    context().setTabState(u"messages.fields"_s, QVariantMap{{u"topic"_s, m_place.name},
+                                                            {u"fields"_s, QVariantList(fields.begin(), fields.end())}});
 }
 
 void MessagesPage::toggleFieldColumn(const QStringList& path) {

@@ -19,7 +19,8 @@ void MessagesPage::makeMasking() {
     addCommand("originals"_L1, tr("Show originals"), {},
                tr("Show the masked fields of this topic until you leave it or this tab. The audit log records it."),
                [this] { toggleOriginals(); });
-    auto* rules = addCommand("masks"_L1, tr("Masking rules…"), {}, tr("Choose which fields are masked"), [this] { editMasks({}); });
+    auto* rules = addCommand("masks"_L1, tr("Masking rules…"), {}, tr("Choose which fields are masked"),
+                             [this] { editMasks({}); });
     if (m_tools.masks == nullptr || m_tools.changes == nullptr)
         rules->setRefusal(tr("Masking is not available for this cluster"));
     if (m_tools.masks == nullptr)
@@ -52,10 +53,15 @@ void MessagesPage::applyMasks() {
     for (const auto& topic : std::as_const(topics)) {
         auto* decoding = decodingOf(topic);
         const MaskedFields fields = maskedFieldsOf(topic);
-        sources.append({decoding, decoding == m_decoding ? m_marks : decoding->findChild<models::messages::TransactionMarks*>(), fields});
+        sources.append({decoding,
+                        decoding == m_decoding ? m_marks : decoding->findChild<models::messages::TransactionMarks*>(),
+                        fields});
         QString masking;
         if (all.appliesTo(topic) && !(m_showsOriginals && topic == m_place.name)) {
-            masking = u"%1 %2 %3 "_s.arg(quintptr(decoding->decoder(true).get())).arg(quintptr(decoding->decoder(false).get())).arg(qHash(all.key)) + all.problem;
+            masking = u"%1 %2 %3 "_s.arg(quintptr(decoding->decoder(true).get()))
+                          .arg(quintptr(decoding->decoder(false).get()))
+                          .arg(qHash(all.key)) +
+                      all.problem;
             for (const auto& rule : fields.rules)
                 masking += u'\n' + toText(rule);
         }
@@ -145,7 +151,8 @@ void MessagesPage::refuseMasked(const QString& sentence) {
     if (shownTopic() != m_place.name || !m_actions.value("originals"_L1)->isEnabled())
         return context().notify({sentence, theme::Tone::Warn});
     context().notify({sentence, theme::Tone::Warn, tr("Show originals"), [self = QPointer(this), topic = m_place.name] {
-                          if (self != nullptr && self->isVisible() && self->m_place.name == topic && !self->m_showsOriginals)
+                          if (self != nullptr && self->isVisible() && self->m_place.name == topic &&
+                              !self->m_showsOriginals)
                               self->toggleOriginals();
                       }});
 }

@@ -37,7 +37,8 @@ void MessagesPage::connectSearch() {
             sortResults();
     });
     connect(&m_search, &Search::progressChanged, this, [this] {
-        if (m_mode == Mode::Searching && !m_isFollowing && (!m_isHidden || !m_search.isRunning() || m_search.progress().scanned == 0))
+        if (m_mode == Mode::Searching && !m_isFollowing &&
+            (!m_isHidden || !m_search.isRunning() || m_search.progress().scanned == 0))
             refresh();
     });
     connect(m_search.results(), &models::messages::MessageWindow::reset, this, [this] {
@@ -73,7 +74,9 @@ void MessagesPage::connectSearch() {
 
 QString MessagesPage::recentKey() const {
     const auto kind = m_bar->field()->kind();
-    return u"search.recent."_s + (kind == PatternKind::Text ? "text"_L1 : kind == PatternKind::Regex ? "regex"_L1 : "where"_L1);
+    return u"search.recent."_s + (kind == PatternKind::Text    ? "text"_L1
+                                  : kind == PatternKind::Regex ? "regex"_L1
+                                                               : "where"_L1);
 }
 
 void MessagesPage::searchFor(PatternKind kind, const QString& text) {
@@ -119,7 +122,9 @@ void MessagesPage::startSearch() {
     const auto unread = std::make_shared<models::serdes::Unread>();
     QList<Search::Topic> topics;
     for (const auto& name : std::as_const(m_query.topics))
-        topics.append({name, {decodingOf(name)->decoder(true), decodingOf(name)->decoder(false), unread}, m_showsOriginals && name == m_place.name});
+        topics.append({name,
+                       {decodingOf(name)->decoder(true), decodingOf(name)->decoder(false), unread},
+                       m_showsOriginals && name == m_place.name});
     auto pattern = *m_query.pattern();
     pattern.setDecoders(topics.first().decoders);
     m_search.setMasks(masks());
@@ -173,7 +178,8 @@ void MessagesPage::sortResults() {
             by = m_found->columnAt(column);
     const auto cancelled = std::make_shared<std::atomic<bool>>(false);
     const auto order = [rows = m_found->rows(false), by, asWritten, descending = m_sort.descending, cancelled] {
-        return asWritten ? models::messages::orderAsWritten(rows) : models::messages::orderByColumn(rows, by, descending, *cancelled);
+        return asWritten ? models::messages::orderAsWritten(rows)
+                         : models::messages::orderByColumn(rows, by, descending, *cancelled);
     };
     const auto take = [this, cancelled](const QList<int>& rows) {
         if (*cancelled)
@@ -184,11 +190,13 @@ void MessagesPage::sortResults() {
         const bool fromTop = std::exchange(m_sortsFromTop, false) || !isRead;
         m_search.results()->reorder(rows, fromTop ? -1 : m_found->topRow());
         const auto wanted = std::exchange(m_wanted, std::nullopt);
-        if (!(wanted && m_found->chooseRow(m_search.results()->rowOf(wanted->id))) && fromTop && m_found->selectedCount() <= 1)
+        if (!(wanted && m_found->chooseRow(m_search.results()->rowOf(wanted->id))) && fromTop &&
+            m_found->selectedCount() <= 1)
             m_found->chooseRow(0);
         refresh();
     };
-    if (m_search.results()->rowCount() <= kRowsSortedAtOnce && (asWritten || by.kind != models::messages::Column::Kind::Field))
+    if (m_search.results()->rowCount() <= kRowsSortedAtOnce &&
+        (asWritten || by.kind != models::messages::Column::Kind::Field))
         return take(order());
     m_sorting = cancelled;
     models::task::run(this, order, take);
@@ -205,7 +213,8 @@ ResultText MessagesPage::showResults() {
         const QString problem = m_query.problem();
         text.sentence = tr("This search has not run yet.");
         if (m_session->state() != models::session::SessionState::Connected)
-            shell::showNoAnswerYet(state, context().actions(), *m_session, tr("Connecting to %1").arg(m_session->name()), m_actions.value("again"_L1));
+            shell::showNoAnswerYet(state, context().actions(), *m_session,
+                                   tr("Connecting to %1").arg(m_session->name()), m_actions.value("again"_L1));
         else if (!problem.isEmpty())
             state->showEmpty(tr("This query cannot run"), problem, clear, icon);
         else if (m_mode == Mode::NotRun)
@@ -218,17 +227,20 @@ ResultText MessagesPage::showResults() {
     if (m_mode == Mode::Sorted) {
         const QString limits = m_pinned.limitsText(query::Limit::Partitions | query::Limit::Committed);
         text.count = tr("%1 message(s)", nullptr, widgets::many(rows)).arg(format::count(rows));
-        text.sentence = m_sorting ? tr("being sorted by %1…").arg(sortedColumnTitle()) : tr("sorted by %1.").arg(sortedColumnTitle());
+        text.sentence = m_sorting ? tr("being sorted by %1…").arg(sortedColumnTitle())
+                                  : tr("sorted by %1.").arg(sortedColumnTitle());
         if (!limits.isEmpty())
             text.sentence += u' ' + tr("Showing %1.").arg(limits);
         if (!m_window->atBeginning() || !m_window->atEnd())
-            text.notes << tr("Only the messages that were loaded are sorted. To sort more, search or set a time range.");
+            text.notes << tr(
+                "Only the messages that were loaded are sorted. To sort more, search or set a time range.");
         m_foundStack->showContent();
         return text;
     }
     text = reportOn(m_search, m_pinned);
     if (m_search.resultsFull())
-        text.notes << tr("The list has only the first %1 matches that were found, and only those are sorted. Narrow the search to see the others.")
+        text.notes << tr("The list has only the first %1 matches that were found, and only those are sorted. Narrow "
+                         "the search to see the others.")
                           .arg(format::count(rows));
     if (m_sorting)
         text.sentence += u' ' + tr("Sorting…");
@@ -243,8 +255,8 @@ ResultText MessagesPage::showResults() {
     if (isSearching()) {
         state->showLoading(tr("Searching %1").arg(m_query.valueText(query::Limit::Topics)));
     } else if (!m_search.isRunning() && !m_search.end()) {
-        state->showFailed(tr("The search failed"), shell::whatFailed(m_search.error()), shell::nextStep(m_search.error()),
-                          m_actions.value("searchContinue"_L1));
+        state->showFailed(tr("The search failed"), shell::whatFailed(m_search.error()),
+                          shell::nextStep(m_search.error()), m_actions.value("searchContinue"_L1));
     } else if (!m_search.isRunning()) {
         const auto [title, why] = whyNoResults(m_search, m_pinned);
         state->showEmpty(title, why, clear, icon);

@@ -34,7 +34,8 @@ void MessagesPage::followSelection(MessageView* view) {
         const bool isNewest = view == m_view && m_window->atEnd() && row == m_window->rowCount() - 1;
         context().setTabState(u"messages.current"_s,
                               isNewest ? QVariant()
-                                       : QStringList{m_place.name, QString::number(id.partition), QString::number(id.offset), QString::number(id.source)});
+                                       : QStringList{m_place.name, QString::number(id.partition),
+                                                     QString::number(id.offset), QString::number(id.source)});
     });
     connect(view, &MessageView::stateChanged, this, [this, view] {
         const QByteArray state = QJsonDocument(view->saveState()).toJson(QJsonDocument::Compact);
@@ -49,7 +50,8 @@ void MessagesPage::followSelection(MessageView* view) {
         menu->addAction(m_actions.value("edit"_L1));
         menu->addAction(m_actions.value(view->selectedCount() > 1 ? "replay"_L1 : "replayOne"_L1));
         if (const int rows = view->window()->rowCount(); replaysAllResults() && rows > 1)
-            menu->addAction(tr("Replay all %1 results…").arg(format::count(rows)), m_actions.value("replay"_L1), &QAction::trigger);
+            menu->addAction(tr("Replay all %1 results…").arg(format::count(rows)), m_actions.value("replay"_L1),
+                            &QAction::trigger);
         menu->addAction(m_actions.value("export"_L1));
     });
 }
@@ -76,7 +78,9 @@ void MessagesPage::withCurrent(
     const bool isPlain = decoding->isPlain(*record, true) && decoding->isPlain(*record, false);
     m_onCurrent.run<QString>(
         this, isPlain ? record->sizeBytes() : Latest::kAtOnceMax + 1,
-        [make, record = *record, topic = view->topicAt(view->window()->idAt(view->currentRow()).source)] { return make(record, topic); },
+        [make, record = *record, topic = view->topicAt(view->window()->idAt(view->currentRow()).source)] {
+            return make(record, topic);
+        },
         use);
 }
 
@@ -86,11 +90,15 @@ void MessagesPage::findValue(const QStringList& place) {
         return context().notify({tr("Select a field or a header of a message first.")});
     // A search compares originals, so the substitute on screen would find nothing, or other messages.
     if (MaskedFields::isMasked(*record, place) || (place == QStringList{u"key"_s} && MaskedFields::touchesKey(*record)))
-        return refuseMasked(tr("This field is masked. Show the originals to find its value, or type the value into the query."));
-    withCurrent([place](const auto& message, const auto& topic) { return models::search::conditionForField(message, topic, place); },
+        return refuseMasked(
+            tr("This field is masked. Show the originals to find its value, or type the value into the query."));
+    withCurrent([place](const auto& message,
+                        const auto& topic) { return models::search::conditionForField(message, topic, place); },
                 [this](const QString& condition) {
                     if (condition.isEmpty())
-                        context().notify({tr("A condition cannot compare this value, because it is binary or too long."), theme::Tone::Warn});
+                        context().notify(
+                            {tr("A condition cannot compare this value, because it is binary or too long."),
+                             theme::Tone::Warn});
                     else
                         searchFor(models::search::PatternKind::Condition, condition);
                 });
@@ -103,8 +111,12 @@ void MessagesPage::showKeyHistory() {
         if (condition.isEmpty())
             return context().notify({tr("This key is too long to search for."), theme::Tone::Warn});
         // Time and partitions are not limited: a key moves when partitions are added or producers differ.
-        context().goInNewTab({m_place.cluster, m_place.kind, topic,
-                              {{u"where"_s, condition}, {u"sort"_s, u"written"_s}, {u"committed"_s, m_query.committed ? u"1"_s : u"0"_s}}});
+        context().goInNewTab({m_place.cluster,
+                              m_place.kind,
+                              topic,
+                              {{u"where"_s, condition},
+                               {u"sort"_s, u"written"_s},
+                               {u"committed"_s, m_query.committed ? u"1"_s : u"0"_s}}});
     });
 }
 
@@ -147,7 +159,9 @@ void MessagesPage::compareMessages() {
         kept = pinned(view->currentRow());
         // The message outlives this page, but not the rules by which it was masked.
         if (auto* shared = m_tools.comparing; shared != nullptr && m_tools.masks != nullptr)
-            connect(m_tools.masks, &models::masking::ClusterMasks::changed, m_tools.masks, [shared] { shared->kept.reset(); }, Qt::SingleShotConnection);
+            connect(
+                m_tools.masks, &models::masking::ClusterMasks::changed, m_tools.masks,
+                [shared] { shared->kept.reset(); }, Qt::SingleShotConnection);
         context().notify({tr("Select the message to compare with %1, in any topic, and press Compare again.")
                               .arg(nameOf(*kept, *kept))});
     }
@@ -168,15 +182,18 @@ void MessagesPage::replayChosen(bool toOtherCluster) {
         return context().goInNewTab({m_place.cluster, u"copy"_s, m_place.name, keys});
     }
     if (!replaysAllResults())
-        return replay(view->selectedIds(), tr("%Ln selected message(s)", nullptr, widgets::many(view->selectedCount())), toOtherCluster);
+        return replay(view->selectedIds(), tr("%Ln selected message(s)", nullptr, widgets::many(view->selectedCount())),
+                      toOtherCluster);
     QList<RowId> ids;
     for (int row = 0; row < view->window()->rowCount(); ++row)
         ids.append(view->window()->idAt(row));
     const qint64 matched = m_search.progress().matched;
     replay(ids,
-           matched > ids.size() ? tr("the first %1 of %2 search results").arg(format::count(ids.size()), format::count(matched))
-           : m_search.end() != models::search::SearchEnd::Finished ? tr("%Ln result(s) of an unfinished search", nullptr, widgets::many(ids.size()))
-                                                                   : tr("%Ln search result(s)", nullptr, widgets::many(ids.size())),
+           matched > ids.size()
+               ? tr("the first %1 of %2 search results").arg(format::count(ids.size()), format::count(matched))
+           : m_search.end() != models::search::SearchEnd::Finished
+               ? tr("%Ln result(s) of an unfinished search", nullptr, widgets::many(ids.size()))
+               : tr("%Ln search result(s)", nullptr, widgets::many(ids.size())),
            toOtherCluster);
 }
 
@@ -194,7 +211,8 @@ void MessagesPage::replay(const QList<RowId>& ids, const QString& what, bool toO
     const int first = rows->rowOf(ids.first());
     selection.deadLetters = (selection.topic == m_place.name && m_hasDeadLetters) ||
                             (first >= 0 && models::deadletters::deadLetterOf(rows->row(first).headers));
-    shell::Location place{m_place.cluster, u"copy"_s, selection.topic, {{u"selection"_s, m_tools.selections->put(selection)}}};
+    shell::Location place{
+        m_place.cluster, u"copy"_s, selection.topic, {{u"selection"_s, m_tools.selections->put(selection)}}};
     if (toOtherCluster)
         place.view[u"target"_s] = u"other"_s;
     context().goInNewTab(place);
@@ -206,7 +224,8 @@ void MessagesPage::exportMessages() {
         return;
     ExportOffer offer{.description = m_pinned.sentence(), .listed = view->rows(false), .selected = view->rows(true)};
     const int rows = view->window()->rowCount();
-    const bool isComplete = m_search.end() == models::search::SearchEnd::Finished && !m_search.resultsFull() && m_search.problems().isEmpty();
+    const bool isComplete = m_search.end() == models::search::SearchEnd::Finished && !m_search.resultsFull() &&
+                            m_search.problems().isEmpty();
     offer.listedText = m_mode != Mode::Searching ? tr("%Ln loaded message(s)", nullptr, rows)
                        : isComplete              ? tr("%Ln search result(s)", nullptr, rows)
                                                  : tr("%Ln listed result(s); the topic may have more", nullptr, rows);
@@ -218,7 +237,10 @@ void MessagesPage::exportMessages() {
             offer.columns.append({view->columnAt(column), false});
     for (const auto& path : std::as_const(m_knownFields))
         if (const QString title = models::messages::fieldTitle(path); !view->fieldColumns().contains(path))
-            offer.columns.append({{.title = maskedFieldsOf(shownTopic()).covers(path) ? tr("%1 (masked)").arg(title) : title, .path = path}, false});
+            offer.columns.append(
+                {{.title = maskedFieldsOf(shownTopic()).covers(path) ? tr("%1 (masked)").arg(title) : title,
+                  .path = path},
+                 false});
     offer.maskedFields = maskedFieldNames();
     if (m_showsOriginals)
         offer.liftedMasks = masks();

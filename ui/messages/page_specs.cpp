@@ -9,7 +9,8 @@ using namespace Qt::StringLiterals;
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
         return new MessagesPage(context, session,
-                                {&services.jobs, &services.selections, &services.comparing, services.audit.get(), services.masks(session->key()), services.changes(session->key())},
+                                {&services.jobs, &services.selections, &services.comparing, services.audit.get(),
+                                 services.masks(session->key()), services.changes(session->key())},
                                 parent);
     };
     return {{.kind = u"messages"_s,
@@ -17,9 +18,9 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .make = shell::clusterPage(services, make),
              .about = shell::kAboutTopic,
              .requiresName = true,
- .section = shell::Section::Data,
- .icon = u"message"_s,
- .subTab = {u"topic"_s, MessagesPage::tr("Messages"), 0}}};
+             .section = shell::Section::Data,
+             .icon = u"message"_s,
+             .subTab = {u"topic"_s, MessagesPage::tr("Messages"), 0}}};
 }
 
 } // namespace ui::messages

@@ -67,8 +67,9 @@ void ResultLine::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.fillRect(0, height() - 1, width(), 1, theme.line);
     if (m_share >= 0)
-        painter.fillRect(QStyle::visualRect(layoutDirection(), rect(), {0, height() - 2, static_cast<int>(width() * m_share), 2}),
-                         theme.accent);
+        painter.fillRect(
+            QStyle::visualRect(layoutDirection(), rect(), {0, height() - 2, static_cast<int>(width() * m_share), 2}),
+            theme.accent);
 }
 
 } // namespace ui::messages

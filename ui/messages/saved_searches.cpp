@@ -40,8 +40,7 @@ void SavedSearches::set(const QString& name, const QVariantMap& search) const {
 
 void SavedSearches::save(const shell::Location& search, const QString& suggestion, QWidget* near) const {
     auto* dialog = new widgets::Dialog(
-        tr("Save search"),
-        tr("Saves the filters, too. A time like “2 h ago” counts from when you run it."), near);
+        tr("Save search"), tr("Saves the filters, too. A time like “2 h ago” counts from when you run it."), near);
     auto* name = new QLineEdit(dialog);
     name->setAccessibleName(tr("Name of the search"));
     name->setMaxLength(kSavedNameMax);

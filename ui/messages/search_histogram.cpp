@@ -41,7 +41,8 @@ SearchHistogram::SearchHistogram(QWidget* parent) : QWidget(parent) {
 }
 
 QSize SearchHistogram::sizeHint() const {
-    return {600, plot().height() + (m_compact ? 5 : QFontMetrics(theme::of(this).font(theme::Face::Small)).height() + 2)};
+    return {600,
+            plot().height() + (m_compact ? 5 : QFontMetrics(theme::of(this).font(theme::Face::Small)).height() + 2)};
 }
 
 void SearchHistogram::setCompact(bool compact) {
@@ -51,7 +52,9 @@ void SearchHistogram::setCompact(bool compact) {
     update();
 }
 
-QRect SearchHistogram::plot() const { return {kPlotInset, 0, width() - 2 * kPlotInset, m_compact ? kCompactPlotHeight : kPlotHeight}; }
+QRect SearchHistogram::plot() const {
+    return {kPlotInset, 0, width() - 2 * kPlotInset, m_compact ? kCompactPlotHeight : kPlotHeight};
+}
 
 QList<SearchHistogram::Column> SearchHistogram::columns() const {
     auto [first, last] = m_counts.used();
@@ -128,7 +131,9 @@ void SearchHistogram::paintEvent(QPaintEvent*) {
         const QColor bar = theme::mix(theme.line2, theme.panel, 0.42);
         const auto left = [&](qsizetype i) { return area.left() + int(area.width() * i / all.size()); };
         if (m_first >= 0)
-            painter.fillRect(QRect(left(qMin(m_first, m_last)), 0, left(qMax(m_first, m_last) + 1) - left(qMin(m_first, m_last)), area.bottom()), theme.accentBg);
+            painter.fillRect(QRect(left(qMin(m_first, m_last)), 0,
+                                   left(qMax(m_first, m_last) + 1) - left(qMin(m_first, m_last)), area.bottom()),
+                             theme.accentBg);
         for (qsizetype i = 0; i < all.size(); ++i) {
             const int x = left(i);
             const int width = qMax(1, left(i + 1) - x - kBarGap);

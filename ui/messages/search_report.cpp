@@ -21,11 +21,10 @@ public:
             return tr("Stopping…");
         if (search.isRunning()) {
             const QString left = format::countShort(static_cast<double>(search.progress().left));
-            const QString progress = search.topics().size() > 1 ? tr("Topic %1 of %2, %3 left.")
-                                                                      .arg(search.topicIndex() + 1)
-                                                                      .arg(search.topics().size())
-                                                                      .arg(left)
-                                                                : tr("%1 left.").arg(left);
+            const QString progress =
+                search.topics().size() > 1
+                    ? tr("Topic %1 of %2, %3 left.").arg(search.topicIndex() + 1).arg(search.topics().size()).arg(left)
+                    : tr("%1 left.").arg(left);
             return limits.isEmpty() ? progress : tr("%1 Searching %2.").arg(progress, limits);
         }
         QString ending;
@@ -76,8 +75,10 @@ bool dependsOnCase(const Search& search) {
 ResultText reportOn(const Search& search, const query::Query& query) {
     const auto progress = search.progress();
     ResultText text;
-    text.count = (progress.matched == 1 ? SearchReport::tr("%1 match") : SearchReport::tr("%1 matches")).arg(format::count(progress.matched));
-    text.sentence = SearchReport::tr("in %1 message(s).", nullptr, widgets::many(progress.scanned)).arg(format::count(progress.scanned)) +
+    text.count = (progress.matched == 1 ? SearchReport::tr("%1 match") : SearchReport::tr("%1 matches"))
+                     .arg(format::count(progress.matched));
+    text.sentence = SearchReport::tr("in %1 message(s).", nullptr, widgets::many(progress.scanned))
+                        .arg(format::count(progress.scanned)) +
                     u' ' + SearchReport::coverage(search, query.limitsText());
     if (const QString explanation = search.explanation(); !search.isRunning() && !explanation.isEmpty())
         text.notes << explanation;
@@ -86,12 +87,14 @@ ResultText reportOn(const Search& search, const query::Query& query) {
     if (!search.problems().isEmpty())
         text.notes << SearchReport::firstProblem(search);
     if (progress.problems > 1)
-        text.notes << SearchReport::tr("%1 more range(s) could not be read.", nullptr, widgets::many(progress.problems - 1))
+        text.notes << SearchReport::tr("%1 more range(s) could not be read.", nullptr,
+                                       widgets::many(progress.problems - 1))
                           .arg(format::count(progress.problems - 1));
     const auto& unread = search.pattern().decoders().unread;
     const bool hasUnread = unread && !unread->reasons().isEmpty();
     if (hasUnread)
-        text.notes << SearchReport::tr("%1 message(s) could not be decoded: %2", nullptr, widgets::many(unread->count()))
+        text.notes << SearchReport::tr("%1 message(s) could not be decoded: %2", nullptr,
+                                       widgets::many(unread->count()))
                           .arg(format::count(unread->count()), unread->reasons().first().first);
     text.isAlarming = hasUnread || !search.problems().isEmpty();
     return text;
@@ -104,19 +107,25 @@ std::pair<QString, QString> whyNoResults(const Search& search, const query::Quer
         return limits.isEmpty() ? text : SearchReport::tr("%1 The search was limited to %2.").arg(text, limits);
     };
     if (const auto& unread = search.pattern().decoders().unread; unread && !unread->reasons().isEmpty())
-        return {SearchReport::tr("No results in the messages that could be decoded"), withLimits(unread->reasons().first().first)};
+        return {SearchReport::tr("No results in the messages that could be decoded"),
+                withLimits(unread->reasons().first().first)};
     if (!search.problems().isEmpty())
         return {SearchReport::tr("No results in the messages that could be read"),
                 withLimits(shell::whatFailed(search.problems().first().error))};
     if (search.end() != SearchEnd::Finished)
-        return {SearchReport::tr("No results so far"), withLimits(SearchReport::tr("The search stopped before the end of %1.").arg(topics))};
+        return {SearchReport::tr("No results so far"),
+                withLimits(SearchReport::tr("The search stopped before the end of %1.").arg(topics))};
     const QString title = SearchReport::tr("No results");
     if (const QString why = search.explanation(); !why.isEmpty())
         return {search.notRead() > 0 ? SearchReport::tr("Some values could not be read") : title, withLimits(why)};
     if (looksLikeCondition(search))
-        return {title, withLimits(SearchReport::tr("No message in %1 contains this text, but it looks like a condition.").arg(topics))};
-    QString text = limits.isEmpty() ? SearchReport::tr("No message in %1 matches.").arg(topics)
-                                    : SearchReport::tr("No message in %1 matches within these limits: %2.").arg(topics, limits);
+        return {
+            title,
+            withLimits(
+                SearchReport::tr("No message in %1 contains this text, but it looks like a condition.").arg(topics))};
+    QString text = limits.isEmpty()
+                       ? SearchReport::tr("No message in %1 matches.").arg(topics)
+                       : SearchReport::tr("No message in %1 matches within these limits: %2.").arg(topics, limits);
     if (dependsOnCase(search))
         text += u' ' + SearchReport::tr("Text search is case-sensitive.");
     return {title, text};

@@ -27,7 +27,8 @@ protected:
         QPainter painter(this);
         if (underMouse())
             theme::drawBox(&painter, rect().adjusted(2, 2, -2, -2), theme::mix(theme.ink, theme.chipBg, 0.12), {}, 4);
-        theme::drawIcon(&painter, QStyle::alignedRect(Qt::LeftToRight, Qt::AlignCenter, {kRemoveIcon, kRemoveIcon}, rect()),
+        theme::drawIcon(&painter,
+                        QStyle::alignedRect(Qt::LeftToRight, Qt::AlignCenter, {kRemoveIcon, kRemoveIcon}, rect()),
                         QStringLiteral("close"), theme.ink2);
     }
 };
@@ -80,10 +81,9 @@ void Chip::paintEvent(QPaintEvent*) {
                    theme::kChipRadius);
     const auto draw = [&](theme::Face face, const QColor& color, int left, int room, const QString& words) {
         painter.setPen(color);
-        theme::drawLine(&painter, theme.font(face),
-                        QStyle::visualRect(layoutDirection(), rect(), {left, 0, room, height()}),
-                        Qt::AlignLeading | Qt::AlignVCenter,
-                        theme::elided(theme.font(face), words, Qt::ElideMiddle, room));
+        theme::drawLine(
+            &painter, theme.font(face), QStyle::visualRect(layoutDirection(), rect(), {left, 0, room, height()}),
+            Qt::AlignLeading | Qt::AlignVCenter, theme::elided(theme.font(face), words, Qt::ElideMiddle, room));
     };
     const int label = labelWidth();
     if (label > 0)

@@ -216,8 +216,8 @@ void LimitEditor::editReadLimits() {
 }
 
 void LimitEditor::popup(const QWidget* anchor) {
-    auto* button =
-        new widgets::Button(widgets::localAction(this, tr("Apply"), [this] { apply(); }), theme::ButtonKind::Primary, this);
+    auto* button = new widgets::Button(widgets::localAction(this, tr("Apply"), [this] { apply(); }),
+                                       theme::ButtonKind::Primary, this);
     layout()->addWidget(button);
     layout()->setAlignment(button, Qt::AlignTrailing);
     resize(width(), layout()->hasHeightForWidth() ? layout()->totalHeightForWidth(width()) : sizeHint().height());

@@ -83,7 +83,8 @@ struct QueryBar::Private : QObject {
             field->setFocus(Qt::MouseFocusReason);
         else if (watched == field && type == QEvent::KeyPress && field->text().isEmpty() && !chips.isEmpty()) {
             // A held key must not run from the text into the chips.
-            if (const auto* key = static_cast<QKeyEvent*>(event); key->key() == Qt::Key_Backspace && !key->isAutoRepeat())
+            if (const auto* key = static_cast<QKeyEvent*>(event);
+                key->key() == Qt::Key_Backspace && !key->isAutoRepeat())
                 chips.last()->setFocus(Qt::BacktabFocusReason);
         }
         return false;
@@ -161,7 +162,8 @@ struct QueryBar::Private : QObject {
         if (offered.testFlag(Limit::Topics))
             addTopicChips();
         addChip(Limit::Time, QueryBar::tr("Time"), limits.valueText(Limit::Time), true);
-        addChip(Limit::Partitions, limits.partitions.size() == 1 ? QueryBar::tr("Partition") : QueryBar::tr("Partitions"),
+        addChip(Limit::Partitions,
+                limits.partitions.size() == 1 ? QueryBar::tr("Partition") : QueryBar::tr("Partitions"),
                 limits.valueText(Limit::Partitions), false);
         addChip(Limit::Start, QueryBar::tr("From"), limits.valueText(Limit::Start), false);
         addChip(Limit::Committed, {}, limits.valueText(Limit::Committed), false);
@@ -332,12 +334,10 @@ void QueryBar::addTool(QWidget* tool) {
 void QueryBar::showFilterMenu() {
     Private* d = m_private.get();
     auto* menu = d->newMenu();
-    const std::pair<Limit, QString> entries[] = {{Limit::Time, tr("Time range…")},
-                                                 {Limit::Partitions, tr("Partitions…")},
-                                                 {Limit::Topics, tr("More topics…")},
-                                                 {Limit::Start, tr("Start position…")},
-                                                 {Limit::Committed, tr("Committed only")},
-                                                 {Limit::Read, tr("Read limits…")}};
+    const std::pair<Limit, QString> entries[] = {
+        {Limit::Time, tr("Time range…")},         {Limit::Partitions, tr("Partitions…")},
+        {Limit::Topics, tr("More topics…")},      {Limit::Start, tr("Start position…")},
+        {Limit::Committed, tr("Committed only")}, {Limit::Read, tr("Read limits…")}};
     for (const auto& [limit, text] : entries) {
         if (!d->offered.testFlag(limit))
             continue;
@@ -416,7 +416,9 @@ void QueryBar::paintEvent(QPaintEvent*) {
     const QRect box = d->box->geometry();
     QPainter painter(this);
     theme::drawBox(&painter, box, look.raised, invalid ? look.bad : look.line2, theme::kControlRadius + 1);
-    const QRect icon(9, d->chips.isEmpty() ? d->field->geometry().center().y() - 6 : d->chips[0]->geometry().center().y() - 6, 15, 15);
+    const QRect icon(
+        9, d->chips.isEmpty() ? d->field->geometry().center().y() - 6 : d->chips[0]->geometry().center().y() - 6, 15,
+        15);
     theme::drawIcon(&painter, QStyle::visualRect(layoutDirection(), box, icon), u"search"_s, look.ink2);
     if (invalid)
         look.accent = look.bad;

@@ -18,7 +18,10 @@ using models::search::Pattern;
 using models::search::PatternKind;
 
 SearchField::SearchField(QWidget* parent)
-    : QLineEdit(parent), m_pattern(Pattern::make(PatternKind::Text, {})), m_completer(new QCompleter(this)), m_offers(new QStringListModel(this)) {
+    : QLineEdit(parent)
+    , m_pattern(Pattern::make(PatternKind::Text, {}))
+    , m_completer(new QCompleter(this))
+    , m_offers(new QStringListModel(this)) {
     widgets::setMono(this);
     setMaxLength(static_cast<int>(Expression::kCharactersMax));
     setAccessibleName(tr("Search for"));
@@ -51,13 +54,19 @@ void SearchField::setKind(PatternKind kind) {
     judge();
 }
 
-void SearchField::setNames(const QStringList& names) { m_names = names; }
-void SearchField::setRecent(const QStringList& recent) { m_recent = recent; }
+void SearchField::setNames(const QStringList& names) {
+    m_names = names;
+}
+void SearchField::setRecent(const QStringList& recent) {
+    m_recent = recent;
+}
 
 void SearchField::judge() {
     m_pattern = Pattern::make(m_kind, text());
-    const auto state = text().isEmpty() || m_kind == PatternKind::Text ? widgets::FieldState::Neutral // any text can be looked for
-        : m_pattern ? widgets::FieldState::Valid : widgets::FieldState::Invalid;
+    const auto state = text().isEmpty() || m_kind == PatternKind::Text
+                           ? widgets::FieldState::Neutral // any text can be looked for
+                       : m_pattern ? widgets::FieldState::Valid
+                                   : widgets::FieldState::Invalid;
     widgets::setFieldState(this, state);
     setAccessibleDescription(text().isEmpty() ? QString() : m_pattern ? tr("valid") : toText(m_pattern.error()));
     colour();
@@ -69,13 +78,15 @@ void SearchField::colour() {
     const theme::Theme& theme = theme::of(this);
     QList<QInputMethodEvent::Attribute> attributes;
     const auto mark = [&](qsizetype position, qsizetype length, const QTextCharFormat& format) {
-        attributes.append(QInputMethodEvent::Attribute(QInputMethodEvent::TextFormat, static_cast<int>(position) - cursorPosition(), static_cast<int>(length), format));
+        attributes.append(QInputMethodEvent::Attribute(QInputMethodEvent::TextFormat,
+                                                       static_cast<int>(position) - cursorPosition(),
+                                                       static_cast<int>(length), format));
     };
     if (m_kind == PatternKind::Condition) {
         using Kind = Expression::Token::Kind;
         for (const auto& token : Expression::tokens(text())) {
             QTextCharFormat format;
-            format.setForeground(token.kind == Kind::Place      ? theme.info
+            format.setForeground(token.kind == Kind::Place    ? theme.info
                                  : token.kind == Kind::Number ? theme.warn
                                  : token.kind == Kind::Text   ? theme.good
                                  : token.kind == Kind::Word   ? theme.accent
@@ -141,7 +152,8 @@ void SearchField::offerRecent() {
 
 void SearchField::keyPressEvent(QKeyEvent* event) {
     const bool open = m_completer->popup()->isVisible();
-    if (open && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter || event->key() == Qt::Key_Escape || event->key() == Qt::Key_Tab)) {
+    if (open && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter || event->key() == Qt::Key_Escape ||
+                 event->key() == Qt::Key_Tab)) {
         // With nothing chosen in the popup, Enter is the field's: it searches.
         if (event->key() == Qt::Key_Escape || m_completer->popup()->currentIndex().isValid()) {
             event->ignore();

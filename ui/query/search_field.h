@@ -20,7 +20,9 @@ public:
     void setKind(models::search::PatternKind kind);
     [[nodiscard]] models::search::PatternKind kind() const { return m_kind; }
     /// What is written, when it is a pattern.
-    [[nodiscard]] const std::expected<models::search::Pattern, models::search::ExpressionProblem>& pattern() const { return m_pattern; }
+    [[nodiscard]] const std::expected<models::search::Pattern, models::search::ExpressionProblem>& pattern() const {
+        return m_pattern;
+    }
     void setNames(const QStringList& names);   ///< places of the messages: "value.amount", "headers.source"
     void setRecent(const QStringList& recent); ///< newest first
 

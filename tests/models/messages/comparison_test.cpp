@@ -58,8 +58,9 @@ private slots:
     }
     void fieldsAreMatchedByTheirNames() {
         const auto result = compare(message(R"({"id": 1, "amount": 971.57, "web": true, "lines": [1, 2]})"), message(R"({"amount": 12.00, "id": 1, "note": null, "lines": [1, 2]})"));
-        QCOMPARE(told(result), (QStringList{u"=key"_s, u"[=value]"_s, u"=value.id"_s, u"+value.note null"_s, u"!value.amount 971.57 12.00"_s, u"-value.web true"_s, u"[=value.lines]"_s, u"=value.lines[0]"_s,
-                                   u"=value.lines[1]"_s}));
+        QCOMPARE(told(result), (QStringList{u"[=value]"_s, u"=value.id"_s, u"+value.note null"_s,
+                                            u"!value.amount 971.57 12.00"_s, u"-value.web true"_s, u"[=value.lines]"_s,
+                                            u"=value.lines[0]"_s, u"=value.lines[1]"_s, u"=key"_s}));
         QCOMPARE(result.differing, 1);
         QCOMPARE(result.leftOnly, 1);
         QCOMPARE(result.rightOnly, 1);
@@ -68,12 +69,15 @@ private slots:
 
     void elementsThatCameAndWentDoNotShiftTheOthers() {
         const auto result = compare(message(R"({"l": [{"a": 1}, {"b": 2}, {"c": 3}]})"), message(R"({"l": [{"b":2}, {"c": 4}]})"));
-        QCOMPARE(told(result), (QStringList{u"=key"_s, u"[=value]"_s, u"[=value.l]"_s, u"[-value.l[0]]"_s, u"-value.l[0].a 1"_s, u"[=value.l[1]]"_s, u"=value.l[1].b"_s, u"[=value.l[2]]"_s, u"!value.l[2].c 3 4"_s}));
+        QCOMPARE(told(result), (QStringList{u"[=value]"_s, u"[=value.l]"_s, u"[-value.l[0]]"_s, u"-value.l[0].a 1"_s,
+                                            u"[=value.l[1]]"_s, u"=value.l[1].b"_s, u"[=value.l[2]]"_s,
+                                            u"!value.l[2].c 3 4"_s, u"=key"_s}));
     }
 
     void whatIsOfAnotherKindDiffers() {
         const auto kinds = compare(message(R"({"a": "1", "b": {"x": 1}, "c": 1})"), message(R"({"a": 1, "b": 7, "c": 1})"));
-        QCOMPARE(told(kinds), (QStringList{u"=key"_s, u"[=value]"_s, u"!value.a \"1\" 1"_s, u"!value.b object, 1 field(s) 7"_s, u"-value.b.x 1"_s, u"=value.c"_s}));
+        QCOMPARE(told(kinds), (QStringList{u"[=value]"_s, u"!value.a \"1\" 1"_s, u"!value.b object, 1 field(s) 7"_s,
+                                           u"-value.b.x 1"_s, u"=value.c"_s, u"=key"_s}));
         const auto nothing = compare(message(std::nullopt), message(QByteArray()));
         QCOMPARE(nothing.differing, 1); // null is not empty
         const auto deleted = compare(message(R"({"a": 1})"), message(std::nullopt));
@@ -89,18 +93,29 @@ private slots:
     void headersMayComeMoreThanOnce() {
         const auto result = compare(message("v", "k", {{"trace", QByteArray("1")}, {"trace", QByteArray("2")}, {"none", std::nullopt}}),
             message("v", "k", {{"trace", QByteArray("1")}, {"none", QByteArray("")}, {"source", QByteArray("web")}}));
-        QCOMPARE(told(result), (QStringList{u"=key"_s, u"[=headers]"_s, u"=headers.trace"_s, u"-headers.trace 2"_s, u"!headers.none null "_s, u"+headers.source web"_s, u"=value"_s}));
+        QCOMPARE(told(result),
+                 (QStringList{u"=value"_s, u"=key"_s, u"[=headers]"_s, u"=headers.trace"_s, u"-headers.trace 2"_s,
+                              u"!headers.none null "_s, u"+headers.source web"_s}));
+    }
+
+    void aStackTraceTakesOneRowAfterTheValue() {
+        const auto result = compare(message("v", "k", {{"trace", QByteArray("at a\n").repeated(120)}}),
+                                    message("w", "k", {{"trace", QByteArray("at b\n").repeated(90)}}));
+        QCOMPARE(result.lines.size(), 4);
+        QCOMPARE(result.lines.first().path, u"value"_s);
+        QCOMPARE(result.lines.last().left.count(u"at a"_s), 120);
     }
 
     void textIsComparedByLinesAndBytesBySixteen() {
         const auto text = compare(message("one\ntwo\nthree"), message("one\nthree\nfour"));
-        QCOMPARE(told(text), (QStringList{u"=key"_s, u"[=value]"_s, u"=value line 1"_s, u"-value line 2 two"_s, u"=value line 3"_s, u"+value line 3 four"_s}));
+        QCOMPARE(told(text), (QStringList{u"[=value]"_s, u"=value line 1"_s, u"-value line 2 two"_s, u"=value line 3"_s,
+                                          u"+value line 3 four"_s, u"=key"_s}));
         QByteArray bytes(40, '\0');
         QByteArray other = bytes;
         other[20] = '\xff';
         const auto hex = compare(message(bytes), message(other));
         QCOMPARE(hex.differing, 1);
-        QVERIFY(hex.lines.last().path == u"value line 3" && hex.lines.last().state == State::Same);
+        QVERIFY(hex.lines[3].path == u"value line 3" && hex.lines[3].state == State::Same);
     }
 
     void aTicketGetsTheDifferencesOnly() {

@@ -8,12 +8,11 @@
 #include "tests/support/test_registry.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
-#include "ui/messages/search_panel.h"
+#include "ui/query/query_bar.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/table_view.h"
 
-#include <QComboBox>
 #include <QLineEdit>
 #include <QTest>
 #include <librdkafka/rdkafka.h>
@@ -85,7 +84,7 @@ class CommittedTest : public QObject {
         std::unique_ptr<MessagesPage> page;
         messages::MessageWindow* rows = nullptr;
         search::Search* search = nullptr;
-        QComboBox* choice = nullptr;
+        ui::query::QueryBar* bar = nullptr;
         QMap<QByteArray, int> words() const { return wordsOf(*rows); }
         static QMap<QByteArray, int> wordsOf(const messages::MessageWindow& window) {
             QMap<QByteArray, int> found;
@@ -93,9 +92,11 @@ class CommittedTest : public QObject {
                 ++found[window.row(i).value->split(' ').first()];
             return found;
         }
-        void choose(int index) const {
-            choice->setCurrentIndex(index);
-            emit choice->activated(index);
+        void choose(bool committed) const {
+            auto query = bar->query();
+            query.committed = committed;
+            bar->setQuery(query);
+            emit bar->limitsEdited();
         }
     };
     Opened open() {
@@ -104,16 +105,14 @@ class CommittedTest : public QObject {
         opened.page->resize(1000, 700);
         opened.page->show();
         opened.page->open({u"here"_s, u"messages"_s, u"letters"_s, {}});
-        opened.search = opened.page->findChild<ui::messages::SearchPanel*>()->search();
+        opened.search = opened.page->search();
         for (auto* window : opened.page->findChildren<messages::MessageWindow*>(Qt::FindDirectChildrenOnly))
             opened.rows = window;
-        for (auto* box : opened.page->findChildren<QComboBox*>())
-            if (box->accessibleName() == u"Transactions")
-                opened.choice = box;
+        opened.bar = opened.page->findChild<ui::query::QueryBar*>();
         return opened;
     }
     static void look(const Opened& at, const QString& text) {
-        auto* field = at.page->findChild<ui::messages::SearchPanel*>()->findChild<QLineEdit*>();
+        auto* field = at.bar->field();
         field->setText(text);
         emit field->returnPressed();
     }
@@ -165,17 +164,17 @@ private slots:
         {
             const auto at = open();
             QTRY_COMPARE_WITH_TIMEOUT(at.words(), everything, kWaitMs);
-            QVERIFY(at.page->status().contains(u"read uncommitted"_s));
-            at.choose(1);
+            QVERIFY(at.page->status().contains(u"Read uncommitted"_s));
+            at.choose(true);
             QTRY_COMPARE_WITH_TIMEOUT(at.words(), committed, kWaitMs);
             QVERIFY2(at.rows->atEnd() && at.rows->newCount() == 0, "nothing more is promised than is shown");
-            QVERIFY(at.page->status().contains(u"read committed"_s));
+            QVERIFY(at.page->status().contains(u"Read committed"_s));
         }
         // The next time it is as it was left.
         const auto again = open();
-        QCOMPARE(again.choice->currentIndex(), 1);
+        QVERIFY(again.bar->query().committed);
         QTRY_COMPARE_WITH_TIMEOUT(again.words(), committed, kWaitMs);
-        again.choose(0);
+        again.choose(false);
         QTRY_COMPARE_WITH_TIMEOUT(again.words(), everything, kWaitMs);
     }
 
@@ -204,7 +203,7 @@ private slots:
     /// The first one waits for the second, which may be of another page.
     void aMessageIsComparedWithTheNextChosen() {
         const auto at = open();
-        at.choose(1);
+        at.choose(true);
         QTRY_COMPARE_WITH_TIMEOUT(at.rows->rowCount(), 30, kWaitMs);
         ui::messages::MessageView* view = nullptr; // the list, not what a search found
         for (auto* one : at.page->findChildren<ui::messages::MessageView*>())
@@ -216,26 +215,25 @@ private slots:
         QVERIFY2(compare->isEnabled(), qPrintable(compare->refusal()));
         compare->trigger();
         QTest::keyClick(view, Qt::Key_Down);
-        QCOMPARE(compare->text(), u"Compare with 0 · 0"_s);
+        QCOMPARE(compare->text(), u"Compare with partition 0, offset 0"_s);
         compare->trigger();
         QTRY_VERIFY(at.page->findChild<ui::widgets::Dialog*>());
         QVERIFY(at.page->findChild<ui::widgets::Dialog*>()->findChild<ui::widgets::TableView*>()->shownCount() > 0);
         QCOMPARE(compare->text(), u"Compare"_s); // the next one waits for the one after it
-        at.choose(0);
+        at.choose(false);
     }
 
     void aSearchLooksAtTheSame() {
         const auto at = open();
-        QCOMPARE(at.choice->currentIndex(), 0);
+        QVERIFY(!at.bar->query().committed);
         look(at, u"n"_s); // torn and unsent
         QTRY_VERIFY_WITH_TIMEOUT(at.search->state() == search::Search::State::Over, kWaitMs);
         QCOMPARE(at.search->progress().matched, 12);
-        at.choose(1);
-        QVERIFY2(at.page->status().contains(u"read uncommitted"_s), "what was found was read as it was");
-        look(at, u"n"_s);
+        at.choose(true);
+        QVERIFY2(at.search->committed(), "the results follow their chips");
         QTRY_VERIFY_WITH_TIMEOUT(at.search->state() == search::Search::State::Over, kWaitMs);
         QCOMPARE(at.search->progress().matched, 0);
-        QVERIFY(at.page->status().contains(u"read committed"_s));
+        QVERIFY(at.page->status().contains(u"Read committed"_s));
         look(at, u"kept"_s);
         QTRY_VERIFY_WITH_TIMEOUT(at.search->state() == search::Search::State::Over, kWaitMs);
         QCOMPARE(at.search->progress().matched, 30);
@@ -249,13 +247,13 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(at.search->state() == search::Search::State::Over, kWaitMs);
         QCOMPARE(at.search->progress().matched, 30);
         QVERIFY2(!anyCase->isEnabled(), "it was ignored already");
-        at.page->findChild<ui::messages::SearchPanel*>()->findChild<QComboBox*>()->setCurrentIndex(0);
+        at.bar->field()->setKind(search::PatternKind::Text);
         look(at, u"value contains \"kept\""_s);
         auto* asCondition = m_context.registry.find(u"messages.searchAsCondition"_s);
         QTRY_VERIFY_WITH_TIMEOUT(asCondition->isEnabled(), kWaitMs);
         asCondition->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(at.search->progress().matched, 30, kWaitMs);
-        at.choose(0);
+        at.choose(false);
     }
 };
 

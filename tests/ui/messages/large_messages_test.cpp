@@ -4,8 +4,8 @@
 #include "tests/support/test_registry.h"
 #include "ui/messages/field_tree.h"
 #include "ui/messages/find_bar.h"
+#include "ui/messages/inspector.h"
 #include "ui/messages/message_view.h"
-#include "ui/messages/record_panes.h"
 #include "ui/messages/value_pane.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/fields.h"
@@ -20,7 +20,7 @@
 
 using namespace Qt::StringLiterals;
 using ui::messages::FieldTree;
-using ui::messages::RecordPanes;
+using ui::messages::Inspector;
 using ui::messages::ValuePane;
 
 namespace {
@@ -46,21 +46,21 @@ int itemsIn(QTreeWidget* tree) {
 
 class LargeMessagesTest : public QObject {
     Q_OBJECT
-    std::unique_ptr<RecordPanes> m_panes;
+    std::unique_ptr<Inspector> m_inspector;
 
-    [[nodiscard]] QTreeWidget* tree() const { return m_panes->findChild<QTreeWidget*>(); }
+    [[nodiscard]] QTreeWidget* tree() const { return m_inspector->findChild<QTreeWidget*>(); }
     /// Below the value.
-    [[nodiscard]] QTreeWidgetItem* value() const { return tree()->topLevelItem(2); }
+    [[nodiscard]] QTreeWidgetItem* value() const { return tree()->topLevelItem(Inspector::ValueSection); }
     void show(const QByteArray& value, const QByteArray& key = "k") {
         models::client::Record record;
         record.partition = 0;
         record.offset = 7;
         record.key = key;
         record.value = value;
-        m_panes->show(&record);
+        m_inspector->show(&record);
     }
     void showText() {
-        auto* choice = m_panes->findChild<ui::widgets::SegmentedChoice*>();
+        auto* choice = m_inspector->findChild<ui::widgets::SegmentedChoice*>();
         choice->setCurrent(1);
         emit choice->chosen(1);
     }
@@ -68,15 +68,15 @@ class LargeMessagesTest : public QObject {
 private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
     void init() {
-        m_panes = std::make_unique<RecordPanes>();
-        m_panes->resize(900, 500);
-        static_cast<QWidget&>(*m_panes).show();
+        m_inspector = std::make_unique<Inspector>();
+        m_inspector->resize(900, 500);
+        static_cast<QWidget&>(*m_inspector).show();
     }
-    void cleanup() { m_panes.reset(); }
+    void cleanup() { m_inspector.reset(); }
 
     void fieldsAreMadeWhenTheyAreOpened() {
         show(numbers(kFields));
-        QTRY_VERIFY_WITH_TIMEOUT(tree()->topLevelItemCount() == 3, kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(tree()->topLevelItemCount() == Inspector::SectionCount, kWaitMs);
         QCOMPARE(value()->childCount(), kFields / FieldTree::kGroupMax);
         QVERIFY(itemsIn(tree()) < 2 * FieldTree::kOpenMax);
         // The last one of all is two steps away.
@@ -92,7 +92,7 @@ private slots:
     /// The key that opens everything opens as much as anybody looks through.
     void everythingIsNotOpenedAtOnce() {
         show(numbers(kFields));
-        QTRY_VERIFY_WITH_TIMEOUT(tree()->topLevelItemCount() == 3, kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(tree()->topLevelItemCount() == Inspector::SectionCount, kWaitMs);
         tree()->setCurrentItem(value());
         QTest::keyClick(tree(), Qt::Key_Asterisk);
         QVERIFY(value()->child(0)->isExpanded());
@@ -104,7 +104,7 @@ private slots:
         for (const bool ofKey : {true, false}) {
             ofKey ? show("{\"a\":1}", numbers(kFields)) : show(numbers(kFields));
             QCOMPARE(tree()->topLevelItemCount(), 1); // says that it is being read
-            QTRY_VERIFY_WITH_TIMEOUT(tree()->topLevelItemCount() == 3, kWaitMs);
+            QTRY_VERIFY_WITH_TIMEOUT(tree()->topLevelItemCount() == Inspector::SectionCount, kWaitMs);
         }
     }
 
@@ -114,9 +114,9 @@ private slots:
             members += (i > 0 ? ",\"field" : "\"field") + QByteArray::number(i) +
                        "\":{\"total\":" + QByteArray::number(i * 3) + '}';
         show(members + "}}");
-        QTRY_VERIFY_WITH_TIMEOUT(tree()->topLevelItemCount() == 3, kWaitMs);
-        auto* bar = m_panes->findChild<ui::messages::FindBar*>();
-        m_panes->find();
+        QTRY_VERIFY_WITH_TIMEOUT(tree()->topLevelItemCount() == Inspector::SectionCount, kWaitMs);
+        auto* bar = m_inspector->findChild<ui::messages::FindBar*>();
+        m_inspector->find();
         QVERIFY(bar->isVisible());
         auto* words = bar->findChild<QLineEdit*>();
         words->setText(u"FIELD29999\""_s);
@@ -141,7 +141,7 @@ private slots:
     void aPartOfTheTextHasFewLines() {
         showText();
         show(numbers(kFields));
-        auto* text = m_panes->findChild<QPlainTextEdit*>();
+        auto* text = m_inspector->findChild<QPlainTextEdit*>();
         QTRY_VERIFY_WITH_TIMEOUT(text->document()->blockCount() > 1000, kWaitMs);
         QVERIFY(text->document()->blockCount() < 5000);
     }
@@ -152,9 +152,9 @@ private slots:
         for (int i = 0; i < 60'000; ++i)
             log += "order " + QByteArray::number(i) + " shipped to customer " + QByteArray::number(i % 977) + '\n';
         show(log);
-        auto* text = m_panes->findChild<QPlainTextEdit*>();
+        auto* text = m_inspector->findChild<QPlainTextEdit*>();
         QTRY_VERIFY_WITH_TIMEOUT(text->toPlainText().startsWith(u"order 0 "_s), kWaitMs);
-        auto* pane = m_panes->findChild<ValuePane*>();
+        auto* pane = m_inspector->findChild<ValuePane*>();
         std::optional<bool> found;
         pane->find(u"Order 59000 "_s, false, [&found](bool there) { found = there; });
         QTRY_VERIFY_WITH_TIMEOUT(found.has_value(), kWaitMs);
@@ -173,10 +173,10 @@ private slots:
         showText();
         const QByteArray line(300'000, 'x');
         show(line);
-        auto* text = m_panes->findChild<QPlainTextEdit*>();
+        auto* text = m_inspector->findChild<QPlainTextEdit*>();
         QTRY_VERIFY_WITH_TIMEOUT(text->document()->characterCount() > 100'000, kWaitMs);
         QGuiApplication::clipboard()->clear();
-        for (auto* action : m_panes->findChild<ValuePane*>()->findChildren<QAction*>())
+        for (auto* action : m_inspector->findChild<ValuePane*>()->findChildren<QAction*>())
             if (action->text() == u"Copy all"_s)
                 action->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(QGuiApplication::clipboard()->text().size(), line.size(), kWaitMs);

@@ -1,5 +1,6 @@
 // Rows of messages: what is selected, which columns are shown, and what a screen reader is told of both.
 #include "models/base/format.h"
+#include "models/messages/row_order.h"
 #include "models/search/found_records.h"
 #include "tests/support/test_registry.h"
 #include "ui/messages/message_view.h"
@@ -73,7 +74,7 @@ private slots:
         QTest::mouseClick(m_view->viewport(), Qt::LeftButton, Qt::ControlModifier, middle(*m_view, 8));
         QCOMPARE(selected(), (QList<int>{2, 4, 5, 8}));
         QCOMPARE(m_view->selectedIds(), (QList<MessageView::Id>{{0, 102}, {0, 104}, {0, 108}, {1, 105}}));
-        QCOMPARE(m_view->selectedRecords().size(), 4);
+        QCOMPARE(m_view->rows(true).records.size(), 4);
         QVERIFY(told.size() >= 4);
     }
 
@@ -102,10 +103,12 @@ private slots:
         QCOMPARE(selected(), QList<int>{2});
         QTest::keyClick(m_view.get(), Qt::Key_A, Qt::ControlModifier);
         QCOMPARE(selected().size(), 10);
+        m_view->setColumnShown(MessageView::TimeColumn, false);
         QTest::keyClick(m_view.get(), Qt::Key_C, Qt::ControlModifier);
+        QTRY_COMPARE(QGuiApplication::clipboard()->text().count(u'\n'), 11);
         const QString copied = QGuiApplication::clipboard()->text();
-        QCOMPARE(copied.count(u'\n'), 10);
-        QVERIFY(copied.startsWith(QStringLiteral("k0\tv0\n")));
+        QVERIFY2(copied.startsWith(QStringLiteral("Partition\tOffset\tKey\tValue\n0\t100\tk0\tv0\n")),
+                 qPrintable(copied));
         QVERIFY(!copied.contains(QChar(0x1b)));
     }
 
@@ -117,7 +120,7 @@ private slots:
         QCOMPARE(selected(), (QList<int>{2, 4}));
         m_window.clear(); // not loaded any more: still chosen, to be sent by their offsets
         QCOMPARE(m_view->selectedCount(), 2);
-        QVERIFY(m_view->selectedRecords().isEmpty());
+        QVERIFY(m_view->rows(true).records.isEmpty());
         m_view->clearSelection();
         QCOMPARE(m_view->selectedCount(), 0);
     }
@@ -191,7 +194,9 @@ private slots:
         m_window.clear();
         m_window.append(all);
         QVERIFY(!m_window.isSorted());
-        m_window.sortByTime(10);
+        m_window.reorder(models::messages::orderByColumn(m_view->rows(false), m_view->columnAt(MessageView::TimeColumn),
+                                                         false, false),
+                         10);
         QCOMPARE(m_window.row(0).offset, 100);
         QCOMPARE(m_window.row(39).offset, 139);
         QCOMPARE(m_window.row(m_window.anchorRow()).offset, all[10].offset);

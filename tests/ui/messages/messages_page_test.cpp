@@ -7,12 +7,14 @@
 #include "tests/support/fake_page_context.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
+#include "ui/messages/field_names.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
+#include "ui/query/query_bar.h"
 #include "ui/theme/style.h"
 
-#include <QComboBox>
 #include <QDateTime>
+#include <QLabel>
 #include <QLineEdit>
 #include <QTest>
 #include <tuple>
@@ -57,7 +59,8 @@ public:
         if (!m_silent)
             m_handler.read(number, forward, pieces);
     }
-    void watch(quint64, int) override {}
+    void watch(quint64, int everyMs) override { watchedEveryMs = everyMs; }
+    static inline int watchedEveryMs = -1;
 
 private:
     const QString m_topic;
@@ -78,12 +81,7 @@ class MessagesPageTest : public QObject {
     [[nodiscard]] MessageWindow* rows() const {
         return m_page->findChild<MessageWindow*>(QString(), Qt::FindDirectChildrenOnly);
     }
-    [[nodiscard]] QComboBox* choice(const char* name) const {
-        for (auto* box : m_page->findChildren<QComboBox*>())
-            if (box->accessibleName() == QLatin1String(name))
-                return box;
-        return nullptr;
-    }
+    [[nodiscard]] ui::query::QueryBar* bar() const { return m_page->findChild<ui::query::QueryBar*>(); }
     void open(const QString& topic) { m_page->open({u"c-test"_qs, u"messages"_qs, topic, {}}); }
     bool shows(const QString& topic) {
         return QTest::qWaitFor(
@@ -125,22 +123,18 @@ private slots:
         m_session.reset();
     }
 
-    /// "From time" chosen and left empty, then another topic: the old rows stood under the new heading, and were sent
-    /// as its own.
+    /// After a query that cannot run, the old rows must not appear under the next topic's name.
     void anotherTopicStartsWithNothingOfTheOld() {
         open(u"orders"_qs);
         QVERIFY(shows(u"orders"_qs));
-        auto* from = choice("Start from");
-        from->setCurrentIndex(from->findText(u"From time"_qs));
-        emit from->activated(from->currentIndex());
-        auto* partitions = choice("Partitions");
-        partitions->setCurrentIndex(2);
-        emit partitions->activated(2);
+        m_page->open(
+            {u"c-test"_qs, u"messages"_qs, u"orders"_qs, {{u"partition"_qs, u"1"_qs}, {u"since"_qs, u"no time"_qs}}});
+        QCOMPARE(bar()->query().partitions, QList<int>{1});
         open(u"payments"_qs);
         for (int i = 0; i < rows()->rowCount(); ++i)
             QCOMPARE(rows()->row(i).value, QByteArray("payments"));
         QVERIFY(shows(u"payments"_qs));
-        QCOMPARE(partitions->currentIndex(), 0); // that was a partition of the other one
+        QVERIFY(bar()->query() == ui::query::Query{.topics = {u"payments"_qs}});
     }
 
     /// While the messages of the new topic are on their way, or never come, nothing can be done with the old ones.
@@ -177,7 +171,69 @@ private slots:
         QVERIFY(shows(u"payments"_qs));
         m_page->open(*link);
         QTRY_VERIFY(view->current() && view->current()->offset == 12 && view->current()->value == "orders");
-        QCOMPARE(choice("Partitions")->currentIndex(), 0);
+        QVERIFY(bar()->query().partitions.isEmpty());
+    }
+
+    void aHiddenPagePollsNothing() {
+        open(u"orders"_qs);
+        QVERIFY(shows(u"orders"_qs));
+        m_context->registry.find(u"messages.live"_qs)->trigger();
+        QTRY_VERIFY(!rows()->isLoading() && TopicSource::watchedEveryMs > 0);
+        m_page->hide();
+        QCOMPARE(TopicSource::watchedEveryMs, 0);
+        m_page->show();
+        QVERIFY(TopicSource::watchedEveryMs > 0);
+    }
+
+    void aStoppedClusterIsNotCalledReading() {
+        session::SessionFiller::setState(*m_session, session::SessionState::Idle);
+        open(u"orders"_qs);
+        for (const auto* label : m_page->findChildren<QLabel*>())
+            QVERIFY2(!label->isVisible() || !label->text().contains(u"Reading"), qPrintable(label->text()));
+        session::SessionFiller::setState(*m_session, session::SessionState::Connected);
+        QVERIFY(shows(u"orders"_qs));
+    }
+
+    void onlyWhatCanBeDoneIsOffered() {
+        const auto command = [this](const char* id) {
+            return m_context->registry.find(u"messages."_qs + QLatin1String(id));
+        };
+        QVERIFY(!command("search")->isEnabled());
+        open(u"orders"_qs);
+        bar()->field()->setText(u"needle"_qs);
+        QVERIFY2(command("search")->isEnabled(), qPrintable(command("search")->refusal()));
+        for (const char* id : {"searchStop", "searchContinue", "searchClose"})
+            QVERIFY(!command(id)->isEnabled());
+        QVERIFY(m_context->registry.problems().isEmpty());
+        QVERIFY(m_page->location().view.isEmpty());
+        command("search")->trigger();
+        QCOMPARE(m_page->location().view, (QMap<QString, QString>{{u"text"_qs, u"needle"_qs}}));
+        QCOMPARE(m_context->state(m_page->location(), u"search.recent.text"_qs).toStringList(),
+                 QStringList{u"needle"_qs});
+        QVERIFY(!m_context->keptInTab.values().contains(u"needle"_qs));
+        QTRY_VERIFY_WITH_TIMEOUT(!m_page->search()->isRunning(), kWaitMs);
+        QVERIFY(!m_page->search()->end() && command("searchContinue")->isEnabled()); // No broker is there.
+        command("searchClose")->trigger();
+        QVERIFY(m_page->location().view.isEmpty() && shows(u"orders"_qs));
+        // A link's search begins, unless it has a mistake.
+        m_page->open({u"c-test"_qs,
+                      u"messages"_qs,
+                      u"orders"_qs,
+                      {{u"where"_qs, u"value.amount > 1"_qs}, {u"since"_qs, u"2026-01-31 14:05"_qs}}});
+        QVERIFY(m_page->search()->state() != search::Search::State::Idle &&
+                m_page->search()->pattern().kind() == search::PatternKind::Condition);
+        m_page->open({u"c-test"_qs, u"messages"_qs, u"orders"_qs, {{u"where"_qs, u"value.amount >"_qs}}});
+        QVERIFY(m_page->search()->state() == search::Search::State::Idle && !command("search")->isEnabled());
+    }
+
+    void namesAreQuotedWhereTheyMustBe() {
+        client::Record record;
+        record.value = "{\"with space\":2,\"lines\":[{\"sku\":\"a\"}]}";
+        record.headers = {{"source", QByteArray("web")}};
+        ui::messages::FieldNames names;
+        names.learn({&record});
+        for (const auto& name : {u"value[\"with space\"]"_qs, u"value.lines[*].sku"_qs, u"headers.source"_qs})
+            QVERIFY2(names.sorted().contains(name), qPrintable(name));
     }
 
     void rowsGoWithTheirTopic() {
@@ -232,9 +288,9 @@ private slots:
         open(u"orders"_qs);
         QVERIFY(shows(u"orders"_qs));
         m_context->registry.find(u"messages.edit"_qs)->trigger();
-        QCOMPARE(m_context->went.name, u"orders"_qs);
+        QCOMPARE(m_context->wentInNewTab.name, u"orders"_qs);
         m_context->registry.find(u"messages.replay"_qs)->trigger();
-        const auto selection = m_shelf.find(m_context->went.view.value(u"selection"_qs));
+        const auto selection = m_shelf.find(m_context->wentInNewTab.view.value(u"selection"_qs));
         QVERIFY(selection.has_value());
         QCOMPARE(selection->topic, u"orders"_qs);
     }
@@ -243,9 +299,7 @@ private slots:
     void aTimeIsPartOfThePlace() {
         open(u"orders"_qs);
         QVERIFY(shows(u"orders"_qs));
-        auto* from = choice("Start from");
-        from->setCurrentIndex(from->findText(u"From time"_qs));
-        emit from->activated(from->currentIndex());
+        bar()->edit(ui::query::Limit::Start);
         auto* where = [this]() -> QLineEdit* {
             for (auto* field : m_page->findChildren<QLineEdit*>())
                 if (field->accessibleName() == u"Time"_qs)
@@ -254,10 +308,10 @@ private slots:
         }();
         QVERIFY(where != nullptr);
         where->setText(u"04/05/2026"_qs);
-        emit where->returnPressed();
+        QTest::keyClick(where, Qt::Key_Return);
         QVERIFY(!m_page->location().view.contains(u"time"_qs));
         where->setText(u"yesterday 14:00"_qs);
-        emit where->returnPressed();
+        QTest::keyClick(where, Qt::Key_Return);
         const QDateTime wanted(QDate::currentDate().addDays(-1), QTime(14, 0));
         const auto place = m_page->location();
         QCOMPARE(QDateTime::fromString(place.view.value(u"time"_qs), Qt::ISODateWithMs).toMSecsSinceEpoch(),

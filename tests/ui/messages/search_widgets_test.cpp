@@ -1,14 +1,11 @@
 // Where one writes what to find, and messages over time, as widgets without a cluster.
 #include "models/search/found_records.h"
-#include "models/session/cluster_session.h"
-#include "tests/support/fake_page_context.h"
 #include "tests/support/test_registry.h"
 #include "ui/messages/field_tools.h"
+#include "ui/messages/inspector.h"
 #include "ui/messages/message_view.h"
-#include "ui/messages/record_panes.h"
-#include "ui/messages/search_field.h"
 #include "ui/messages/search_histogram.h"
-#include "ui/messages/search_panel.h"
+#include "ui/query/search_field.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
@@ -27,16 +24,9 @@
 using namespace ui::messages;
 using models::search::PatternKind;
 using models::search::TimeHistogram;
+using ui::query::SearchField;
 
 namespace {
-
-class FakePage : public ui::shell::Page {
-public:
-    using Page::Page;
-    void open(const ui::shell::Location&) override {}
-    [[nodiscard]] ui::shell::PageHeader header() const override { return {}; }
-    [[nodiscard]] ui::shell::Location location() const override { return {}; }
-};
 
 models::client::Record recordOf(int partition, qint64 offset, const QByteArray& value) {
     models::client::Record record;
@@ -55,17 +45,18 @@ private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
 
     void fieldsTakeTheColoursOfAnotherTheme() {
-        RecordPanes panes;
-        panes.resize(900, 400);
-        static_cast<QWidget&>(panes).show();
+        Inspector inspector;
+        inspector.resize(900, 400);
+        static_cast<QWidget&>(inspector).show();
         auto record = recordOf(0, 7, R"({"a":1,"b":"two"})");
         record.key = QByteArray("customer-7");
-        panes.show(&record);
-        auto* tree = panes.findChild<QTreeWidget*>();
-        tree->setCurrentItem(tree->topLevelItem(2)->child(1));
+        inspector.show(&record);
+        auto* tree = inspector.findChild<QTreeWidget*>();
+        tree->setCurrentItem(tree->topLevelItem(Inspector::ValueSection)->child(1));
         ui::theme::apply(ui::theme::make(ui::theme::Scheme::Dark));
         QCoreApplication::processEvents();
-        QCOMPARE(tree->topLevelItem(0)->foreground(1).color(), ui::theme::make(ui::theme::Scheme::Dark).ink);
+        QCOMPARE(tree->topLevelItem(Inspector::HeadersSection)->child(0)->foreground(1).color(),
+                 ui::theme::make(ui::theme::Scheme::Dark).good);
         QVERIFY(tree->currentItem() != nullptr);
         QCOMPARE(tree->currentItem()->text(0), QStringLiteral("b")); // where one was
         ui::theme::apply(ui::theme::make(ui::theme::Scheme::Light));
@@ -73,21 +64,21 @@ private slots:
 
     /// One line of five megabytes took the window minutes; every turn of the event loop stays short.
     void longValuesAreShownPartByPart() {
-        RecordPanes panes;
-        panes.resize(900, 400);
-        static_cast<QWidget&>(panes).show();
+        Inspector inspector;
+        inspector.resize(900, 400);
+        static_cast<QWidget&>(inspector).show();
         auto record = recordOf(0, 7, QByteArray(5 << 20, 'x') + "end");
-        auto* choice = panes.findChild<ui::widgets::SegmentedChoice*>();
+        auto* choice = inspector.findChild<ui::widgets::SegmentedChoice*>();
         choice->setCurrent(1);
         emit choice->chosen(1);
-        panes.show(&record);
-        auto* text = panes.findChild<QPlainTextEdit*>();
+        inspector.show(&record);
+        auto* text = inspector.findChild<QPlainTextEdit*>();
         QTRY_VERIFY_WITH_TIMEOUT(text->document()->characterCount() > 100'000, 60'000);
         QVERIFY(text->document()->characterCount() < 300'000);
         for (auto block = text->document()->begin(); block.isValid(); block = block.next())
             QVERIFY(block.length() <= models::serdes::kLineMax + 1);
-        const auto offered = [&panes](const char* name) {
-            for (auto* action : panes.findChildren<QAction*>())
+        const auto offered = [&inspector](const char* name) {
+            for (auto* action : inspector.findChildren<QAction*>())
                 if (action->text() == QLatin1String(name) && action->isVisible())
                     return action;
             return static_cast<QAction*>(nullptr);
@@ -98,9 +89,9 @@ private slots:
         QVERIFY(parts > 10);
         QVERIFY(text->toPlainText().remove(u'\n') == QString::fromLatin1(*record.value));
         // A small one after it is there at once, and nothing of the long one comes later.
-        panes.show(&record);
+        inspector.show(&record);
         record = recordOf(0, 8, "short");
-        panes.show(&record);
+        inspector.show(&record);
         QCOMPARE(text->toPlainText(), QStringLiteral("short"));
         QThreadPool::globalInstance()->waitForDone();
         QCoreApplication::processEvents();
@@ -224,11 +215,11 @@ private slots:
                      "(Pricing.java:" + QByteArray::number(i) + ")";
         auto record = recordOf(0, 0, R"({"note":"one\ntwo"})");
         record.headers = {{"kafka_dlt-exception-stacktrace", trace}};
-        RecordPanes panes;
-        panes.resize(900, 400);
-        panes.show(&record);
-        panes.QWidget::show();
-        auto* tree = panes.findChild<QTreeWidget*>();
+        Inspector inspector;
+        inspector.resize(900, 400);
+        inspector.show(&record);
+        inspector.QWidget::show();
+        auto* tree = inspector.findChild<QTreeWidget*>();
         auto* item =
             tree->findItems(QStringLiteral("kafka_dlt-exception-stacktrace"), Qt::MatchExactly | Qt::MatchRecursive)
                 .value(0);
@@ -240,7 +231,7 @@ private slots:
         QTest::keyClick(tree, Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), trace);
         emit tree->itemActivated(item, 0);
-        auto* dialog = panes.window()->findChild<ui::widgets::Dialog*>();
+        auto* dialog = inspector.window()->findChild<ui::widgets::Dialog*>();
         QVERIFY(dialog);
         QCOMPARE(dialog->findChild<QPlainTextEdit*>()->toPlainText().toUtf8(), trace);
         dialog->dismiss();
@@ -248,59 +239,6 @@ private slots:
         tree->setCurrentItem(tree->findItems(QStringLiteral("note"), Qt::MatchExactly | Qt::MatchRecursive).value(0));
         QTest::keyClick(tree, Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("one\ntwo"));
-    }
-
-    void thePanelOffersOnlyWhatCanBeDone() {
-        tests::FakePageContext context;
-        models::session::SessionConfig config;
-        config.key = QStringLiteral("nowhere");
-        config.client.bootstrapServers = QStringLiteral("127.0.0.1:1");
-        models::session::ClusterSession session(config);
-        FakePage page(context);
-        SearchPanel panel(context, &session, &page);
-        auto* run = context.registry.find(QStringLiteral("messages.search"));
-        QVERIFY(!run->isEnabled());
-        panel.setPlace({QStringLiteral("nowhere"), QStringLiteral("messages"), QStringLiteral("orders"), {}});
-        QVERIFY(!run->isEnabled()); // nothing is written yet
-        auto* field = panel.findChild<SearchField*>();
-        field->setText(QStringLiteral("needle"));
-        QVERIFY2(run->isEnabled(), qPrintable(run->refusal()));
-        QVERIFY(!context.registry.find(QStringLiteral("messages.searchStop"))->isEnabled());
-        QVERIFY(!context.registry.find(QStringLiteral("messages.searchContinue"))->isEnabled());
-        QVERIFY(!context.registry.find(QStringLiteral("messages.searchClose"))->isEnabled());
-        QVERIFY(context.registry.problems().isEmpty());
-
-        // Names of what is on screen, quoted where they must be.
-        const auto record = recordOf(0, 0, R"({"amount":1,"with space":2,"lines":[{"sku":"a"}]})");
-        panel.learnNames({&record});
-        QMap<QString, QString> view;
-        panel.describe(view);
-        QVERIFY(view.isEmpty());
-
-        QSignalSpy shown(&panel, &SearchPanel::shownChanged);
-        run->trigger();
-        QCOMPARE(shown.size(), 1);
-        QVERIFY(panel.isShown());
-        panel.describe(view);
-        QCOMPARE(view, (QMap<QString, QString>{{QStringLiteral("text"), QStringLiteral("needle")}}));
-        QCOMPARE(context.kept.size(), 1);
-        QCOMPARE(context.kept.firstKey().second, QStringLiteral("search.recent.text"));
-        QCOMPARE(context.kept.first().toStringList(), QStringList{QStringLiteral("needle")});
-        QTRY_VERIFY_WITH_TIMEOUT(!panel.search()->isRunning(), 20'000);
-        QVERIFY(!panel.reason().isEmpty()); // nobody is there
-        QVERIFY(context.registry.find(QStringLiteral("messages.searchContinue"))->isEnabled());
-        context.registry.find(QStringLiteral("messages.searchClose"))->trigger();
-        QVERIFY(!panel.isShown());
-        QCOMPARE(shown.size(), 2);
-
-        // A link holds a search: it begins, in its kind.
-        panel.takeUp({{QStringLiteral("where"), QStringLiteral("value.amount > 1")}, {QStringLiteral("since"), QStringLiteral("2026-01-31 14:05")}});
-        QVERIFY(panel.isShown());
-        QVERIFY(panel.search()->pattern().kind() == PatternKind::Condition);
-        // And a bad one does not.
-        panel.search()->clear();
-        panel.takeUp({{QStringLiteral("where"), QStringLiteral("value.amount >")}});
-        QVERIFY(!panel.isShown());
     }
 
     void foundRowsStayWhereTheyAre() {

@@ -3,9 +3,9 @@
 #include "tests/support/fake_page_context.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
+#include "ui/messages/field_view.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
-#include "ui/messages/search_panel.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/table_view.h"
@@ -103,7 +103,7 @@ private slots:
                                                               ui::messages::MessagesTools{nullptr, &m_shelf, nullptr});
         m_page->resize(1300, 900);
         m_page->show();
-        m_search = m_page->findChild<ui::messages::SearchPanel*>()->search();
+        m_search = m_page->search();
         for (auto* view : m_page->findChildren<MessageView*>())
             if (view->window() == m_search->results())
                 m_found = view;
@@ -129,11 +129,12 @@ private slots:
         QVERIFY(follow(u"payments"_s) && m_found->chooseRow(1));
         QVERIFY(!m_found->isSelected(0));
         command("edit")->trigger();
-        QCOMPARE(m_context->went.name, u"payments");
+        QCOMPARE(m_context->wentInNewTab.name, u"payments");
         command("link")->trigger();
         QVERIFY(m_context->copied.contains(u"/payments?"));
         command("replay")->trigger();
-        const auto selection = m_shelf.find(m_context->went.view.value(u"selection"_s)).value_or(replay::Selection());
+        const auto selection =
+            m_shelf.find(m_context->wentInNewTab.view.value(u"selection"_s)).value_or(replay::Selection());
         QCOMPARE(selection.topic, u"payments");
         QCOMPARE(selection.messages, 1);
         m_found->selectAll();
@@ -155,14 +156,14 @@ private slots:
         open(u"shipments"_s);
         m_page->offerSchemaFile(schema.fileName());
         QVERIFY(press(u"Use schema"_s) && follow(u"payments,shipments"_s));
-        auto* tree = m_page->findChild<QTreeWidget*>();
+        auto* tree = m_page->findChild<ui::messages::FieldView*>();
         QTRY_VERIFY_WITH_TIMEOUT(tree->isVisible() && !tree->findItems(u"step"_s, Qt::MatchRecursive).isEmpty(),
                                  kWaitMs);
         QCoreApplication::processEvents();
         auto* field = tree->findItems(u"step"_s, Qt::MatchRecursive).first();
         tree->scrollToItem(field);
-        const QRect row = tree->visualItemRect(field);
-        QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, {row.right() - 20, row.center().y()});
+        QTest::mouseClick(tree->viewport(), Qt::LeftButton, {},
+                          tree->offersOf(field).value(ui::messages::FieldView::Offer::Column).center());
         QCOMPARE(m_found->titles().last(), u"step");
         QTRY_COMPARE_WITH_TIMEOUT(column(MessageView::kFirstFieldColumn), u"placed paid sent closed"_s, kWaitMs);
         open(u"payments"_s);

@@ -2,7 +2,7 @@
 #include "models/messages/topic_decoding.h"
 #include "tests/support/test_registry.h"
 #include "ui/messages/decoder_choice.h"
-#include "ui/messages/record_panes.h"
+#include "ui/messages/inspector.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 
@@ -13,7 +13,7 @@
 using namespace models;
 using namespace Qt::StringLiterals;
 using ui::messages::DecoderChoice;
-using ui::messages::RecordPanes;
+using ui::messages::Inspector;
 
 namespace {
 constexpr int kWaitMs = 20'000;
@@ -21,10 +21,10 @@ constexpr char kSchema[] =
     R"({"type":"record","name":"shop.Order","fields":[{"name":"total","type":"int"},{"name":"customer","type":"string"}]})";
 } // namespace
 
-class RecordPanesTest : public QObject {
+class InspectorTest : public QObject {
     Q_OBJECT
     std::unique_ptr<messages::TopicDecoding> m_decoding;
-    std::unique_ptr<RecordPanes> m_panes;
+    std::unique_ptr<Inspector> m_inspector;
     QTemporaryDir m_folder;
 
     static client::Record record(const QByteArray& value) {
@@ -34,27 +34,28 @@ class RecordPanesTest : public QObject {
         return record;
     }
     [[nodiscard]] QTreeWidgetItem* field(const QString& name) const {
-        const auto found = m_panes->findChild<QTreeWidget*>()->findItems(name, Qt::MatchExactly | Qt::MatchRecursive);
+        const auto found =
+            m_inspector->findChild<QTreeWidget*>()->findItems(name, Qt::MatchExactly | Qt::MatchRecursive);
         return found.isEmpty() ? nullptr : found.first();
     }
     [[nodiscard]] QAction* decoder() const {
-        return m_panes->findChild<DecoderChoice*>()->findChild<QAction*>(QString(), Qt::FindDirectChildrenOnly);
+        return m_inspector->findChild<DecoderChoice*>()->findChild<QAction*>(QString(), Qt::FindDirectChildrenOnly);
     }
 
 private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
     void init() {
         m_decoding = std::make_unique<messages::TopicDecoding>();
-        m_panes = std::make_unique<RecordPanes>();
-        m_panes->setDecoding(m_decoding.get());
-        m_panes->resize(1000, 400);
-        m_panes->setVisible(true);
+        m_inspector = std::make_unique<Inspector>();
+        m_inspector->setDecoding(m_decoding.get());
+        m_inspector->resize(1000, 400);
+        m_inspector->setVisible(true);
     }
-    void cleanup() { m_panes.reset(); }
+    void cleanup() { m_inspector.reset(); }
 
     void jsonIsThereAtOnce() {
         const auto message = record("{\"total\":612}");
-        m_panes->show(&message);
+        m_inspector->show(&message);
         QCOMPARE(field(u"total"_qs)->text(1), u"612"_qs);
         QVERIFY(decoder()->text().startsWith(u"JSON"_qs));
     }
@@ -66,12 +67,12 @@ private slots:
         file.close();
         const auto message = record("\x02\x08"
                                     "anna"_ba);
-        m_panes->show(&message);
+        m_inspector->show(&message);
         QSignalSpy chosen(m_decoding.get(), &messages::TopicDecoding::chosen);
         m_decoding->choose(false, {serdes::Format::Automatic, file.fileName(), {}});
         QCOMPARE(chosen.count(), 1);
         QTRY_VERIFY_WITH_TIMEOUT(field(u"customer"_qs) != nullptr, kWaitMs);
-        QCOMPARE(field(u"customer"_qs)->text(1), u"\"anna\""_qs);
+        QCOMPARE(field(u"customer"_qs)->text(1), u"anna"_qs);
         QVERIFY(decoder()->text().startsWith(u"Avro"_qs));
         QVERIFY(decoder()->toolTip().contains(u"order.avsc"_qs));
         (void)m_decoding->line(message, false, 300);
@@ -86,9 +87,9 @@ private slots:
 
     void anotherDecoderIsOneClickAway() {
         const auto message = record("{\"total\":612}");
-        m_panes->show(&message);
+        m_inspector->show(&message);
         QMenu menu;
-        m_panes->findChild<DecoderChoice*>()->fill(&menu);
+        m_inspector->findChild<DecoderChoice*>()->fill(&menu);
         for (auto* action : menu.actions())
             if (action->text() == u"Hex"_qs)
                 action->trigger();
@@ -98,9 +99,9 @@ private slots:
 
     void whyItIsNotDecodedIsSaid() {
         const auto message = record("\0\0\0\0\7\2\2a"_ba);
-        m_panes->show(&message);
+        m_inspector->show(&message);
         const auto says = [this] {
-            for (const auto* label : m_panes->findChildren<QLabel*>())
+            for (const auto* label : m_inspector->findChildren<QLabel*>())
                 if (label->isVisible() && label->text().contains(u"schema 7"_qs))
                     return true;
             return false;
@@ -109,5 +110,5 @@ private slots:
     }
 };
 
-SAMSA_TEST(RecordPanesTest)
-#include "record_panes_test.moc"
+SAMSA_TEST(InspectorTest)
+#include "inspector_test.moc"
