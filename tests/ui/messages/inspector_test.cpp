@@ -47,7 +47,7 @@ private slots:
     void init() {
         m_decoding = std::make_unique<messages::TopicDecoding>();
         m_inspector = std::make_unique<Inspector>();
-        m_inspector->setDecoding(m_decoding.get());
+        m_inspector->setSource(m_decoding.get());
         m_inspector->resize(1000, 400);
         m_inspector->setVisible(true);
     }
