@@ -24,6 +24,9 @@ struct SendMessages {
     bool sentBefore = false;
     std::shared_ptr<const replay::EditedOriginal> original = {};
 
+    /// If set, and the draft has a single message, apply() stores there where it arrived.
+    std::shared_ptr<client::Delivery> firstDelivery = {};
+
     /// If not empty, each of these texts is the value of one message, without placeholders.
     QByteArrayList values = {};
     bool lacksContent = false; ///< It was read from JSON, so it cannot be planned.

@@ -134,8 +134,9 @@ Result<QString> sendSingle(const SendMessages& change, const client::ApprovedPla
     client::Record record;
     if (!composeMessage(change, composer, 0, record))
         return fail(ErrorCode::Refused, {}, Text::tr("the message does not fit the schema"));
-    const replay::ProduceMessage message{change.draft.topic, record.partition, record.key,
-                                         record.value,       record.headers,   record.timestampMs};
+    replay::ProduceMessage message{change.draft.topic, record.partition, record.key,
+                                   record.value,       record.headers,   record.timestampMs};
+    message.delivery = change.firstDelivery;
     const QString report = TRY(message.apply(approved, context));
     replay::Progress progress;
     progress.tally = {1, record.sizeBytes()};

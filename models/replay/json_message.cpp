@@ -218,6 +218,7 @@ enum class Role {
     ValueEncoding,
     Topic,
     Offset,
+    Withheld,
     PassedOver
 };
 
@@ -233,6 +234,8 @@ Role roleOf(const QString& name) {
                                           {QStringLiteral("offset"), Role::Offset},
                                           {QStringLiteral("decodedKey"), Role::PassedOver},
                                           {QStringLiteral("decodedValue"), Role::PassedOver},
+                                          {QStringLiteral("masked"), Role::PassedOver},
+                                          {QStringLiteral("withheld"), Role::Withheld},
                                           {QStringLiteral("keyProblem"), Role::PassedOver},
                                           {QStringLiteral("valueProblem"), Role::PassedOver}};
     return own.value(name, Role::Unknown);
@@ -277,6 +280,8 @@ QString take(client::Record& record, QString& keyEncoding, QString& valueEncodin
         const auto read = number(value, name);
         return read ? QString() : read.error();
     }
+    case Role::Withheld:
+        return Text::tr("This message was withheld by masking, so the file does not have its content.");
     case Role::PassedOver:
         return {};
     case Role::Unknown:
@@ -358,7 +363,7 @@ bool hasOwnFields(const JsonFields& fields) {
         return std::ranges::any_of(
             fields, [role](const JsonField& each) { return roleOf(QString::fromUtf8(each.name)) == role; });
     };
-    return has(Role::Value) && !has(Role::Unknown);
+    return (has(Role::Value) || (has(Role::Withheld) && has(Role::Offset))) && !has(Role::Unknown);
 }
 
 std::expected<std::optional<QByteArray>, QString> bytesOfJson(std::string_view json) {

@@ -198,13 +198,15 @@ Result<QString> ProduceMessage::apply(const client::ApprovedPlan& approved, oper
         const auto producer = TRY(client::Producer::open(approved, context.cluster().config, idempotent));
         return producer->send({topic, partition, key, value, headers, timestampMs}).result();
     };
-    auto delivery = send(true);
-    if (!delivery && client::mayNotBeIdempotent(delivery.error()))
-        delivery = send(false);
-    if (!delivery)
-        return std::unexpected(delivery.error());
-    return Text::tr("partition %1, offset %2").arg(delivery->partition).arg(delivery->offset) + u'\n' +
-           messageLink(context.cluster(), topic, delivery->partition, delivery->offset);
+    auto arrived = send(true);
+    if (!arrived && client::mayNotBeIdempotent(arrived.error()))
+        arrived = send(false);
+    if (!arrived)
+        return std::unexpected(arrived.error());
+    if (delivery)
+        *delivery = *arrived;
+    return Text::tr("partition %1, offset %2").arg(arrived->partition).arg(arrived->offset) + u'\n' +
+           messageLink(context.cluster(), topic, arrived->partition, arrived->offset);
 }
 
 Result<operations::Verified> ProduceMessage::verify(const operations::Plan&, operations::Context&) const {

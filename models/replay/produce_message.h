@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/client/kafka_types.h"
+#include "models/client/producer.h"
 #include "models/messages/message_export.h"
 #include "models/operations/change.h"
 
@@ -26,6 +27,7 @@ struct ProduceMessage {
     bool sentBefore = false;               ///< That message is a dead letter that has been sent back already.
     std::shared_ptr<const EditedOriginal> original = {};
     bool lacksContent = false; ///< It was read from JSON, so it cannot be planned.
+    std::shared_ptr<client::Delivery> delivery = {}; ///< If set, apply() stores there where the message arrived.
     SAMSA_CHANGE(ProduceMessage);
 };
 

@@ -30,6 +30,8 @@ public:
     /// Checks `value`. If it is an edit of `original`, the faults that `original` already had do not count.
     [[nodiscard]] SchemaCheck check(const JsonValue& value, const JsonValue* original = nullptr) const;
     [[nodiscard]] Outline outline() const;
+    [[nodiscard]] const QByteArray& text() const { return m_text; }
+    [[nodiscard]] const QList<SchemaText>& references() const { return m_references; }
 
 private:
     struct Compiled;

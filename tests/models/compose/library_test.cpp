@@ -1,0 +1,55 @@
+// Templates and the history in samsa.db.
+#include "models/compose/library.h"
+#include "models/store/database.h"
+#include "tests/support/test_registry.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace models;
+using namespace models::compose;
+using namespace Qt::StringLiterals;
+
+class LibraryTest : public QObject {
+    Q_OBJECT
+    QTemporaryDir m_home;
+    std::shared_ptr<store::Database> m_database = store::Database::open(m_home.filePath(u"samsa.db"_s)).value();
+
+private slots:
+    void templatesBelongToAClusterAndAKind() {
+        const auto save = [this](const QString& cluster, TemplateKind kind, const QString& name, int mark) {
+            return saveTemplate(*m_database, cluster, kind, {.name = name, .form = {{u"mark"_s, mark}}}).value();
+        };
+        const qint64 paid = save(u"a"_s, TemplateKind::Compose, u"Paid"_s, 1);
+        const qint64 other = save(u"a"_s, TemplateKind::Compose, u"cancelled"_s, 2);
+        save(u"a"_s, TemplateKind::Copy, u"Paid"_s, 3);
+        save(u"b"_s, TemplateKind::Compose, u"Paid"_s, 4);
+        QCOMPARE(save(u"a"_s, TemplateKind::Compose, u" Paid "_s, 5), paid);
+        const auto list = [this] { return listTemplates(*m_database, u"a"_s, TemplateKind::Compose).value(); };
+        QCOMPARE(list().size(), 2);
+        QCOMPARE(list().last().form.value(u"mark").toInt(), 5);
+        QCOMPARE(renameTemplate(*m_database, other, u"Paid"_s).error().code, ErrorCode::AlreadyExists);
+        QVERIFY(!saveTemplate(*m_database, u"a"_s, TemplateKind::Compose, {.name = u" "_s}));
+        QVERIFY(removeTemplate(*m_database, paid));
+        QVERIFY(renameTemplate(*m_database, other, u"Paid"_s));
+        QCOMPARE(list().size(), 1);
+        QCOMPARE(list().first().name, u"Paid"_s);
+    }
+
+    void theHistoryIsBounded() {
+        const Draft draft{.topic = u"orders"_s, .value = {.text = u"v"_s}};
+        QVERIFY(addToHistory(*m_database, u"b"_s, {.draft = Draft{.value = {.text = QString(300'000, u'x')}}}));
+        for (int i = 1; i <= kHistoryMax + 2; ++i)
+            QVERIFY(addToHistory(*m_database, u"a"_s, {.topic = draft.topic, .draft = draft, .sent = i}));
+        const auto history = listHistory(*m_database, u"a"_s).value();
+        QCOMPARE(history.size(), kHistoryMax);
+        QCOMPARE(history.last().sent, 3);
+        QCOMPARE(history.first().draft.value(), draft);
+        QVERIFY(clearHistory(*m_database, u"a"_s));
+        QVERIFY(listHistory(*m_database, u"a"_s)->isEmpty());
+        QVERIFY(!listHistory(*m_database, u"b"_s)->at(0).draft);
+    }
+};
+
+SAMSA_TEST(LibraryTest)
+#include "library_test.moc"
