@@ -28,7 +28,7 @@ private slots:
         const auto list = [this] { return listTemplates(*m_database, u"a"_s, TemplateKind::Compose).value(); };
         QCOMPARE(list().size(), 2);
         QCOMPARE(list().last().form.value(u"mark").toInt(), 5);
-        QCOMPARE(renameTemplate(*m_database, other, u"Paid"_s).error().code, ErrorCode::AlreadyExists);
+        QVERIFY(renameTemplate(*m_database, other, u"Paid"_s).error().code == ErrorCode::AlreadyExists);
         QVERIFY(!saveTemplate(*m_database, u"a"_s, TemplateKind::Compose, {.name = u" "_s}));
         QVERIFY(removeTemplate(*m_database, paid));
         QVERIFY(renameTemplate(*m_database, other, u"Paid"_s));
