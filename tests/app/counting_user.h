@@ -31,7 +31,7 @@ auto waitUntil(const QString& what, const Look& look) {
             return found;
     throw Stuck{what};
 }
-#define UNTIL(...) tests::waitUntil(QStringLiteral(#__VA_ARGS__), [&] { return static_cast<bool>(__VA_ARGS__); })
+#define UNTIL(...) tests::waitUntil(QStringLiteral(#__VA_ARGS__), [&] { return static_cast<bool>((__VA_ARGS__)); })
 
 class CountingUser {
 public:
@@ -43,7 +43,8 @@ public:
     int fields = 0; ///< that were filled in
     QString plan;   ///< the text of the last one
 
-    void open(const QString& page) {
+    /// Clicks an entry of the sidebar, and then one of its sub-tabs.
+    void open(const QString& page, const QString& subTab = {}) {
         auto* list = named<QListView>("Clusters");
         const auto entry = waitUntil(page, [&] {
             const auto found =
@@ -51,6 +52,8 @@ public:
             return found.isEmpty() ? std::nullopt : std::optional(found.first());
         });
         click(list->viewport(), list->visualRect(*entry).center());
+        if (!subTab.isEmpty())
+            press(subTab);
     }
     void press(const QString& text) {
         click(find<QPushButton>(text, [&](const auto* each) { return each->text() == text && each->isEnabled(); }));

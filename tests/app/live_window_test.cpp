@@ -186,14 +186,14 @@ private slots:
 
     void aClusterHasAMenu() {
         QStringList entries;
-        QTimer::singleShot(0, this, [&entries] {
-            if (auto* menu = QApplication::activePopupWidget()) {
-                for (const auto* action : menu->actions())
-                    entries.append(action->text());
-                menu->close();
-            }
-        });
-        emit m_desk->main().findChild<ui::shell::Sidebar*>()->clusterMenuWanted(m_key, {});
+        auto* switcher = m_desk->main().findChild<ui::shell::Sidebar*>()->findChild<QAbstractButton*>();
+        QContextMenuEvent rightClick(QContextMenuEvent::Mouse, {9, 9}, switcher->mapToGlobal(QPoint(9, 9)));
+        QApplication::sendEvent(switcher, &rightClick);
+        auto* menu = QApplication::activePopupWidget();
+        QVERIFY(menu);
+        for (const auto* action : menu->actions())
+            entries.append(action->text());
+        menu->close();
         for (const auto& word : {u"stop"_s, u"settings"_s, u"delete"_s})
             QVERIFY2(!entries.filter(word, Qt::CaseInsensitive).isEmpty(), qPrintable(entries.join(u'|')));
     }

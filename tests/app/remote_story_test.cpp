@@ -121,23 +121,20 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         createTopic(u"letters-again"_s);
         createTopic(u"letters"_s);
         m_desktop->key(u"Return"_s);
-        EXPECT(u"its page is open"_s, sight.place().contains(u"topics/letters"_s) && sight.count(u"Settings"_s) > 0, 30'000);
+        EXPECT(u"its page is open"_s, sight.place().contains(u"messages/letters"_s));
+        showSettings();
         giveSetting(u"retention.ms"_s, u"3 h"_s);
-        approve(u"Change settings"_s);
+        applySettings(u"letters"_s);
         EXPECT(u"the setting is what was typed"_s, sight.row(u"Settings"_s, u"retention.ms"_s).join(u' ').contains(u"10800000"_s), 30'000);
         QUICK();
     }
 
     void messages() {
-        m_desktop->key(u"ctrl+m"_s);
-        EXPECT(u"the page of messages is open"_s, sight.place().contains(u"messages/letters"_s));
-        act(u"send or replay"_s, {});
-        sendMessage(u"letters"_s, u"{\"greeting\":\"hello\"}"_s);
-
-        takeLast({u"messages in this topic"_s, u"selected messages"_s, u"messages from a file"_s});
+        subTab(u"messages"_s);
+        sendMessage(u"letters"_s, u"{\"greeting\":\"hello\"}"_s, true);
+        subTab(u"import"_s, u"ctrl+Prior"_s);
         fill(u"File"_s, letters(u"few"_s, kImported));
-        m_desktop->key(u"ctrl+shift+r"_s);
-        approve(u"Import"_s);
+        applyPlan(u"^Import %1$"_s.arg(kImported));
         EXPECT(u"every line arrived"_s, sight.says(u"^%1 messages arrived"_s.arg(kImported)) && sight.says(u"Each arrived once|None is missing"_s), 60'000);
         QUICK();
     }
@@ -152,9 +149,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
     }
 
     void foundAndSentAgain() {
-        goTo(u"topic letters"_s, u"topics/letters"_s);
-        m_desktop->key(u"ctrl+m"_s);
-        EXPECT(u"the page of messages is open"_s, sight.place().contains(u"messages/letters"_s));
+        goTo(u"topic letters"_s, u"messages/letters"_s);
         m_desktop->key(u"F5"_s); // it was open before the import: what came since is announced, and read when one asks
         EXPECT(u"all are listed"_s, sight.find(u"table"_s, u"^Messages"_s)[u"count"_s].toInt() == kImported + 1, 30'000);
         m_desktop->key(u"ctrl+f"_s);
@@ -164,32 +159,27 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         EXPECT(u"what matches is found"_s, sight.find(u"table"_s, u"ound"_s)[u"count"_s].toInt() == kFound, 60'000);
         m_desktop->key(u"ctrl+r"_s);
         EXPECT(u"they are chosen on the page that sends"_s,
-               sight.place().contains(u"send/letters"_s) &&
-                   !sight.find(u"choice"_s, u"^selected messages$"_s).isEmpty());
-        EXPECT(u"no button sends something else"_s, sight.find(u"button"_s, u"^Send message"_s).isEmpty());
+               sight.place().contains(u"/copy"_s) && sight.says(u"^%1 search results from"_s.arg(kFound)));
+        EXPECT(u"no button sends something else"_s, sight.find(u"button"_s, u"^Send 1"_s).isEmpty());
         fill(u"To topic"_s, u"letters-again"_s);
-        m_desktop->key(u"ctrl+shift+r"_s);
-        approve(u"Replay letters to letters-again"_s);
+        applyPlan(u"^Replay %1$"_s.arg(kFound));
         EXPECT(u"each of them arrived"_s, sight.says(u"^%1 messages arrived"_s.arg(kFound)), 60'000);
-        goTo(u"topic letters-again"_s, u"topics/letters-again"_s);
-        m_desktop->key(u"ctrl+m"_s);
+        goTo(u"topic letters-again"_s, u"messages/letters-again"_s);
         EXPECT(u"and is read there"_s, sight.find(u"table"_s, u"^Messages"_s)[u"count"_s].toInt() == kFound, 30'000);
         QUICK();
     }
 
     void compaction() {
-        goTo(u"topic letters"_s, u"topics/letters"_s);
+        goTo(u"topic letters"_s, u"messages/letters"_s);
+        showSettings();
         m_desktop->key(u"ctrl+shift+o"_s);
-        EXPECT(u"its compaction page is open"_s, sight.place().contains(u"compaction/letters"_s));
-        m_desktop->key(u"F5"_s);
+        EXPECT(u"its compaction is shown"_s, sight.place().contains(u"compaction=1"_s));
         EXPECT(u"it is measured"_s,
                sight.says(u"keys and sizes are exact"_s) && sight.count(u"What compaction removes, by partition"_s) > 0,
                60'000);
         giveSetting(u"min.cleanable.dirty.ratio"_s, u"0.01"_s);
-        EXPECT(u"the change waits, and what it would do is said"_s, sight.over().isEmpty() && sight.says(u"^1 change"_s));
-        m_desktop->key(u"ctrl+s"_s);
-        approve(u"Change settings of letters"_s);
-        EXPECT(u"it is set"_s, sight.row(u"Settings"_s, u"min.cleanable.dirty.ratio"_s).join(u' ').contains(u"0.01"_s) && !sight.says(u"^1 change"_s), 30'000);
+        applySettings(u"letters"_s);
+        EXPECT(u"it is set"_s, sight.row(u"Settings"_s, u"min.cleanable.dirty.ratio"_s).join(u' ').contains(u"0.01"_s) && !sight.says(u"unapplied change"_s), 30'000);
         QUICK();
     }
 
@@ -232,7 +222,9 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         m_desktop->key(u"Return"_s);
         approve(u"Add ACLs for"_s);
         EXPECT(u"the rule stands in the list"_s, !sight.row(u"ACLs"_s, u"User:carol"_s).isEmpty(), 30'000);
-        m_desktop->key(u"ctrl+u"_s);
+        subTab(u"users"_s);
+        EXPECT(u"the users are listed"_s, sight.count(u"Users"_s) > 0, 30'000);
+        m_desktop->key(u"ctrl+n"_s);
         EXPECT(u"the form is open"_s, sight.over() == u"Add user"_s);
         fill(u"User"_s, u"carol"_s);
         fill(u"Password"_s, u"carol-secret-1"_s);
@@ -254,18 +246,12 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         return samsa({u"search"_s, u"-q"_s, u"-b"_s, m_cluster[u"bootstrapServers"_s].toString(), u"-F"_s, file.fileName(), u"-t"_s, u"letters"_s, u"--text"_s, u"k-1"_s, u"--count"_s}).trimmed();
     }
 
-    void askImport(const QString& rate) {
-        goTo(u"topic letters"_s, u"topics/letters"_s);
-        m_desktop->key(u"ctrl+m"_s);
-        EXPECT(u"the page of messages is open"_s, sight.place().contains(u"messages/letters"_s));
-        act(u"send or replay"_s, {});
-        EXPECT(u"the page that sends is open"_s, sight.place().contains(u"send/letters"_s));
-        takeLast({u"messages in this topic"_s, u"selected messages"_s, u"messages from a file"_s});
+    void askImport(const QString& rate, const QString& button) {
+        goTo(u"import"_s, u"import"_s);
         fill(u"File"_s, letters(u"many"_s, kLong));
         fill(u"To topic"_s, u"letters-again"_s);
         fill(u"Messages per second"_s, rate);
-        m_desktop->key(u"ctrl+shift+r"_s);
-        approve(u"Import"_s);
+        applyPlan(button);
     }
 
     /// How many have arrived, as the line under the bar says it; -1 = it does not.
@@ -279,7 +265,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
     }
 
     void theWindowDiesInAnImport() {
-        askImport(u"600"_s);
+        askImport(u"600"_s, u"^Import 3,000$"_s);
         EXPECT(u"a part has arrived"_s, arrived(sight) >= 500, 60'000);
         m_desktop->kill();
         QVERIFY2(m_desktop->start({}), qPrintable(m_desktop->problem()));
@@ -294,7 +280,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         }
         goTo(u"overview"_s, u"overview"_s);
         EXPECT(u"it is connected again"_s, sight.says(u"^3 brokers, all replicas in sync"_s), 60'000);
-        askImport(u"0"_s);
+        askImport(u"0"_s, u"^Continue$"_s);
         EXPECT(u"the rest has arrived"_s, sight.says(u"^[\\d,]+ messages arrived.*(Each arrived once|None is missing)"_s), 60'000);
         const bool once = m_desktop->look().says(u"Each arrived once"_s);
         QFile mine(m_desktop->home() + u"/mine.properties"_s);
@@ -311,7 +297,8 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
 
     void theTopicsGo() {
         for (const QString& topic : {u"letters-again"_s, u"letters"_s}) {
-            goTo(u"topic "_s + topic, u"topics/"_s + topic);
+            goTo(u"topic "_s + topic, u"messages/"_s + topic);
+            showSettings();
             deleteTopic(topic);
         }
         QUICK();

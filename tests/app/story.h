@@ -72,10 +72,24 @@ protected:
         tabTo(field);
         fill(text);
     }
-    /// Takes the last of these entries of a box of choices. Qt names a box on this system by the entry that it shows.
-    void takeLast(const QStringList& entries) {
-        tabTo(entries);
-        pressUntil(u"Down"_s, entries.last(), &Sight::focusName);
+    /// Steps through the sub-tabs with this key until the page of that kind is shown.
+    void subTab(const QString& kind, const QString& key = u"ctrl+Next"_s) {
+        pressUntil(key, kind, [](const Sight& sight) { return sight.place().section(u'/', 1, 1).section(u'?', 0, 0); });
+    }
+    /// From any page of a topic.
+    void showSettings() {
+        subTab(u"topic-settings"_s, u"ctrl+Prior"_s);
+        EXPECT(u"its settings are listed"_s, sight.count(u"Settings"_s) > 0, 30'000);
+    }
+    void closeTab() {
+        const QString place = m_desktop->look().place();
+        m_desktop->key(u"ctrl+w"_s);
+        EXPECT(u"the tab is closed"_s, sight.over().isEmpty() && sight.place() != place);
+    }
+    /// On the page Copy or Import: applies the plan beside the form once its button says so.
+    void applyPlan(const QString& button) {
+        EXPECT(u"the plan is ready: "_s + button, !sight.find(u"button"_s, button).isEmpty() && sight.find(u"button"_s, button)[u"enabled"_s].toBool(true), 60'000);
+        m_desktop->key(u"ctrl+Return"_s);
     }
     /// A plan stands on the screen: yes, by its key.
     void approve(const QString& title) {
@@ -117,7 +131,7 @@ protected:
             approve(u"Create"_s);
         EXPECT(u"the topic is there, and chosen"_s, sight.chosen(u"Topics"_s) == name, 30'000);
     }
-    /// Where a list of settings is: its form, filled in.
+    /// On a topic's settings: edits one, which then waits to be applied.
     void giveSetting(const QString& name, const QString& value) {
         m_desktop->key(u"slash"_s);
         EXPECT(u"its key leads to the filter of the settings"_s, sight.focusName() == u"Filter settings"_s);
@@ -130,8 +144,13 @@ protected:
         EXPECT(u"its form is open"_s, sight.over() == name && sight.focusName() == u"New value"_s);
         m_desktop->type(value);
         m_desktop->key(u"Return"_s);
+        EXPECT(u"the edit waits to be applied"_s, sight.over().isEmpty() && sight.says(u"1 unapplied change"_s));
     }
-    /// On the page of a topic, or of the topics with one chosen.
+    void applySettings(const QString& topic) {
+        m_desktop->key(u"ctrl+s"_s);
+        approve(u"Change settings of "_s + topic);
+    }
+    /// On a topic's settings, or on the list of topics with one selected.
     void deleteTopic(const QString& name) {
         m_desktop->key(u"shift+Delete"_s);
         EXPECT(u"the plan asks for the name"_s, sight.over().contains(name) && sight.focusRole() == u"field"_s);
@@ -141,16 +160,18 @@ protected:
             return sight.over().isEmpty() && sight.place().endsWith(u"/topics"_s) && sight.count(u"Topics"_s) > 0 && sight.row(u"Topics"_s, name).isEmpty();
         });
     }
-    /// On the page that sends, its form open.
-    void sendMessage(const QString& topic, const QString& value) {
-        EXPECT(u"the form for one message is open"_s, sight.place().contains(u"send/"_s + topic));
-        pressUntil(u"Tab"_s, u"Value"_s, [](const Sight& sight) { return sight.focusName(); });
-        m_desktop->type(value);
-        EXPECT(u"the value is typed"_s, sight.all[u"focus"_s][u"value"_s].toString().contains(value));
+    /// From a topic's messages; it ends in a new tab. A local cluster shows no plan.
+    void sendMessage(const QString& topic, const QString& value, bool showsPlan) {
+        act(u"send a message"_s, {});
+        EXPECT(u"a draft is ready, and its editor has the keyboard"_s,
+               sight.place().contains(u"send/"_s + topic) && sight.focusName() == u"Value"_s && !sight.says(u"still loading"_s), 30'000);
+        fill(value);
+        EXPECT(u"the value is typed"_s, sight.all[u"focus"_s][u"value"_s].toString() == value && sight.find(u"button"_s, u"^Send 1$"_s)[u"enabled"_s].toBool(true));
         m_desktop->key(u"ctrl+Return"_s);
-        approve(u"Send message"_s);
+        if (showsPlan)
+            approve(u"Send"_s);
         EXPECT(u"the message is written, and where"_s,
-               sight.says(u"^Sent a message to %1: partition \\d+, offset \\d+$"_s.arg(topic)));
+               sight.says(u"^Sent a message to %1: partition \\d+, offset \\d+$"_s.arg(topic)), 30'000);
     }
 };
 

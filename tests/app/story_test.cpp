@@ -103,21 +103,21 @@ class StoryTest : public QObject, tests::StoryHands {
     void aTopicComesAndGoes() {
         createTopic(u"letters"_s);
         m_desktop->key(u"Return"_s);
-        EXPECT(u"its page is open"_s, sight.place().contains(u"topics/letters"_s) && sight.count(u"Settings"_s) > 0);
+        EXPECT(u"its page is open"_s, sight.place().contains(u"messages/letters"_s));
+        showSettings();
         giveSetting(u"retention.ms"_s, u"3 h"_s);
-        approve(u"Change settings"_s);
+        applySettings(u"letters"_s);
         EXPECT(u"the setting is what was typed"_s, sight.row(u"Settings"_s, u"retention.ms"_s).join(u' ').contains(u"10800000"_s), 30'000);
         deleteTopic(u"letters"_s);
         QUICK();
     }
 
     void messagesAreReadFoundAndSent() {
-        goTo(u"topic orders"_s, u"topics/orders"_s);
-        m_desktop->key(u"ctrl+m"_s);
+        goTo(u"topic orders"_s, u"messages/orders"_s);
         EXPECT(u"messages are listed"_s, sight.place().contains(u"messages/orders"_s) && sight.find(u"table"_s, u"essages"_s)[u"count"_s].toInt() > 10, 30'000);
         m_desktop->key(u"F6"_s);
         m_desktop->key(u"Up"_s);
-        EXPECT(u"a record is read: its fields stand below"_s, sight.says(u"^customerId$"_s));
+        EXPECT(u"the inspector shows the fields of a message"_s, sight.says(u"^customerId$"_s));
         m_desktop->key(u"ctrl+f"_s);
         EXPECT(u"the search field has the keyboard"_s, sight.focusRole() == u"field"_s);
         m_desktop->type(u"customer"_s);
@@ -126,8 +126,12 @@ class StoryTest : public QObject, tests::StoryHands {
         m_desktop->key(u"ctrl+period"_s);
         m_desktop->key(u"ctrl+BackSpace"_s);
         EXPECT(u"all messages are back"_s, sight.find(u"table"_s, u"ound"_s).isEmpty());
-        act(u"send or replay"_s, {});
-        sendMessage(u"orders"_s, u"{\"greeting\":\"hello\"}"_s);
+        sendMessage(u"orders"_s, u"{\"greeting\":\"hello\"}"_s, false);
+        m_desktop->key(u"ctrl+1"_s);
+        EXPECT(u"the first tab still has the messages"_s, sight.place().contains(u"messages/orders"_s));
+        m_desktop->key(u"ctrl+Tab"_s);
+        EXPECT(u"the second one still has the draft"_s, sight.place().contains(u"send/orders"_s) && sight.says(u"greeting"_s));
+        closeTab();
         QUICK();
     }
 

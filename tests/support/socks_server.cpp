@@ -33,7 +33,7 @@ void answer(int fd, int reply) {
 }
 
 /// Both ways, until either side ends.
-void relay(int one, int other) {
+void relay(int one, int other, const std::function<void(std::string_view)>& sentByOne) {
     char piece[65536];
     for (pollfd fds[2] = {{one, POLLIN, 0}, {other, POLLIN, 0}}; ::poll(fds, 2, -1) > 0;)
         for (int i = 0; i < 2; ++i) {
@@ -42,6 +42,8 @@ void relay(int one, int other) {
             const auto got = ::recv(fds[i].fd, piece, sizeof piece, 0);
             if (got <= 0)
                 return;
+            if (i == 0 && sentByOne)
+                sentByOne({piece, static_cast<std::size_t>(got)});
             for (ssize_t sent = 0; sent < got;) {
                 const auto count =
                     ::send(fds[1 - i].fd, piece + sent, static_cast<std::size_t>(got - sent), MSG_NOSIGNAL);
@@ -111,7 +113,7 @@ void SocksServer::serve(int fd) {
         say(fd, garbage);
     else if (greet(fd))
         if (const int server = connect(fd); server >= 0) {
-            relay(fd, server);
+            relay(fd, server, onClientBytes);
             forget(server);
         }
     forget(fd);

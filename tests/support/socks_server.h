@@ -7,6 +7,7 @@
 #include <mutex>
 #include <set>
 #include <string>
+#include <string_view>
 #include <thread>
 #include <vector>
 
@@ -30,6 +31,8 @@ public:
     bool promises = false;
     std::function<void()> onPromiseBroken;
     std::string garbage; ///< said instead of anything else
+    /// Gets what a client sends through the proxy, on the thread of that client's connection.
+    std::function<void(std::string_view bytes)> onClientBytes;
 
     [[nodiscard]] std::vector<std::string> asked(); ///< "kafka-1.far:9092", in order
     std::atomic<int> refusedLogins{0};

@@ -2,7 +2,7 @@
 
 Usage: command_tasks.py SAMSA KAFKA_HOME samsa|apache [TASK...]
 
-It starts a secure cluster under $SAMSA_HOME. tests/app/operator_tasks_test.cpp does the same tasks in the window.
+It starts a secure cluster under $SAMSA_HOME. tests/app/operator_*_test.cpp do the same tasks in the window.
 """
 import contextlib
 import http.server

@@ -1,0 +1,164 @@
+// What the whole window promises about tabs and room: hidden tabs send no requests, and the data gets the height.
+#include "tests/app/workspace_rig.h"
+#include "tests/support/socks_server.h"
+#include "tests/support/test_registry.h"
+
+#include <QTreeWidget>
+#include <QtEndian>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A proxy that counts the Kafka requests that pass it, by their API key.
+class RequestCounter {
+public:
+    static constexpr int kFetch = 1, kMetadata = 3;
+    RequestCounter() {
+        m_proxy.names = {{"localhost", 0}, {"127.0.0.1", 0}};
+        m_proxy.onClientBytes = [this](std::string_view bytes) {
+            thread_local QByteArray unread; // Each connection has its own thread.
+            unread.append(bytes.data(), static_cast<qsizetype>(bytes.size()));
+            while (unread.size() >= 6 && unread.size() - 4 >= qFromBigEndian<qint32>(unread.constData())) {
+                const std::lock_guard lock(m_mutex);
+                ++m_counts[qFromBigEndian<qint16>(unread.constData() + 4)];
+                unread.remove(0, 4 + qFromBigEndian<qint32>(unread.constData()));
+            }
+        };
+    }
+    [[nodiscard]] QString url() const { return u"socks5://127.0.0.1:%1"_s.arg(m_proxy.port()); }
+    /// The requests during so many polls of the session, which serve as the clock on a machine of any speed.
+    QMap<int, int> during(int polls, const models::session::ClusterSession* session) {
+        take();
+        for (int i = 0; i < polls; ++i) {
+            const qint64 last = session->topics().takenMs;
+            UNTIL(session->topics().takenMs >= last + 900);
+        }
+        return take();
+    }
+
+private:
+    QMap<int, int> take() {
+        const std::lock_guard lock(m_mutex);
+        return std::exchange(m_counts, {});
+    }
+    std::mutex m_mutex;
+    QMap<int, int> m_counts;
+    tests::SocksServer m_proxy;
+};
+
+QByteArray sampleOrders(int count) {
+    QByteArray lines;
+    for (int i = 0; i < count; ++i)
+        lines += QStringLiteral("A-%1\t{\"orderId\":\"A-%1\",\"status\":\"PAID\",\"total\":%1,\"currency\":\"EUR\","
+                                "\"channel\":\"web\",\"customer\":{\"id\":\"C-%1\",\"country\":\"DE\"}}\n").arg(i).toUtf8();
+    return lines;
+}
+
+QString saveConnection(tests::WorkspaceRig& rig, const QString& local, bool production, const QString& proxy = {}) {
+    models::connections::ConnectionProfile profile;
+    profile.name = u"shop"_s;
+    profile.production = production;
+    profile.config.bootstrapServers = rig.servers(local);
+    if (!proxy.isEmpty())
+        profile.config.set(u"samsa.proxy"_s, proxy);
+    return rig.services().connections->save(profile);
+}
+
+} // namespace
+
+class WorkspaceTest : public QObject {
+    Q_OBJECT
+private slots:
+    void hiddenTabsSendNoRequests() {
+        constexpr int kTabs = 20, kPolls = 6; // No page waits longer between its own requests.
+        RequestCounter counter;
+        QMap<int, int> alone, beside;
+        tests::WorkspaceRig::attempt([&](tests::WorkspaceRig& rig) {
+            const QString local = rig.startCluster(u"busy"_s);
+            rig.openWindow();
+            rig.createTopic(local, u"orders"_s, 2, sampleOrders(50));
+            rig.kcat(local, u"-qe -X auto.offset.reset=earliest -G billing orders"_s.split(u' '));
+            const QString key = saveConnection(rig, local, false, counter.url());
+            auto& main = rig.main();
+            main.go({key, u"topics"_s, {}, {}});
+            rig.connectTo(key);
+            const auto* session = rig.services().session(key);
+            UNTIL(session->groups() && session->groups()->find(u"billing"_s));
+            counter.during(1, session);
+            alone = counter.during(kPolls, session);
+
+            for (const auto& kind : u"overview groups transactions brokers settings access users quotas alerts audit schemas"_s.split(u' '))
+                main.goInNewTab({key, kind, {}, {}}), QTest::qWait(0);
+            for (const auto& kind : u"deadletters partitions consumers topic-settings send import"_s.split(u' '))
+                main.goInNewTab({key, kind, u"orders"_s, {}}), QTest::qWait(0);
+            main.goInNewTab({key, u"copy"_s, u"orders"_s, {{u"source"_s, key}, {u"topic"_s, u"orders"_s}}});
+            UNTIL(rig.action(u"copy.apply"_s)->isEnabled());
+            for (const auto& view : {QMap<QString, QString>(), {{u"text"_s, u"PAID"_s}}}) {
+                main.goInNewTab({key, u"messages"_s, u"orders"_s, view});
+                UNTIL(rig.list()->window()->rowCount() == 50 && main.page()->workInProgress().isEmpty());
+                rig.trigger(u"messages.live"_s);
+            }
+            REQUIRE(main.tabs().size() == kTabs + 1);
+            main.showTab(main.tabs().first());
+            counter.during(2, session); // Requests that were under way may end.
+            rig.kcat(local, u"-P -t orders"_s.split(u' '), "PAID\n");
+            beside = counter.during(kPolls, session);
+
+            // The counter does see what a tab causes: both live tabs catch up once they are shown.
+            for (auto* tab : main.tabs().last(2)) {
+                main.showTab(tab);
+                REQUIRE(counter.during(2, session).value(RequestCounter::kFetch) > 0 || rig.list()->window()->rowCount() == 51);
+                UNTIL(rig.list()->window()->rowCount() == 51);
+            }
+        });
+        if (QTest::currentTestFailed())
+            return;
+        qInfo() << "requests by API key, with one tab:" << alone << "and with 20 more:" << beside;
+        QVERIFY(alone.value(RequestCounter::kMetadata) > 0);
+        // The session's own requests may fall on either side of the period's ends.
+        for (const auto& [api, count] : beside.asKeyValueRange())
+            QVERIFY2(count <= (alone.contains(api) ? alone[api] * 4 / 3 + 2 : 0), qPrintable(u"API key %1"_s.arg(api)));
+    }
+
+    void messagesGetTheRoom() {
+        tests::WorkspaceRig::attempt([](tests::WorkspaceRig& rig) {
+            const QString local = rig.startCluster(u"roomy"_s);
+            rig.openWindow();
+            rig.createTopic(local, u"orders"_s, 3, sampleOrders(100));
+            const QString key = saveConnection(rig, local, true);
+            const QMap<QString, QString> search{{u"where"_s, u"value.currency == \"EUR\""_s}, {u"since"_s, u"2 h ago"_s}, {u"partitions"_s, u"0-2"_s}};
+            for (const auto& view : {QMap<QString, QString>(), search}) {
+                rig.main().goInNewTab({key, u"messages"_s, u"orders"_s, view});
+                UNTIL(rig.list()->window()->rowCount() == 100 && rig.main().page()->workInProgress().isEmpty());
+                rig.list()->chooseRow(50);
+                for (const auto& [size, rows] : {std::pair(QSize(1440, 900), 24), std::pair(QSize(1100, 700), 15)}) {
+                    rig.main().resize(size);
+                    const auto* fields = rig.find<QTreeWidget>(u"Fields"_s);
+                    UNTIL(!fields->findItems(u"customer"_s, Qt::MatchRecursive).isEmpty());
+                    for (int depth = 0; depth < 16; ++depth) // Each pass lays out one more parent.
+                        QCoreApplication::processEvents();
+                    REQUIRE(rig.main().size() == size);
+                    REQUIRE(std::ranges::any_of(rig.main().findChildren<ui::shell::Band*>(), [](const auto* band) {
+                        return band->isVisible() && band->accessibleName().startsWith(u"Production");
+                    }));
+                    const auto* list = rig.list();
+                    const QRect visible = list->viewport()->visibleRegion().boundingRect();
+                    int shown = 0;
+                    for (int row = 0; row < 100; ++row)
+                        shown += visible.contains(list->cellRect(row, ui::messages::MessageView::TimeColumn)) ? 1 : 0;
+                    qInfo() << size << (view.isEmpty() ? "browsing:" : "searching:") << shown << "rows";
+                    if (shown < rows)
+                        throw tests::Stuck{u"%1 rows are shown instead of %2"_s.arg(shown).arg(rows)};
+                    for (const auto& name : u"orderId status total currency channel customer"_s.split(u' ')) {
+                        const QRect line = fields->visualItemRect(fields->findItems(name, Qt::MatchRecursive).value(0));
+                        REQUIRE(!line.isEmpty() && line.top() >= 0 && line.bottom() < fields->viewport()->height());
+                    }
+                }
+            }
+        });
+    }
+};
+
+SAMSA_TEST(WorkspaceTest)
+#include "workspace_test.moc"
