@@ -28,7 +28,9 @@ using namespace Qt::StringLiterals;
 using tests::Stuck;
 using User = tests::CountingUser;
 
-inline void loadTranslations() { Q_INIT_RESOURCE(samsa_translations); }
+inline void loadTranslations() {
+    Q_INIT_RESOURCE(samsa_translations);
+}
 
 class OperatorRig {
 protected:

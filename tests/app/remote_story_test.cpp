@@ -179,7 +179,10 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
                60'000);
         giveSetting(u"min.cleanable.dirty.ratio"_s, u"0.01"_s);
         applySettings(u"letters"_s);
-        EXPECT(u"it is set"_s, sight.row(u"Settings"_s, u"min.cleanable.dirty.ratio"_s).join(u' ').contains(u"0.01"_s) && !sight.says(u"unapplied change"_s), 30'000);
+        EXPECT(u"it is set"_s,
+               sight.row(u"Settings"_s, u"min.cleanable.dirty.ratio"_s).join(u' ').contains(u"0.01"_s) &&
+                   !sight.says(u"unapplied change"_s),
+               30'000);
         QUICK();
     }
 

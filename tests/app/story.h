@@ -88,7 +88,9 @@ protected:
     }
     /// On the page Copy or Import: applies the plan beside the form once its button says so.
     void applyPlan(const QString& button) {
-        EXPECT(u"the plan is ready: "_s + button, !sight.find(u"button"_s, button).isEmpty() && sight.find(u"button"_s, button)[u"enabled"_s].toBool(true), 60'000);
+        EXPECT(u"the plan is ready: "_s + button,
+               !sight.find(u"button"_s, button).isEmpty() && sight.find(u"button"_s, button)[u"enabled"_s].toBool(true),
+               60'000);
         m_desktop->key(u"ctrl+Return"_s);
     }
     /// A plan stands on the screen: yes, by its key.
@@ -164,9 +166,12 @@ protected:
     void sendMessage(const QString& topic, const QString& value, bool showsPlan) {
         act(u"send a message"_s, {});
         EXPECT(u"a draft is ready, and its editor has the keyboard"_s,
-               sight.place().contains(u"send/"_s + topic) && sight.focusName() == u"Value"_s && !sight.says(u"still loading"_s), 30'000);
+               sight.place().contains(u"send/"_s + topic) && sight.focusName() == u"Value"_s &&
+                   !sight.says(u"still loading"_s),
+               30'000);
         fill(value);
-        EXPECT(u"the value is typed"_s, sight.all[u"focus"_s][u"value"_s].toString() == value && sight.find(u"button"_s, u"^Send 1$"_s)[u"enabled"_s].toBool(true));
+        EXPECT(u"the value is typed"_s, sight.all[u"focus"_s][u"value"_s].toString() == value &&
+                                            sight.find(u"button"_s, u"^Send 1$"_s)[u"enabled"_s].toBool(true));
         m_desktop->key(u"ctrl+Return"_s);
         if (showsPlan)
             approve(u"Send"_s);

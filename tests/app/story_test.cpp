@@ -130,7 +130,8 @@ class StoryTest : public QObject, tests::StoryHands {
         m_desktop->key(u"ctrl+1"_s);
         EXPECT(u"the first tab still has the messages"_s, sight.place().contains(u"messages/orders"_s));
         m_desktop->key(u"ctrl+Tab"_s);
-        EXPECT(u"the second one still has the draft"_s, sight.place().contains(u"send/orders"_s) && sight.says(u"greeting"_s));
+        EXPECT(u"the second one still has the draft"_s,
+               sight.place().contains(u"send/orders"_s) && sight.says(u"greeting"_s));
         closeTab();
         QUICK();
     }

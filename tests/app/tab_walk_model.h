@@ -77,7 +77,9 @@ struct ExpectedWorld {
     }
 };
 
-inline QByteArray compactJson(const QJsonObject& value) { return QJsonDocument(value).toJson(QJsonDocument::Compact); }
+inline QByteArray compactJson(const QJsonObject& value) {
+    return QJsonDocument(value).toJson(QJsonDocument::Compact);
+}
 
 /// For comparing without regard to order.
 inline QString sortedJson(const Values& values) {

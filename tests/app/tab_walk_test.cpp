@@ -1,7 +1,7 @@
 // A seeded walk through tabs, topics, clusters and restarts. After each step the screen must agree with a model
 // (tab_walk_model.h), and whatever is sent, copied or exported is read back and must be what the screen showed.
 //
-// SAMSA_TEST_SEEDS=50 walks that many seeds, and SAMSA_TEST_SEED=17 only that one. A failure lists its steps.
+// SAMSA_SEEDS=50 walks that many seeds, and SAMSA_SEED=17 only that one. A failure lists its steps.
 #include "models/masking/mask_changes.h"
 #include "tests/app/tab_walk_model.h"
 #include "tests/app/workspace_rig.h"
@@ -16,7 +16,10 @@ namespace tests {
 
 class TabWalk {
 public:
-    TabWalk(WorkspaceRig& rig, quint32 seed, QMap<QString, int>& taken) : m_rig(rig), m_random(seed), m_taken(taken) {}
+    TabWalk(WorkspaceRig& rig, quint32 seed, QMap<QString, int>& taken)
+        : m_rig(rig)
+        , m_random(seed)
+        , m_taken(taken) {}
 
     void walk(int steps) {
         setUp();
@@ -73,7 +76,11 @@ private:
         const QList<Step> steps{
             {"open a tab", hasRoom ? 3 : 0, &TabWalk::openTab},
             {"switch tabs", m_tabs.size() > 1 ? 9 : 0, &TabWalk::switchTab},
-            {"close the tab", m_tabs.size() < 3 ? 0 : now.isBlocked || !hasRoom ? 8 : 1, &TabWalk::closeTab},
+            {"close the tab",
+             m_tabs.size() < 3           ? 0
+             : now.isBlocked || !hasRoom ? 8
+                                         : 1,
+             &TabWalk::closeTab},
             {"switch a masking rule", 3, &TabWalk::switchRule},
             {"restart", 2, &TabWalk::restart},
             {"visit another sub-tab", copies ? 0 : 2, &TabWalk::visitSubTab},
@@ -99,7 +106,8 @@ private:
             m_taken[QLatin1String(each.name)] += 0;
         }
         int left = m_random.bounded(total);
-        const auto chosen = std::ranges::find_if(steps, [&left](const Step& each) { return (left -= each.weight) < 0; });
+        const auto chosen =
+            std::ranges::find_if(steps, [&left](const Step& each) { return (left -= each.weight) < 0; });
         m_trace.append(u"%1 (at %2)"_s.arg(QLatin1String(chosen->name), m_rig.main().place().toText()));
         ++m_taken[QLatin1String(chosen->name)];
         (this->*chosen->take)();
@@ -152,7 +160,8 @@ private:
             ExpectedTab& each = m_tabs[tabs[i]] = kept[i];
             const bool isSensitive = m_world.hasRules(each.cluster) || m_world.hasRules(each.source) || each.hidesName;
             each.drafts.removeIf([](const auto& draft) { return draft.value().holdsOriginals; });
-            each.isBlocked = each.kind == u"copy" && (each.isBlocked || each.selected || (isSensitive && !each.query.isEmpty()));
+            each.isBlocked =
+                each.kind == u"copy" && (each.isBlocked || each.selected || (isSensitive && !each.query.isEmpty()));
             each.mayLoseEdit = true;
             if (isSensitive)
                 each.query.clear();
@@ -190,7 +199,8 @@ private:
     }
     void select() {
         auto* list = m_rig.list();
-        const int count = 1 + m_random.bounded(3), first = m_random.bounded(static_cast<int>(tab().rowsMin) - count + 1);
+        const int count = 1 + m_random.bounded(3),
+                  first = m_random.bounded(static_cast<int>(tab().rowsMin) - count + 1);
         list->chooseRow(first);
         for (int i = 1; i < count; ++i)
             QTest::keyClick(list, Qt::Key_Down, Qt::ShiftModifier);
@@ -234,14 +244,21 @@ private:
             press(u"Show originals"_s);
     }
     void beginReplay() {
-        ExpectedTab opened{.cluster = tab().cluster, .kind = u"copy"_s, .topic = {}, .source = tab().cluster, .sourceTopic = tab().topic};
+        ExpectedTab opened{.cluster = tab().cluster,
+                           .kind = u"copy"_s,
+                           .topic = {},
+                           .source = tab().cluster,
+                           .sourceTopic = tab().topic};
         opened.selected = !tab().query.isEmpty() && tab().selected->size() == 1 ? listed() : *tab().selected;
         m_rig.trigger(u"messages.replay"_s);
         adopt(opened);
     }
     void beginCopy() {
-        ExpectedTab opened{.cluster = m_clusters[1 - m_clusters.indexOf(tab().cluster)], .kind = u"copy"_s, .topic = tab().topic,
-                           .source = tab().cluster, .sourceTopic = tab().topic};
+        ExpectedTab opened{.cluster = m_clusters[1 - m_clusters.indexOf(tab().cluster)],
+                           .kind = u"copy"_s,
+                           .topic = tab().topic,
+                           .source = tab().cluster,
+                           .sourceTopic = tab().topic};
         if (tab().selected && tab().selected->size() > 1)
             opened.selected = tab().selected;
         else
@@ -299,8 +316,11 @@ private:
     /// Nothing that was prepared for the old topic may stay.
     void copyOtherTopic() {
         const QString topic = otherThan(tab().sourceTopic);
-        tab() = {.cluster = tab().cluster, .kind = tab().kind, .topic = tab().source == tab().cluster ? QString() : topic,
-                 .source = tab().source, .sourceTopic = topic};
+        tab() = {.cluster = tab().cluster,
+                 .kind = tab().kind,
+                 .topic = tab().source == tab().cluster ? QString() : topic,
+                 .source = tab().source,
+                 .sourceTopic = topic};
         m_rig.choose(u"From topic"_s, topic);
         REQUIRE(!m_rig.action(u"copy.apply"_s)->isEnabled() && !m_rig.text().contains(u"arrived,"));
     }
@@ -326,7 +346,8 @@ private:
             const auto place = each->location();
             const ExpectedTab expected = m_tabs.value(each);
             if (place.cluster != expected.cluster || place.kind != expected.kind || place.name != expected.topic)
-                throw Stuck{u"A tab is at %1 instead of %2/%3/%4."_s.arg(place.toText(), expected.cluster, expected.kind, expected.topic)};
+                throw Stuck{u"A tab is at %1 instead of %2/%3/%4."_s.arg(place.toText(), expected.cluster,
+                                                                         expected.kind, expected.topic)};
         }
         if (tab().kind == u"messages")
             checkMessages();
@@ -338,16 +359,19 @@ private:
     void checkMessages() {
         REQUIRE(m_rig.find<QLineEdit>(u"Search for"_s)->text() == tab().query);
         if (!tab().hasRun) {
-            REQUIRE(listed().isEmpty() && !m_rig.action(u"messages.export"_s)->isEnabled() && !m_rig.action(u"messages.replay"_s)->isEnabled());
+            REQUIRE(listed().isEmpty() && !m_rig.action(u"messages.export"_s)->isEnabled() &&
+                    !m_rig.action(u"messages.replay"_s)->isEnabled());
             return;
         }
-        UNTIL(listed().size() >= tab().rowsMin && m_rig.main().page()->workInProgress().isEmpty() && !m_rig.list()->window()->isLoading());
+        UNTIL(listed().size() >= tab().rowsMin && m_rig.main().page()->workInProgress().isEmpty() &&
+              !m_rig.list()->window()->isLoading());
         const auto matches = m_world.matches(here(), tab().query);
         const auto positions = listed();
         REQUIRE(QSet(positions.begin(), positions.end()).size() == positions.size());
         for (int row = 0; row < positions.size(); ++row) {
             REQUIRE(matches.contains(positions[row]));
-            expectSame({QJsonDocument::fromJson(m_rig.list()->window()->row(row).value.value_or("")).object()}, {m_world.shown(here(), positions[row])});
+            expectSame({QJsonDocument::fromJson(m_rig.list()->window()->row(row).value.value_or("")).object()},
+                       {m_world.shown(here(), positions[row])});
         }
         QList<Position> selected;
         for (const auto& id : m_rig.list()->selectedIds())
@@ -355,7 +379,8 @@ private:
         REQUIRE(tab().selected ? selected == *tab().selected : selected.size() <= 1);
     }
     void checkCompose() {
-        UNTIL(m_rig.find<QComboBox>(u"Topic"_s)->currentText() == tab().topic && !m_rig.text().contains(u"still loading"));
+        UNTIL(m_rig.find<QComboBox>(u"Topic"_s)->currentText() == tab().topic &&
+              !m_rig.text().contains(u"still loading"));
         const QString shown = m_rig.find<QPlainTextEdit>(u"Value"_s)->toPlainText();
         if (tab().drafts.contains(tab().topic))
             expectSame({QJsonDocument::fromJson(shown.toUtf8()).object()}, {tab().drafts[tab().topic].value});
@@ -373,16 +398,20 @@ private:
         REQUIRE(textOf(u"New value"_s) == expected.newColor);
         REQUIRE((textOf(u"Field to mask"_s) == u"value.name") == expected.hidesName);
         if (expected.isBlocked)
-            UNTIL(m_rig.action(u"copy.apply"_s)->refusal().contains(QRegularExpression(u"no longer available|had a condition"_s)));
+            UNTIL(m_rig.action(u"copy.apply"_s)
+                      ->refusal()
+                      .contains(QRegularExpression(u"no longer available|had a condition"_s)));
         else
             REQUIRE(textOf(u"Search for"_s) == expected.query);
     }
     /// Reads the topic with kcat. It must hold what it held before, and `added`.
     void expectArrived(const Topic& topic, const Values& added) {
         QMap<Position, QJsonObject> read;
-        const QByteArray lines = m_rig.kcat(topic.first, {u"-Cqe"_s, u"-X"_s, u"fetch.wait.max.ms=5"_s, u"-f"_s, u"%p %o %s\x1e"_s, u"-t"_s, topic.second});
+        const QByteArray lines = m_rig.kcat(topic.first, {u"-Cqe"_s, u"-X"_s, u"fetch.wait.max.ms=5"_s, u"-f"_s,
+                                                          u"%p %o %s\x1e"_s, u"-t"_s, topic.second});
         for (const auto& line : QString::fromUtf8(lines).split(u'\x1e', Qt::SkipEmptyParts))
-            read.insert({line.section(u' ', 0, 0).toInt(), line.section(u' ', 1, 1).toLongLong()}, QJsonDocument::fromJson(line.section(u' ', 2).toUtf8()).object());
+            read.insert({line.section(u' ', 0, 0).toInt(), line.section(u' ', 1, 1).toLongLong()},
+                        QJsonDocument::fromJson(line.section(u' ', 2).toUtf8()).object());
         expectSame(read.values(), m_world.messages[topic].values() + added);
         m_world.messages[topic] = read;
     }
@@ -406,7 +435,10 @@ private:
     [[nodiscard]] QString otherThan(const QString& topic) const { return m_topics[1 - m_topics.indexOf(topic)]; }
     QJsonObject newValue(const QString& color) {
         const int number = ++m_values;
-        return {{u"color"_s, color}, {u"name"_s, u"Person %1"_s.arg(number)}, {u"email"_s, u"p%1@mail.test"_s.arg(number)}, {u"id"_s, number}};
+        return {{u"color"_s, color},
+                {u"name"_s, u"Person %1"_s.arg(number)},
+                {u"email"_s, u"p%1@mail.test"_s.arg(number)},
+                {u"id"_s, number}};
     }
     QList<Position> listed() {
         QList<Position> positions;
@@ -422,7 +454,9 @@ private:
         return fields.isEmpty() ? QString() : fields.last()->text();
     }
     void press(const QString& button) { CountingUser(m_rig.desk()).press(button); }
-    models::audit::AuditEntry newestAuditEntry() { return m_rig.services().audit->newest(tab().cluster, 1).result()->value(0); }
+    models::audit::AuditEntry newestAuditEntry() {
+        return m_rig.services().audit->newest(tab().cluster, 1).result()->value(0);
+    }
     /// Approves the plan if one is shown, and waits until the change has ended.
     void waitForChange(qint64 newestBefore) {
         waitUntil(u"the change ends"_s, [&] {
@@ -451,15 +485,16 @@ class TabWalkTest : public QObject {
 private slots:
     void whatIsSentIsWhatIsShown_data() {
         QTest::addColumn<int>("seed");
-        const int only = qEnvironmentVariableIntValue("SAMSA_TEST_SEED");
-        const int seeds = std::max(1, qEnvironmentVariableIntValue("SAMSA_TEST_SEEDS"));
+        const int only = qEnvironmentVariableIntValue("SAMSA_SEED");
+        const int seeds = std::max(1, qEnvironmentVariableIntValue("SAMSA_SEEDS"));
         for (int seed = std::max(1, only); seed <= (only > 0 ? only : seeds); ++seed)
             QTest::addRow("seed %d", seed) << seed;
     }
     void whatIsSentIsWhatIsShown() {
         QFETCH(int, seed);
         QMap<QString, int> taken;
-        tests::WorkspaceRig::attempt([&](tests::WorkspaceRig& rig) { tests::TabWalk(rig, static_cast<quint32>(seed), taken).walk(kSteps); });
+        tests::WorkspaceRig::attempt(
+            [&](tests::WorkspaceRig& rig) { tests::TabWalk(rig, static_cast<quint32>(seed), taken).walk(kSteps); });
         if (seed == 1 && !QTest::currentTestFailed()) // The seed that always runs must take every kind of step.
             QCOMPARE(taken.keys(0), QStringList());
     }

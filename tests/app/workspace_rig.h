@@ -10,7 +10,9 @@
 
 #include <QTranslator>
 
-inline void initTranslationResources() { Q_INIT_RESOURCE(samsa_translations); }
+inline void initTranslationResources() {
+    Q_INIT_RESOURCE(samsa_translations);
+}
 
 namespace tests {
 
@@ -31,7 +33,9 @@ public:
     /// Starts a cluster of one broker, and returns its key. Call it before openWindow().
     QString startCluster(const QString& name) {
         const auto started = samsa(u"cluster up %1 --brokers 1 --json --port %2 --set offsets.topic.num.partitions=1 "
-                                   "--set transaction.state.log.num.partitions=1"_s.arg(name).arg(ClusterHome::freePorts()).split(u' '));
+                                   "--set transaction.state.log.num.partitions=1"_s.arg(name)
+                                       .arg(ClusterHome::freePorts())
+                                       .split(u' '));
         if (started.code != 0)
             throw Stuck{QString::fromUtf8(started.err)};
         const QString key = models::workbench::Services::localKey(name);
@@ -56,6 +60,7 @@ public:
         m_desk->window->start(std::nullopt);
     }
 
+    [[nodiscard]] const QTranslator& english() const { return m_english; }
     Desk& desk() { return *m_desk; }
     ui::shell::MainWindow& main() { return m_desk->main(); }
     models::workbench::Services& services() { return *m_desk->services; }
@@ -65,7 +70,8 @@ public:
     void connectTo(const QString& cluster) {
         UNTIL(services().session(cluster));
         const auto* session = services().session(cluster);
-        UNTIL(services().connectTo(cluster), session->state() == models::session::SessionState::Connected && session->topics());
+        UNTIL(services().connectTo(cluster),
+              session->state() == models::session::SessionState::Connected && session->topics());
     }
     /// Makes a change without using the window.
     void apply(const QString& cluster, const models::operations::Change& change) {

@@ -2,6 +2,8 @@
 #include "tests/app/workspace_rig.h"
 #include "tests/support/socks_server.h"
 #include "tests/support/test_registry.h"
+#include "tests/ui/walk/faults.h"
+#include "tests/ui/walk/long_english.h"
 
 #include <QTreeWidget>
 #include <QtEndian>
@@ -37,11 +39,12 @@ public:
         return take();
     }
 
-private:
     QMap<int, int> take() {
         const std::lock_guard lock(m_mutex);
         return std::exchange(m_counts, {});
     }
+
+private:
     std::mutex m_mutex;
     QMap<int, int> m_counts;
     tests::SocksServer m_proxy;
@@ -51,7 +54,9 @@ QByteArray sampleOrders(int count) {
     QByteArray lines;
     for (int i = 0; i < count; ++i)
         lines += QStringLiteral("A-%1\t{\"orderId\":\"A-%1\",\"status\":\"PAID\",\"total\":%1,\"currency\":\"EUR\","
-                                "\"channel\":\"web\",\"customer\":{\"id\":\"C-%1\",\"country\":\"DE\"}}\n").arg(i).toUtf8();
+                                "\"channel\":\"web\",\"customer\":{\"id\":\"C-%1\",\"country\":\"DE\"}}\n")
+                     .arg(i)
+                     .toUtf8();
     return lines;
 }
 
@@ -63,6 +68,12 @@ QString saveConnection(tests::WorkspaceRig& rig, const QString& local, bool prod
     if (!proxy.isEmpty())
         profile.config.set(u"samsa.proxy"_s, proxy);
     return rig.services().connections->save(profile);
+}
+
+void layOut() {
+    QCoreApplication::processEvents();
+    for (int depth = 0; depth < 32; ++depth) // Each pass reaches one more parent.
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
 }
 
 } // namespace
@@ -88,10 +99,16 @@ private slots:
             counter.during(1, session);
             alone = counter.during(kPolls, session);
 
-            for (const auto& kind : u"overview groups transactions brokers settings access users quotas alerts audit schemas"_s.split(u' '))
-                main.goInNewTab({key, kind, {}, {}}), QTest::qWait(0);
+            const auto open = [&main](const ui::shell::Location& place) {
+                main.goInNewTab(place);
+                QCoreApplication::processEvents();
+            };
+            for (const auto& kind :
+                 u"overview groups transactions brokers settings access users quotas alerts audit schemas"_s.split(
+                     u' '))
+                open({key, kind, {}, {}});
             for (const auto& kind : u"deadletters partitions consumers topic-settings send import"_s.split(u' '))
-                main.goInNewTab({key, kind, u"orders"_s, {}}), QTest::qWait(0);
+                open({key, kind, u"orders"_s, {}});
             main.goInNewTab({key, u"copy"_s, u"orders"_s, {{u"source"_s, key}, {u"topic"_s, u"orders"_s}}});
             UNTIL(rig.action(u"copy.apply"_s)->isEnabled());
             for (const auto& view : {QMap<QString, QString>(), {{u"text"_s, u"PAID"_s}}}) {
@@ -108,9 +125,9 @@ private slots:
             // The counter does see what a tab causes: both live tabs catch up once they are shown.
             for (auto* tab : main.tabs().last(2)) {
                 main.showTab(tab);
-                REQUIRE(counter.during(2, session).value(RequestCounter::kFetch) > 0 || rig.list()->window()->rowCount() == 51);
                 UNTIL(rig.list()->window()->rowCount() == 51);
             }
+            REQUIRE(counter.take().value(RequestCounter::kFetch) >= 2);
         });
         if (QTest::currentTestFailed())
             return;
@@ -127,7 +144,8 @@ private slots:
             rig.openWindow();
             rig.createTopic(local, u"orders"_s, 3, sampleOrders(100));
             const QString key = saveConnection(rig, local, true);
-            const QMap<QString, QString> search{{u"where"_s, u"value.currency == \"EUR\""_s}, {u"since"_s, u"2 h ago"_s}, {u"partitions"_s, u"0-2"_s}};
+            const QMap<QString, QString> search{
+                {u"where"_s, u"value.currency == \"EUR\""_s}, {u"since"_s, u"2 h ago"_s}, {u"partitions"_s, u"0-2"_s}};
             for (const auto& view : {QMap<QString, QString>(), search}) {
                 rig.main().goInNewTab({key, u"messages"_s, u"orders"_s, view});
                 UNTIL(rig.list()->window()->rowCount() == 100 && rig.main().page()->workInProgress().isEmpty());
@@ -136,8 +154,7 @@ private slots:
                     rig.main().resize(size);
                     const auto* fields = rig.find<QTreeWidget>(u"Fields"_s);
                     UNTIL(!fields->findItems(u"customer"_s, Qt::MatchRecursive).isEmpty());
-                    for (int depth = 0; depth < 16; ++depth) // Each pass lays out one more parent.
-                        QCoreApplication::processEvents();
+                    layOut();
                     REQUIRE(rig.main().size() == size);
                     REQUIRE(std::ranges::any_of(rig.main().findChildren<ui::shell::Band*>(), [](const auto* band) {
                         return band->isVisible() && band->accessibleName().startsWith(u"Production");
@@ -156,6 +173,44 @@ private slots:
                     }
                 }
             }
+        });
+    }
+
+    /// The walk in tests/ui cannot show what needs a real cluster: search results, previews and plans.
+    void resultsAndPlansFitASmallWindow() {
+        tests::WorkspaceRig::attempt([](tests::WorkspaceRig& rig) {
+            const QString key = rig.startCluster(u"small"_s);
+            tests::LongEnglish longer(&rig.english());
+            QCoreApplication::installTranslator(&longer);
+            rig.openWindow();
+            rig.main().resize(1024, 640);
+            rig.createTopic(key, u"orders"_s, 3, sampleOrders(100));
+            QStringList faults;
+            const auto look = [&](const QString& name) {
+                layOut();
+                if (const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !folder.isEmpty())
+                    rig.main().grab().save(u"%1/small-%2.png"_s.arg(folder, name));
+                for (const auto& fault : tests::layoutFaults(&rig.main(), {}) + tests::nameFaults(&rig.main()))
+                    faults.append(name + u": "_s + fault);
+            };
+            rig.main().go({key, u"messages"_s, u"orders"_s, {{u"text"_s, u"PAID"_s}, {u"since"_s, u"2 h ago"_s}}});
+            UNTIL(rig.list()->window()->rowCount() == 100 && rig.main().page()->workInProgress().isEmpty());
+            look(u"results"_s);
+            rig.main().go({key, u"send"_s, u"orders"_s, {{u"partition"_s, u"0"_s}, {u"offset"_s, u"0"_s}}});
+            UNTIL(rig.action(u"send.message"_s)->isEnabled());
+            look(u"draft"_s);
+            rig.main().goInNewTab(
+                {key,
+                 u"copy"_s,
+                 u"new"_s,
+                 {{u"source"_s, key}, {u"topic"_s, u"orders"_s}, {u"mask"_s, u"value.customer.id"_s}}});
+            UNTIL(rig.action(u"copy.apply"_s)->isEnabled());
+            look(u"plan"_s);
+            rig.trigger(u"copy.command"_s);
+            layOut();
+            faults += tests::layoutFaults(rig.desk().dialog(), {});
+            if (!faults.isEmpty())
+                throw tests::Stuck{faults.join(u'\n')};
         });
     }
 };

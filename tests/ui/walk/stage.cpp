@@ -10,7 +10,7 @@
 #include "tests/support/session_filler.h"
 #include "tests/support/subject_filler.h"
 #include "tests/ui/walk/maintenance_states.h"
-#include "ui/topics/compaction_page.h"
+#include "ui/topics/topic_settings_page.h"
 #include "ui/widgets/table_view.h"
 
 #include <QCoreApplication>
@@ -134,7 +134,11 @@ Stage::Stage(State state) : m_state(state) {
     m_window->main().show();
     m_window->main().activateWindow();
     m_window->start(ui::shell::Location{m_cluster, u"messages"_s, u"orders"_s, {}});
+    m_tab = main().currentTab();
     serveMessages();
+    auto* masks = m_services->masks(m_cluster);
+    if (!masks->isLoaded() && !QSignalSpy(masks, &masking::ClusterMasks::changed).wait(30'000))
+        qFatal("the masking rules were not read");
     if (state != State::Loading)
         SessionFiller::giveHandle(*m_session);
     fill();
@@ -338,8 +342,8 @@ void Stage::fillBrokerConfigs() {
 }
 
 void Stage::fillCompaction() {
-    auto* page = qobject_cast<ui::topics::CompactionPage*>(main().page());
-    if (page == nullptr || m_state != State::Full || page->study()->survey() != nullptr)
+    auto* page = qobject_cast<ui::topics::TopicSettingsPage*>(main().page());
+    if (page == nullptr || m_state != State::Full || page->analysis()->survey() != nullptr)
         return;
     compaction::TopicSurvey survey;
     survey.topic = u"orders"_s;
@@ -375,8 +379,8 @@ void Stage::fillCompaction() {
         survey.partitions.append(one);
     }
     survey.fromFiles = true;
-    QSignalSpy reckoned(page->study(), &compaction::CompactionAnalysis::forecastChanged);
-    page->study()->take(survey);
+    QSignalSpy reckoned(page->analysis(), &compaction::CompactionAnalysis::forecastChanged);
+    page->analysis()->take(survey);
     if (!tests::heard(reckoned, 30'000))
         qFatal("the forecast did not come");
 }
@@ -502,19 +506,15 @@ void Stage::goLocal(const QString& kind) {
     settle();
 }
 
-void Stage::go(const QString& kind, const QString& name) {
-    QMap<QString, QString> view;
-    if ((kind == u"access" && name == u"users") || kind == u"brokers")
-        view = {{u"show"_s, name}};
-    else if (kind == u"access" && !name.isEmpty())
-        view = {{u"resource"_s, u"Topic"_s}, {u"of"_s, longTopic()}};
-    main().go({kind == u"welcome" || kind == u"gallery" ? QString() : m_cluster, kind, view.contains(u"show"_s) ? QString() : name, view});
-    if (kind == u"access")
-        serveAccess();
+void Stage::go(const QString& kind, const QString& name, const QMap<QString, QString>& view) {
+    main().showTab(m_tab);
+    main().go({kind == u"welcome" || kind == u"gallery" ? QString() : m_cluster, kind,
+               kind == u"messages" ? u"orders"_s : name, view});
+    serveAccess();
     serveMaintenance(*this);
     if (kind == u"schemas")
         serveSchemas();
-    if (kind == u"compaction")
+    if (view.contains(u"compaction"_s))
         fillCompaction();
     if (kind == u"audit")
         waitForAudit();

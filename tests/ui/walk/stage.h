@@ -28,7 +28,7 @@ public:
     /// Names that a page may cut.
     [[nodiscard]] QStringList data() const;
     /// Goes to a place of the made-up cluster and waits until it stands still.
-    void go(const QString& kind, const QString& name = {});
+    void go(const QString& kind, const QString& name = {}, const QMap<QString, QString>& view = {});
     /// The cluster that is marked production: locked, or unlocked for a while.
     void goProduction(bool unlocked);
     [[nodiscard]] models::workbench::Services& services() { return *m_services; }
@@ -57,6 +57,7 @@ private:
     std::unique_ptr<app::desktop::Window> m_window;
     QString m_cluster, m_localCluster;
     QString m_production;
+    ui::shell::Tab* m_tab = nullptr; ///< The one whose Messages page has the made-up messages.
     models::session::ClusterSession* m_session = nullptr;
 };
 
