@@ -17,12 +17,30 @@ const Rule* ruleForSamePlace(const QList<Rule>& rules, const Rule& wanted) {
     return found != rules.end() ? &*found : nullptr;
 }
 
-Result<QList<Rule>> ownRules(const operations::Context& context) {
+/// The rules that are saved under any key of the cluster, newest first.
+Result<QList<SavedRule>> savedForCluster(const operations::Context& context) {
     auto* database = TRY(context.backend<store::Database>());
-    const auto saved = TRY(savedRules(*database));
+    auto saved = TRY(savedRules(*database));
+    const QString own = context.cluster().key;
+    QStringList others;
+    for (const auto& each : std::as_const(saved))
+        if (each.clusterKey != own && !others.contains(each.clusterKey))
+            others.append(each.clusterKey);
+    // While it is unknown which other connections lead here, their rules are left alone.
+    const auto sameCluster = context.backend<SameCluster>();
+    const auto same =
+        sameCluster && !others.isEmpty() ? (**sameCluster)(others).value_or(QStringList()) : QStringList();
+    saved.removeIf([&](const SavedRule& each) { return each.clusterKey != own && !same.contains(each.clusterKey); });
+    std::ranges::reverse(saved);
+    return saved;
+}
+
+/// For each place, the rule that counts.
+Result<QList<Rule>> currentRules(const operations::Context& context) {
+    const auto saved = TRY(savedForCluster(context));
     QList<Rule> rules;
     for (const auto& each : saved)
-        if (each.clusterKey == context.cluster().key)
+        if (ruleForSamePlace(rules, each.rule) == nullptr)
             rules.append(each.rule);
     return rules;
 }
@@ -53,7 +71,7 @@ QString placesOf(const QList<Rule>& rules) {
 
 Result<operations::Plan> planRules(const operations::Context& context, const QList<Rule>& toAdd,
                                    const QList<Rule>& toRemove) {
-    const auto own = TRY(ownRules(context));
+    const auto own = TRY(currentRules(context));
     const auto wanted = TRY(normalized(toAdd));
     const auto unwanted = TRY(normalized(toRemove));
     operations::Plan plan;
@@ -81,8 +99,7 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
         const auto* before = ruleForSamePlace(own, rule);
         if (before == nullptr)
             return fail(ErrorCode::NotFound, placesOf({rule}),
-                        Text::tr("%1 has no such rule; samsa mask list shows with which connection each rule is saved")
-                            .arg(context.cluster().name));
+                        Text::tr("%1 has no such rule; samsa mask list shows its rules").arg(context.cluster().name));
         removed.append(*before);
         note(rule, before, {});
     }
@@ -121,12 +138,16 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
 Result<QString> applyRules(const operations::Context& context, const QList<Rule>& added, const QList<Rule>& removed) {
     auto* database = TRY(context.backend<store::Database>());
     TRY(saveRules(*database, context.cluster().key, added, removed));
+    const auto remaining = TRY(savedForCluster(context));
+    for (const auto& each : remaining)
+        if (ruleForSamePlace(removed, each.rule) != nullptr)
+            TRY(saveRules(*database, each.clusterKey, {}, {each.rule}));
     return QString();
 }
 
 Result<operations::Verified> verifyRules(const operations::Context& context, const QList<Rule>& added,
                                          const QList<Rule>& removed) {
-    const auto own = TRY(ownRules(context));
+    const auto own = TRY(currentRules(context));
     return operations::Verified{
         Text::tr("%n rule(s)", nullptr, static_cast<int>(own.size())),
         std::ranges::all_of(added, [&own](const Rule& rule) { return own.contains(rule); }) &&

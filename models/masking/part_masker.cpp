@@ -99,6 +99,10 @@ std::expected<QByteArray, QString> PartMasker::mask(const serdes::Part& part) {
         return result();
 
     m_result.clear();
+    if (maskLikeLast(part))
+        return result();
+
+    m_result.clear();
     StartSink start;
     const Outcome outcome = m_decoder->tell(part, start, kWait, &m_memory);
     if (outcome.id && !outcome.schema)
@@ -107,6 +111,19 @@ std::expected<QByteArray, QString> PartMasker::mask(const serdes::Part& part) {
     if (obstacle == Obstacle::None || (!obstacle && maskWhole(part, outcome)))
         return result();
     return std::unexpected(obstacle ? obstacleText(*obstacle, part.isKey) : unreadableText(outcome, part.isKey));
+}
+
+/// A message with the same framing needs no decoder. If it does not fit the schema, the rewriter notices.
+bool PartMasker::maskLikeLast(const serdes::Part& part) {
+    if (!m_last.schema || !part.bytes.starts_with(m_last.prefix) ||
+        (!part.headers.empty() && serdes::framingOf(part).inHeaders))
+        return false;
+    const auto begin = std::ssize(m_last.prefix);
+    if (m_last.type < 0)
+        return maskAvro(static_cast<const serdes::AvroSchema&>(*m_last.schema), part.bytes, begin, m_rewrite) ==
+               Obstacle::None;
+    return maskProtobuf(static_cast<const serdes::ProtobufSchema&>(*m_last.schema).all(), m_last.type, part.bytes,
+                        begin, m_rewrite) == Obstacle::None;
 }
 
 serdes::Editable PartMasker::editable(const serdes::Part& part) {
@@ -159,9 +176,14 @@ Obstacle PartMasker::maskWithSchema(const serdes::Part& part, const Outcome& out
         return Obstacle::Damaged;
 
     Obstacle obstacle = Obstacle::Damaged;
+    const auto remember = [&](int type) {
+        if (obstacle == Obstacle::None && outcome.id && !framing.inHeaders && !framing.compressed)
+            m_last = {std::string(part.bytes.substr(0, static_cast<std::size_t>(begin))), outcome.schema, type};
+    };
     if (outcome.format == Format::Avro) {
         obstacle =
             maskAvro(static_cast<const serdes::AvroSchema&>(*outcome.schema), framing.payload.bytes, begin, m_rewrite);
+        remember(-1);
     } else {
         const auto& types = static_cast<const serdes::ProtobufSchema&>(*outcome.schema).all();
         const auto type = types.byName.find(outcome.variant);
@@ -171,6 +193,10 @@ Obstacle PartMasker::maskWithSchema(const serdes::Part& part, const Outcome& out
                                                serdes::ProtobufMessage::Shape::Transparent ||
                                            begin <= framing.payload.begin + kIndexBytesMax))
             obstacle = maskProtobuf(types, type->second, framing.payload.bytes, begin, m_rewrite);
+        // Without message indexes, the prefix would also fit messages of the file's other types.
+        if (obstacle == Obstacle::None && begin > framing.payload.begin && !outcome.unusualIndexes &&
+            types.messages[static_cast<std::size_t>(type->second)].shape == serdes::ProtobufMessage::Shape::Plain)
+            remember(type->second);
     }
     if (isPacked) // qCompress puts four bytes before what zlib writes.
         m_result = std::string(prefix) + qCompress(QByteArray::fromStdString(m_result)).mid(4).toStdString();

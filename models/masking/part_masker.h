@@ -20,6 +20,7 @@ private:
     /// Empty if the format is not known well enough to find fields in it.
     std::optional<Obstacle> maskFields(const serdes::Part& part, const Outcome& outcome, qsizetype begin);
     Obstacle maskWithSchema(const serdes::Part& part, const Outcome& outcome, qsizetype begin);
+    bool maskLikeLast(const serdes::Part& part);
     Obstacle maskJsonPart(const serdes::Part& part, const Outcome& outcome);
     std::optional<Obstacle> maskSelfDescribing(const serdes::Part& part, const Outcome& outcome);
     bool maskWhole(const serdes::Part& part, const Outcome& outcome);
@@ -30,6 +31,12 @@ private:
     std::string m_result;
     const Rewrite m_rewrite{rules, m_substitutes, m_result};
     serdes::Decoder::Memory m_memory;
+    /// The framing of the last Avro or Protobuf message that named its schema in its first bytes.
+    struct {
+        std::string prefix;
+        serdes::SchemaPointer schema;
+        int type = -1; ///< Only for Protobuf.
+    } m_last;
     std::map<serdes::SchemaPointer, SchemaGuide> m_guides;
 };
 

@@ -91,7 +91,8 @@ private:
         QStringList path{name};
         if (message.hasFields())
             walk(message.value(), path);
-        else if (message.format() == serdes::Format::Text || message.format() == serdes::Format::Xml)
+        else if (message.format() == serdes::Format::Xml ||
+                 (message.format() == serdes::Format::Text && serdes::jsonBegin(bytes.bytes) < 0)) // not broken JSON
             scalar(path, bytes.bytes);
         else
             return false;

@@ -72,6 +72,13 @@ public:
         m_backends->provide<masking::MaskSource>([source]() -> Result<std::shared_ptr<masking::MaskSource>> {
             return std::make_shared<masking::MaskSource>(source);
         });
+        const masking::SameCluster sameCluster = [weak = weak_from_this()](const QStringList& keys) {
+            const auto self = weak.lock();
+            return self ? self->ownKeys(keys, false) : QStringList();
+        };
+        m_backends->provide<masking::SameCluster>([sameCluster]() -> Result<std::shared_ptr<masking::SameCluster>> {
+            return std::make_shared<masking::SameCluster>(sameCluster);
+        });
         m_backends->provide<masking::Masks>([load]() -> Result<std::shared_ptr<masking::Masks>> {
             return std::make_shared<masking::Masks>(load(true, true));
         });
@@ -141,23 +148,28 @@ private:
                                   .exclusive = m_exclusive});
     }
 
+    /// Those of `keys` that lead to this cluster.
+    Result<QStringList> ownKeys(const QStringList& keys, bool mayAskCluster) {
+        const auto saved = TRY(m_profile->savedConnections());
+        const auto own = std::ranges::find(saved, m_resolved.connection, &ConnectionProfile::id);
+        const auto& config = m_resolved.info.config;
+        connections::ClusterIdentity identity{own == saved.end() ? m_resolved.localClusterId : own->clusterId,
+                                              config.servers(), config.properties.value(client::kRouteSetting)};
+        if (mayAskCluster && m_resolved.localClusterId.isEmpty())
+            if (const auto asked = askCluster(identity); !asked && identity.id.isEmpty())
+                return fail(asked.error().code, {},
+                            Text::tr("the cluster does not say which one it is: %1").arg(asked.error().why));
+        return keysOfCluster(keys, saved, identity);
+    }
+
     masking::Masks loadMasks(bool mayAskCluster, bool needsKey) {
         if (!needsKey && store::isKnownEmpty(store::databasePath(), "mask_rule"))
             return {};
         const auto database = m_profile->database();
         if (!database)
             return {.problem = database.error().toString()};
-        const auto sameCluster = [this, mayAskCluster](const QStringList& keys) -> Result<QStringList> {
-            const auto saved = TRY(m_profile->savedConnections());
-            const auto own = std::ranges::find(saved, m_resolved.connection, &ConnectionProfile::id);
-            const auto& config = m_resolved.info.config;
-            connections::ClusterIdentity identity{own == saved.end() ? m_resolved.localClusterId : own->clusterId,
-                                                  config.servers(), config.properties.value(client::kRouteSetting)};
-            if (mayAskCluster && m_resolved.localClusterId.isEmpty())
-                if (const auto asked = askCluster(identity); !asked && identity.id.isEmpty())
-                    return fail(asked.error().code, {},
-                                Text::tr("the cluster does not say which one it is: %1").arg(asked.error().why));
-            return keysOfCluster(keys, saved, identity);
+        const auto sameCluster = [this, mayAskCluster](const QStringList& keys) {
+            return ownKeys(keys, mayAskCluster);
         };
         auto masks = masking::loadMasks(**database, info().key, sameCluster, needsKey);
         if (mayAskCluster && !masks.rules.isEmpty())

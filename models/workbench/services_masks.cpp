@@ -23,19 +23,21 @@ public:
         return std::exchange(m_cluster, now) != now;
     }
 
+    /// Those of `keys` that lead to this cluster. It needs the database.
+    Result<QStringList> ownKeys(const QStringList& keys) const {
+        std::unique_lock lock(m_mutex);
+        const auto [identity, isCertain] = m_cluster;
+        lock.unlock();
+        if (!isCertain)
+            return fail(ErrorCode::Busy, {},
+                        tr("the rules of other connections may apply, and the cluster has not identified itself yet"));
+        return keysOfCluster(keys, TRY(connections::storedProfiles(*m_database)), identity);
+    }
+
     masking::Masks load(bool needsKey) const {
         if (!m_database)
             return {.problem = m_problem};
-        const auto sameCluster = [this](const QStringList& keys) -> Result<QStringList> {
-            std::unique_lock lock(m_mutex);
-            const auto [identity, isCertain] = m_cluster;
-            lock.unlock();
-            if (!isCertain)
-                return fail(
-                    ErrorCode::Busy, {},
-                    tr("the rules of other connections may apply, and the cluster has not identified itself yet"));
-            return keysOfCluster(keys, TRY(connections::storedProfiles(*m_database)), identity);
-        };
+        const auto sameCluster = [this](const QStringList& keys) { return ownKeys(keys); };
         return masking::loadMasks(*m_database, m_key, sameCluster, needsKey);
     }
 
@@ -81,6 +83,10 @@ std::function<void(operations::Backends&)> Services::maskBackends(const QString&
         backends.provide<masking::MaskSource>([loader]() -> Result<std::shared_ptr<masking::MaskSource>> {
             return std::make_shared<masking::MaskSource>(
                 masking::MaskSource{[loader](bool) { return loader->load(false); }});
+        });
+        backends.provide<masking::SameCluster>([loader]() -> Result<std::shared_ptr<masking::SameCluster>> {
+            return std::make_shared<masking::SameCluster>(
+                [loader](const QStringList& keys) { return loader->ownKeys(keys); });
         });
         // A failure is not kept, so the next plan tries again.
         backends.provide<masking::Masks>([loader]() -> Result<std::shared_ptr<masking::Masks>> {

@@ -1,5 +1,6 @@
 // `samsa search` on a real cluster: what a script sees.
 #include "models/messages/json_lines.h"
+#include "models/store/state_paths.h"
 #include "tests/models/search/message.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
@@ -131,6 +132,74 @@ private slots:
         const auto down = samsa(here + QStringList{u"--text"_s, u"x"_s});
         QCOMPARE(down.code, 1);
         QVERIFY(!down.err.isEmpty());
+    }
+
+    void masksForUsersAndAssistants() {
+        ClusterHome home;
+        qunsetenv("SAMSA_BROKER");
+        const auto command = [](const QString& line) { return samsa(line.split(u' ')); };
+        const auto port = ClusterHome::freePorts();
+        QCOMPARE(command(u"cluster up dev --brokers 1 --port %1"_s.arg(port)).code, 0);
+        const QString servers = u"127.0.0.1:%1"_s.arg(port);
+        const QByteArray input = "{\"email\":\"ada@mail.test\",\"n\":1}\n{\"email\":\"bob@mail.test\",\"n\":\n";
+        QCOMPARE(run(u"kcat"_s, {u"-P"_s, u"-b"_s, servers, u"-t"_s, u"orders"_s}, input).code, 0);
+        QCOMPARE(command(u"connection add prod --production --yes --servers "_s + servers).code, 0);
+        QCOMPARE(command(u"connection add second --yes --servers localhost:%1"_s.arg(port)).code, 0);
+        QVERIFY(command(u"mask suggest orders -c prod"_s).out.contains("samsa mask add orders value.email"));
+        QCOMPARE(command(u"mask add orders value.email -c prod --yes"_s).code, 0);
+
+        QSet<QString> values;
+        for (const QString& cluster : {u"-c prod"_s, u"-c second"_s, u"-c dev"_s, u"-b "_s + servers}) {
+            const auto found = command(u"search -t orders --text @mail.test --decode "_s + cluster);
+            QCOMPARE(found.code, 3);
+            QVERIFY2(!(found.out + found.err).contains("mail.test") &&
+                         found.err.contains("1 match could not be masked"),
+                     found.out + found.err);
+            QCOMPARE(lines(found.out).size(), 2);
+            for (const auto& line : lines(found.out)) {
+                QVERIFY(line.contains(u"withheld") ? !line.contains(u"value") : line[u"masked"][0] == u"value.email"_s);
+                values.insert(line[u"value"].toString());
+            }
+        }
+        QCOMPARE(values.size(), 2); // Every way to the cluster gives the same pseudonym.
+        const auto sample = command(u"topic search orders -c second --text ada@"_s);
+        QVERIFY2(sample.out.contains("@example.com") && !sample.out.contains("mail.test"), sample.out);
+
+        const auto ask = [](const QByteArray& tool, const QByteArray& arguments) {
+            QByteArray line = "{`jsonrpc`:`2.0`,`id`:1,`method`:`tools/call`,`params`:{`name`:`" + tool +
+                              "`,`arguments`:{" + arguments + "}}}\n";
+            const auto answer = run(QStringLiteral(SAMSA_TEST_PROGRAM), u"mcp -c second --allow-changes"_s.split(u' '),
+                                    line.replace('`', '"'));
+            return answer.out.contains("mail.test") ? QJsonObject()
+                                                    : answer.json().value(u"result")[u"structuredContent"].toObject();
+        };
+        const auto rowsFor = [&ask](const QByteArray& arguments) {
+            const QJsonValue rows = ask("search_messages", "`topic`:`orders`" + arguments).value(u"untrustedMessages");
+            return rows.isArray() ? rows.toArray().size() : -1;
+        };
+        QCOMPARE(rowsFor(""), 2);
+        QCOMPARE(rowsFor(",`text`:`ada@`"), 0);
+        QCOMPARE(rowsFor(",`where`:`value.n == 1 and value.email endsWith \\`example.com\\``"), 1);
+        QCOMPARE(ask("search_messages", "`topic`:`orders`,`show-originals`:true").value(u"code"), u"Invalid"_s);
+        for (const char* operation : {"mask add", "mask remove"})
+            QCOMPARE(ask("plan_change", QByteArray("`operation`:`") + operation + '`').value(u"code"), u"NotFound"_s);
+        QCOMPARE(command(u"mask add orders key -c second --yes"_s).code, 0);
+        QCOMPARE(ask("plan_change", "`operation`:`undo`").value(u"code"), u"Refused"_s);
+
+        QVERIFY(!command(u"audit list --json"_s).out.contains("ShowOriginals"));
+        QVERIFY(command(u"search -t orders --text ada@ --show-originals -c prod"_s).out.contains("ada@mail.test"));
+        QVERIFY(command(u"audit list --json"_s).out.contains("ShowOriginals"));
+
+        QCOMPARE(command(u"mask remove orders value.email -c second --yes"_s).code, 0); // It was saved with prod.
+        QVERIFY(command(u"search -t orders --text ada@ -c prod"_s).out.contains("ada@mail.test"));
+
+        for (const auto& suffix : {u"-wal"_s, u"-shm"_s})
+            QFile::remove(models::store::databasePath() + suffix);
+        QFile database(models::store::databasePath());
+        QVERIFY(database.open(QIODevice::WriteOnly) && database.write(QByteArray(8192, 'x')) > 0 && database.flush());
+        const auto blind = command(u"search -t orders --text ada@ -b "_s + servers);
+        QCOMPARE(blind.code, 3);
+        QVERIFY2(lines(blind.out).value(0).contains(u"withheld") && !blind.out.contains("ada@"), blind.out);
     }
 
     void usageIsTwo() {

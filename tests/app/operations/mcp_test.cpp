@@ -55,7 +55,8 @@ private slots:
         QCOMPARE(responses[0][u"result"][u"tools"].toArray().size(), 12);
         const QByteArray tools = QJsonDocument(responses[0]).toJson();
         QVERIFY(tools.contains("topic delete"));
-        for (const char* word : {"user set", "connection add", "connection remove", "connection set", "unlock"})
+        for (const char* word : {"user set", "connection add", "connection remove", "connection set", "unlock",
+                                 "mask add", "mask remove", "show-originals"})
             QVERIFY2(!tools.contains(word), word);
     }
 

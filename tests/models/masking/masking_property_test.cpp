@@ -89,6 +89,7 @@ private slots:
             QVERIFY(maskTree(message, {}, {tree, substitutes, slow}) == Obstacle::None);
             const auto expected = rig.open(QByteArray::fromStdString(slow));
             const QByteArray fast = rig.bytes(original);
+            QCOMPARE(rig.bytes(original), fast); // The second time, the framing is known.
             QCOMPARE(rules.toUtf8() + tests::fieldsOf(rig.open(fast)), rules.toUtf8() + tests::fieldsOf(expected));
 
             QSet<QByteArray> before;
@@ -128,19 +129,25 @@ private slots:
                                                decoder);
                 const auto masked = masker.mask(record);
                 if (!masked) {
-                    withheld.append(one.name + u": "_s + masked.error());
+                    withheld.append(one.name);
                     continue;
                 }
                 const auto after = decoder->read(
                     {{masked->value->constData(), static_cast<std::size_t>(masked->value->size())}, false, headers});
-                if (!before.guessed)
+                // What is left of a guessed format or of UTF-16 may be too short to be recognized.
+                if (!before.guessed && before.format != models::serdes::Format::Encoded)
                     QVERIFY2(after.hasTree && after.format == before.format && after.problem.isEmpty(),
                              qPrintable(one.name + u' ' + toId(method) + u' ' + after.problem));
                 ++checked;
             }
         }
         withheld.removeDuplicates();
-        QVERIFY2(checked > 8 * withheld.size() && checked > 100, qPrintable(withheld.join(u'\n')));
+        QCOMPARE(
+            withheld.join(u"; "),
+            u"a container file, null; a container file, deflate; Protobuf with a descriptor set; "
+            "a field of a newer schema; an import that is missing; JSON Schema without a registry; XML; XML in utf-16; "
+            "XML in iso-8859-1; JSON in cp1252"_s);
+        QVERIFY(checked > 100);
     }
 };
 

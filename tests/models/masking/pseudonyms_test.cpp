@@ -22,6 +22,16 @@ private slots:
         QCOMPARE(models::masking::sipHash({0x0706050403020100, 0x0f0e0d0c0b0a0908}, bytes), 0xa129ca6149be45e5U);
     }
 
+    /// Users join new copies with old ones.
+    void pseudonymsNeverChange() {
+        QCOMPARE(pseudonymOf(u"ada@mail.test"_s), u"usertjug3odadhao76bm@example.com"_s);
+        QCOMPARE(pseudonymOf(u"C-14291"_s), u"C-24952"_s);
+        QCOMPARE(pseudonymOf(u"14291"_s), u"22238"_s);
+        QCOMPARE(pseudonymOf(u"1985-04-12"_s), u"1989-02-17"_s);
+        QCOMPARE(pseudonymOf(u"6fd8a0c2-41b7-4e0a-9c55-0d2f7b1e8a33"_s), u"12893af5-12e0-4ed4-9708-0b0c3f511d20"_s);
+        QCOMPARE(pseudonymOf(u"Long Street 12"_s), u"Wcxk Hksmyh 25"_s);
+    }
+
     void keepsTheShape_data() {
         QTest::addColumn<QString>("original");
         QTest::addColumn<QString>("shape");

@@ -82,7 +82,7 @@ private slots:
         QList<models::client::Record> sample;
         for (int i = 0; i < 10; ++i) {
             sample.append(
-                tests::withValue(tests::quotedJson("{`a`:`ada@mail.test`,`b`:`DE89370400440532013000`,`notIban`:`"
+                tests::withValue(tests::quotedJson("{`a`:`ada@mail.test`,`b`:`DE89370400440532013000`,`e`:`"
                                                    "DE89370400440532013001`,`c`:`4111 1111 1111 1111`,"
                                                    "`d`:`192.0.2.1`,`product`:{`name`:`Desk`},`customer`:{`name`:`N`,`"
                                                    "dateOfBirth`:`1985-04-12`},`id`:`C-1`,"

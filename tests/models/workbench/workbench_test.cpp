@@ -3,9 +3,11 @@
 #include "models/connections/stored_connections.h"
 #include "models/localcluster/broker_action.h"
 #include "models/localcluster/local_cluster.h"
+#include "models/masking/mask_changes.h"
 #include "models/store/state_paths.h"
 #include "models/topics/create_topic.h"
 #include "models/wire/admin_client.h"
+#include "models/workbench/services.h"
 #include "tests/models/workbench/bench.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/test_registry.h"
@@ -148,6 +150,32 @@ private slots:
             QCOMPARE(tests::newestEntry(*cluster).id, before + 1);
             VERIFY_OK(createTopic(*cluster));
         }
+    }
+
+    void theWindowFollowsTheMaskingRulesOfEveryConnectionToItsCluster() {
+        constexpr int kWaitMs = 30'000;
+        save(u"c-aaaaaaaa"_s, u"first"_s, m_servers[0]);
+        save(u"c-bbbbbbbb"_s, u"second"_s, m_servers[1]);
+        Bench bench;
+        const auto first = bench.open({.name = u"first"_s}).value();
+        VERIFY_OK(tests::applyTo(*first, masking::AddMasks{{{u"orders"_s, u"key"_s}}}));
+
+        workbench::Services services;
+        QTRY_VERIFY_WITH_TIMEOUT(services.masks(u"c-bbbbbbbb"_s) != nullptr, kWaitMs);
+        const auto* masks = services.masks(u"c-bbbbbbbb"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(masks->isLoaded(), kWaitMs);
+        QVERIFY(masks->current().appliesTo(u"orders"_s)); // Until the cluster has answered, everything is withheld.
+        services.connectTo(u"c-bbbbbbbb"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(masks->current().problem.isEmpty(), kWaitMs);
+        QVERIFY(masks->current() == *first->backend<masking::Masks>().value());
+        const auto rulesOfOperations = [&services] {
+            return services.changes(u"c-bbbbbbbb"_s)->queryContext().backend<masking::Masks>().value()->rules.size();
+        };
+        QCOMPARE(rulesOfOperations(), 1);
+
+        VERIFY_OK(tests::applyTo(*first, masking::AddMasks{{{u"orders"_s, u"value.email"_s}}}));
+        QTRY_COMPARE_WITH_TIMEOUT(masks->current().rules.size(), 2, kWaitMs);
+        QCOMPARE(rulesOfOperations(), 2);
     }
 
     void theLockIsReadForEachPipeline() {
