@@ -27,8 +27,20 @@ models::Result<ClusterAddress> clusterOfEntry(models::workbench::Workbench& work
     // A key is "local:NAME", a connection's ID, or the brokers of a cluster that has no name.
     const QString& key = entry.clusterKey;
     const bool isName = key.startsWith(u"local:") || key != entry.clusterName;
-    return isName ? ClusterAddress{.name = key, .onlyIdentity = undo->type().needs.onlySavedSettings()}
-                  : ClusterAddress{.servers = key};
+    return isName ? ClusterAddress{.name = key} : ClusterAddress{.servers = key};
+}
+
+/// Whether the undo works while the cluster is stopped. A failure here is reported when the entry is read again.
+bool undoesOnlySavedSettings(models::workbench::Workbench& workbench, ClusterAddress address, qint64 id) {
+    address.onlyIdentity = true;
+    const auto undo = [&]() -> models::Result<models::operations::Change> {
+        const auto cluster = TRY(workbench.open(address));
+        auto* log = TRY(cluster->backend<models::audit::AuditLog>());
+        const auto entry = TRY(models::changes::entryToUndo(*log, cluster->info().key, id));
+        TRY(models::changes::checkUndoable(entry));
+        return models::changes::changeFromText(entry.undo, models::workbench::allOperations());
+    }();
+    return undo && (*undo)->type().needs.onlySavedSettings();
 }
 
 models::Result<int> undoEntry(const Parsed& parsed) {
@@ -43,6 +55,8 @@ models::Result<int> undoEntry(const Parsed& parsed) {
         address = TRY(clusterOfEntry(workbench, id));
         address.registryUrl = registryUrl;
     }
+    if (!address.name.isEmpty())
+        address.onlyIdentity = undoesOnlySavedSettings(workbench, address, id);
     const auto cluster = TRY(common::openCluster(workbench, address, true));
     const auto pipeline = TRY(cluster->pipeline());
     auto* log = TRY(cluster->backend<models::audit::AuditLog>());
