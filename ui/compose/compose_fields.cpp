@@ -14,6 +14,7 @@ namespace {
 
 constexpr int kLabelGap = 6;
 constexpr int kCardHeadHeight = 36;
+constexpr int kChoiceRoomMin = 110;
 constexpr int kTabNoteMax = 130;
 constexpr Qt::Alignment kLeadingMiddle = Qt::AlignLeading | Qt::AlignVCenter;
 
@@ -73,7 +74,9 @@ void LabeledChoice::paintEvent(QPaintEvent*) {
     initStyleOption(&option);
     painter.drawComplexControl(QStyle::CC_ComboBox, option);
     QRect room = style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, this);
-    if (theme::textWidth(theme.font(theme::Face::Text), m_label) < room.width() * 2 / 3) // The choice comes first.
+    // The label gives way to a short choice. A long name is cut instead.
+    const int choice = std::min(theme::textWidth(theme.font(m_face), currentText()), kChoiceRoomMin);
+    if (theme::textWidth(theme.font(theme::Face::Text), m_label) + kLabelGap + choice <= room.width())
         drawLeading(painter, this, room, m_label, theme::Face::Text, theme.ink3);
     drawLeading(painter, this, room, currentText(), m_face, isEnabled() ? theme.ink : theme.ink3);
 }
@@ -95,6 +98,7 @@ NumberField::NumberField(const QString& label, const QString& unit, qint64 maxim
             rewrite();
         emit numberEdited(m_number);
     });
+    connect(this, &QLineEdit::textChanged, this, [this] { fitMargins(); });
     connect(this, &QLineEdit::editingFinished, this, [this] { rewrite(); });
 }
 
@@ -128,9 +132,13 @@ QSize NumberField::sizeHint() const {
     return {widthOf(m_label) + digits + widthOf(m_unit) + 20, QLineEdit::sizeHint().height()};
 }
 
-void NumberField::resizeEvent(QResizeEvent* event) {
-    const int label = widthOf(m_label), unit = widthOf(m_unit);
+void NumberField::fitMargins() {
+    const int label = widthOf(m_label), unit = text().isEmpty() ? 0 : widthOf(m_unit);
     setTextMargins(isRightToLeft() ? unit : label, 0, isRightToLeft() ? label : unit, 0);
+}
+
+void NumberField::resizeEvent(QResizeEvent* event) {
+    fitMargins();
     QLineEdit::resizeEvent(event);
 }
 
@@ -141,7 +149,8 @@ void NumberField::paintEvent(QPaintEvent* event) {
     painter.setPen(theme.ink3);
     const QRect room = rect().adjusted(10, 0, -10, 0);
     theme::drawLine(&painter, theme.font(theme::Face::Text), room, kLeadingMiddle, m_label);
-    theme::drawLine(&painter, theme.font(theme::Face::Text), room, Qt::AlignTrailing | Qt::AlignVCenter, m_unit);
+    if (!text().isEmpty())
+        theme::drawLine(&painter, theme.font(theme::Face::Text), room, Qt::AlignTrailing | Qt::AlignVCenter, m_unit);
 }
 
 NotedTabs::NotedTabs(QWidget* parent)

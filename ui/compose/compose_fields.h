@@ -48,6 +48,7 @@ private:
     [[nodiscard]] qint64 number() const;
     [[nodiscard]] int widthOf(const QString& text) const;
     void rewrite();
+    void fitMargins();
 
     QString m_label, m_unit;
     qint64 m_number = 0;

@@ -60,6 +60,7 @@ public:
     [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QWidget* firstFocus() override;
     [[nodiscard]] QString tabTitle() const override;
+    [[nodiscard]] QString tabIcon() const override { return QStringLiteral("edit"); }
     [[nodiscard]] QString workInProgress() const override;
 
 protected:

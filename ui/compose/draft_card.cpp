@@ -57,12 +57,11 @@ DraftCard::DraftCard(Composer* composer, QAction* fill, QAction* format, QWidget
     top->setSpacing(4);
     top->addWidget(m_tabs);
     top->addStretch(1);
+    m_editorButtons.append(m_format);
     for (auto* action : {fill, format})
         m_editorButtons.append((new widgets::Button(action, theme::ButtonKind::Quiet, this))->small());
-    m_editorButtons.append(m_format);
     for (auto* widget : std::as_const(m_editorButtons))
         top->addWidget(widget);
-    setTabOrder(m_editorButtons.at(1), m_format);
     body()->addWidget(widgets::hairline(this));
 
     m_pages = new QStackedWidget(this);

@@ -22,7 +22,16 @@ namespace {
 constexpr qint64 kRateMax = 10'000'000;
 constexpr int kPreviewColumnMax = 260;
 
-models::PlainTable previewTable(const models::compose::Preview& preview, int rowsMax) {
+models::PlainTable previewTable(models::compose::Preview preview, const QString& keyField, int rowsMax) {
+    // The field that is the key needs no second column, unless it is wrong.
+    const qsizetype keyColumn = preview.columns.indexOf(keyField.startsWith(u"value.") ? keyField.mid(6) : keyField);
+    const auto isWrongThere = [keyColumn](const auto& row) { return row.cells.value(keyColumn).isWrong; };
+    if (keyColumn >= 0 && preview.columns.size() > 1 && std::ranges::none_of(preview.rows, isWrongThere)) {
+        preview.columns.removeAt(keyColumn);
+        for (auto& row : preview.rows)
+            if (keyColumn < row.cells.size())
+                row.cells.removeAt(keyColumn);
+    }
     models::PlainTable table{{{u"number"_s, PreviewCard::tr("No."), true},
                               {u"key"_s, PreviewCard::tr("Key")},
                               {u"partition"_s, PreviewCard::tr("Partition"), true}}};
@@ -147,13 +156,17 @@ void PreviewCard::refresh() {
 }
 
 void PreviewCard::refreshTable() {
-    const auto table = previewTable(m_composer->check().preview, m_rowsShown);
+    const auto& key = m_composer->draft().key;
+    const auto table =
+        previewTable(m_composer->check().preview, key.format == PartFormat::Null ? QString() : key.field, m_rowsShown);
     QStringList columns;
     for (const auto& column : table.columns)
         columns.append(column.id + (column.numeric ? u'#' : u' '));
     if (std::exchange(m_columns, columns) != columns) {
         auto* earlier = std::exchange(m_model, new models::PlainTableModel(table.columns, m_table));
         m_table->setSource(m_model);
+        m_table->horizontalHeader()->setSortIndicatorShown(false);
+        m_table->horizontalHeader()->setSectionsClickable(false);
         delete earlier;
     }
     m_model->setRows(table.rows);
@@ -165,12 +178,12 @@ void PreviewCard::refreshTable() {
         int width = theme::textWidth(theme.font(theme::Face::SmallMedium), table.columns[i].title) + theme::kPad;
         for (const auto& row : table.rows)
             width = std::max(width, theme::textWidth(theme.font(theme::Face::Mono), row.cells[i].text.left(80)));
-        widths.insert(table.columns[i].id, std::min(width + 2 * theme::kPad, kPreviewColumnMax));
+        widths.insert(table.columns[i].id, std::min(width + theme::kPad + theme::kGap, kPreviewColumnMax));
         if (i > 3)
             lastFirst.prepend(table.columns[i].id);
     }
     if (std::exchange(m_widths, widths) != widths) {
-        m_table->setInitialWidths(widths, table.columns.last().id);
+        m_table->setInitialWidths(widths, table.columns.at(table.columns.at(3).numeric ? 1 : 3).id);
         m_table->setNarrow(widths, lastFirst);
     }
     m_table->setEmptyText(m_composer->isChecked() ? tr("The messages appear here once the draft can be read.")

@@ -91,8 +91,16 @@ private:
     [[nodiscard]] qsizetype placeholderEnd(qsizetype at) const {
         if (!m_marksPlaceholders || !m_line.mid(at).startsWith(u"{{") || m_line.mid(at).startsWith(u"{{{"))
             return at;
-        const qsizetype close = m_line.indexOf(u"}}", at);
-        return close < 0 ? at : close + 2;
+        int depth = 0; // A placeholder may contain pairs of braces.
+        for (qsizetype end = at + 2; end < m_line.size(); ++end) {
+            if (depth == 0 && m_line.mid(end).startsWith(u"}}"))
+                return end + 2;
+            if (m_line[end] == u'{')
+                ++depth;
+            else if (m_line[end] == u'}' && depth > 0)
+                --depth;
+        }
+        return at;
     }
 
     [[nodiscard]] qsizetype stringEnd(qsizetype open) const {

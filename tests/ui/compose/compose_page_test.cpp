@@ -34,7 +34,7 @@ private slots:
         QVERIFY2(tab.value().contains(u"orderId") && tab.said().contains(u"Avro, schema ID 14"),
                  qPrintable(tab.said()));
         QVERIFY(tab.page->workInProgress().isEmpty());
-        tab.write(u"{\n  \"orderId\": \"A-{{sequence 1}}\",\n  \"status\": \"PAYED\"\n}"_s);
+        tab.write(u"{\n  \"orderId\": \"A-{{sequence 1}}\",\n  \"status\": \"PAYD\"\n}"_s);
         QVERIFY(tab.settles());
         QCOMPARE(tab.page->workInProgress(), u"draft"_s);
         QCOMPARE(tab.action(u"message"_s)->refusal(), u"Fix line 3 to send."_s);
@@ -75,6 +75,28 @@ private slots:
         tab.action(u"message"_s)->trigger();
         QVERIFY(soon([&] { return tab.said().contains(u"This is a preview"); }));
         QVERIFY(tab.tasks.isEmpty());
+    }
+
+    void aSubjectStartsADraftForAnyTopic() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"notes"_s, {{u"subject"_s, u"orders-value"_s}}));
+        QVERIFY2(tab.value().contains(u"orderId"), qPrintable(tab.said()));
+        QVERIFY(tab.page->workInProgress().isEmpty() && tab.page->location().view.isEmpty());
+        tab.action(u"command"_s)->trigger();
+        tab.click(u"Copy command"_s);
+        QVERIFY2(tab.copied.contains(u"orders-value") && tab.copied.contains(u"notes"), qPrintable(tab.copied));
+    }
+
+    void theSideCardsBecomeATabInASmallWindow() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"notes"_s));
+        const auto* history = tab.named<ui::compose::EntryList>(u"History"_s);
+        tab.window.resize(856, 536);
+        QVERIFY(soon([&] { return !history->isVisible(); }));
+        tab.card->showTab(ui::compose::DraftCard::LibraryTab);
+        QVERIFY(history->isVisible());
+        tab.window.resize(1240, 796);
+        QVERIFY(soon([&] { return tab.card->tab() == ui::compose::DraftCard::ValueTab && history->isVisible(); }));
     }
 
     void itNeverOpensOnAnInternalTopic() {

@@ -50,9 +50,12 @@ public:
             u"dev"_s, u"dev"_s, {QString::fromStdString(m_brokers.bootstrap()), {}, {}}, true};
         settings.client.set(u"schema.registry.url"_s, u"http://127.0.0.1:%1"_s.arg(m_registry.port()));
         settings.cadence = models::session::Cadence::local();
+        const auto provide = [this](models::operations::Backends& backends) {
+            backends.provide<models::store::Database>([kept = database] { return kept; });
+        };
         session = std::make_unique<models::session::ClusterSession>(settings);
-        changes =
-            std::make_unique<models::changes::ChangeService>(models::workbench::targetOf(session.get()), audit.get());
+        changes = std::make_unique<models::changes::ChangeService>(models::workbench::targetOf(session.get(), provide),
+                                                                   audit.get());
         session->connectToCluster();
         return soon([&] { return session->topics() && session->topics()->find(QString::fromUtf8(topics.last())); });
     }
