@@ -24,9 +24,18 @@ namespace {
 
 const QString kKeepsSeedKey = u"keepsSeed"_s;
 
+QString historyTitle(const models::compose::HistoryEntry& sent) {
+    if (!sent.name.isEmpty())
+        return sent.name;
+    if (sent.draft && sent.draft->value.format == PartFormat::Null)
+        return LibraryPanel::tr("Tombstone");
+    const QString start = sent.draft ? sent.draft->value.text.left(120).simplified() : QString();
+    return start.isEmpty() ? sent.topic : models::format::inOrder(start);
+}
+
 ListEntry historyEntry(const models::compose::HistoryEntry& sent) {
     using models::format::count;
-    ListEntry entry{.title = sent.name.isEmpty() ? sent.topic : sent.name,
+    ListEntry entry{.title = historyTitle(sent),
                     .detail = LibraryPanel::tr("%1 to %2").arg(count(sent.sent), sent.topic),
                     .trailing = models::format::clock(sent.atMs, false).left(5),
                     .id = sent.id};

@@ -186,9 +186,9 @@ void PreviewCard::refreshTable() {
         m_table->setInitialWidths(widths, table.columns.at(table.columns.at(3).numeric ? 1 : 3).id);
         m_table->setNarrow(widths, lastFirst);
     }
-    m_table->setEmptyText(m_composer->isChecked() ? tr("The messages appear here once the draft can be read.")
-                                                  : QString());
     const auto rows = static_cast<int>(std::clamp<qint64>(m_composer->draft().count, 1, m_rowsShown));
+    m_table->setEmptyText(
+        m_composer->isChecked() && rows > 1 ? tr("The messages appear here once the draft can be read.") : QString());
     m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + rows * theme.rowHeight());
     m_table->viewport()->update();
 }

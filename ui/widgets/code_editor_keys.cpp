@@ -108,8 +108,11 @@ void CodeEditor::keyPressEvent(QKeyEvent* event) {
         textCursor().block().text().trimmed().isEmpty())
         indent(false);
     QPlainTextEdit::keyPressEvent(event);
-    const bool startsWord =
-        !typed.isEmpty() && (typed.back().isLetterOrNumber() || QStringView(u"\"{_").contains(typed.back()));
+    // After a single brace or a closing quote, the next key is often Enter, which must not accept a completion.
+    const QString before = textCursor().block().text().left(textCursor().positionInBlock());
+    const bool startsWord = (typed == u"{" && before.endsWith(u"{{")) ||
+                            (typed == u"\"" && before.count(u'"') % 2 == 1) ||
+                            (!typed.isEmpty() && (typed.back().isLetterOrNumber() || typed == u"_"));
     if ((startsWord || (wasCompleting && key == Qt::Key_Backspace)) &&
         document()->characterCount() <= kCompletedTextMax)
         complete();

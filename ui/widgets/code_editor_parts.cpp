@@ -17,6 +17,7 @@ namespace {
 constexpr int kBarTextLeft = 33;
 constexpr int kBarPadding = 5;
 constexpr int kBarLinesMax = 4;
+constexpr int kCompletionMargin = 4;
 constexpr int kCompletionRows = 8;
 constexpr int kCompletionWidthMax = 520;
 
@@ -162,11 +163,21 @@ CompletionList::CompletionList(std::function<void()> accept, QWidget* window)
     : QListWidget(window) {
     setAccessibleName(CodeEditor::tr("Completions"));
     setFocusPolicy(Qt::NoFocus);
+    setFrameShape(QFrame::NoFrame);
+    setContentsMargins(kCompletionMargin, kCompletionMargin, kCompletionMargin, kCompletionMargin);
     setAttribute(Qt::WA_NoMousePropagation);
     setLayoutDirection(Qt::LeftToRight);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setItemDelegate(new CompletionDelegate(this));
     connect(this, &QListWidget::itemClicked, this, [accept = std::move(accept)] { accept(); });
+}
+
+bool CompletionList::event(QEvent* event) {
+    if (event->type() != QEvent::Paint)
+        return QListWidget::event(event);
+    QPainter painter(this);
+    theme::drawBox(&painter, rect(), theme::of(this).raised, theme::of(this).line2);
+    return true;
 }
 
 void CompletionList::offer(const QList<Completion>& completions, const QRect& cursor) {
@@ -176,7 +187,7 @@ void CompletionList::offer(const QList<Completion>& completions, const QRect& cu
         (new QListWidgetItem(completion.label, this))->setData(Qt::AccessibleDescriptionRole, completion.detail);
     setCurrentRow(0);
     const QRect room = parentWidget()->rect();
-    const int frame = 2 * frameWidth();
+    const int frame = 2 * kCompletionMargin;
     const QSize size(std::min({sizeHintForColumn(0) + frame + theme::kPad, kCompletionWidthMax, room.width()}),
                      std::min(count(), kCompletionRows) * sizeHintForRow(0) + frame);
     const int below = cursor.bottom() + EditorLayout::kLeading;

@@ -73,6 +73,9 @@ public:
     void offer(const QList<Completion>& completions, const QRect& cursor);
     [[nodiscard]] TextEdit currentEdit() const { return m_offered.value(currentRow()).edit; }
 
+protected:
+    bool event(QEvent* event) override;
+
 private:
     QList<Completion> m_offered;
 };

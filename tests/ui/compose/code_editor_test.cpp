@@ -98,6 +98,11 @@ private slots:
             return QList<ui::widgets::Completion>{{u"state"_s, {}, {0, position, u"state"_s}},
                                                   {u"status"_s, {}, {0, position, u"status"_s}}};
         });
+        for (const auto& typed : {u"{"_s, u"\"a\""_s}) {
+            QTest::keyClicks(stage.editor, typed);
+            QTest::keyClick(stage.editor, Qt::Key_Return);
+        }
+        QCOMPARE(stage.editor->text(), u"{\n  \"a\"\n  "_s);
         QTest::keyClicks(stage.editor, u"s"_s);
         auto* list = stage.window.findChild<QListWidget*>();
         QVERIFY(list != nullptr && list->isVisible());
