@@ -164,7 +164,7 @@ CompletionList::CompletionList(std::function<void()> accept, QWidget* window)
     setAccessibleName(CodeEditor::tr("Completions"));
     setFocusPolicy(Qt::NoFocus);
     setFrameShape(QFrame::NoFrame);
-    setContentsMargins(kCompletionMargin, kCompletionMargin, kCompletionMargin, kCompletionMargin);
+    setViewportMargins(kCompletionMargin, kCompletionMargin, kCompletionMargin, kCompletionMargin);
     setAttribute(Qt::WA_NoMousePropagation);
     setLayoutDirection(Qt::LeftToRight);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
