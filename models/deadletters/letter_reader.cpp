@@ -88,7 +88,7 @@ Payload LetterReader::payloadOf(const client::Record& shown) const {
                                                                                                   : kPayloadBytesMax);
     QStringList notes{reading.title()};
     if (shown.mask)
-        notes.append(PayloadText::tr("%n field(s) masked", nullptr, static_cast<int>(shown.mask->fields.size())));
+        notes.append(PayloadText::tr("masked"));
     if (shownText.truncated)
         notes.append(PayloadText::tr("only the start is shown"));
     if (!reading.problem.isEmpty())

@@ -58,8 +58,9 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     , m_groups(new GroupTable(this))
     , m_rows(new LetterTable(this)) {
     makeActions();
-    auto* page = widgets::pageLayout(this);
-    auto* split = new QSplitter(Qt::Vertical, this);
+    auto* content = new QWidget(this);
+    auto* split = new QSplitter(Qt::Vertical, content);
+    widgets::pageLayout(content)->addWidget(split, 1);
     split->setChildrenCollapsible(false);
     split->setHandleWidth(theme::kCardGap);
     auto* groups = new widgets::Card(split);
@@ -99,7 +100,7 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     m_letterView->setNarrow({{QStringLiteral("said"), 120}}, {QStringLiteral("from"), QStringLiteral("time")});
     m_letterView->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
-        if (index.column() == LetterTable::KeyColumn || index.column() == LetterTable::MessageColumn)
+        if (index.column() == LetterTable::KeyColumn)
             look.face = theme::Face::Mono;
         if (index.column() == LetterTable::SentColumn)
             look.ink = theme::Ink::Good;
@@ -122,9 +123,11 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     split->setStretchFactor(0, 1);
     split->setStretchFactor(1, 3);
     split->setSizes({170, 560});
-    m_stack = new widgets::StateStack(split, this);
+    m_stack = new widgets::StateStack(content, this);
     m_stack->state()->asCard();
-    page->addWidget(m_stack, 1);
+    auto* whole = new QVBoxLayout(this);
+    whole->setContentsMargins({});
+    whole->addWidget(m_stack);
 
     const auto keep = [this](widgets::TableView* view, const QString& name) {
         connect(view, &widgets::TableView::stateChanged, this, [this, view, name] {
@@ -498,7 +501,7 @@ QStringList DeadLettersPage::status() const {
         parts << tr("reading…");
     if (m_letters.count > m_letters.letters.size())
         parts << tr("The first %1 are listed.").arg(format::count(m_letters.letters.size()));
-    if (m_letters.others > 0)
+    if (m_letters.others > 0 && m_letters.count > 0)
         parts
             << tr("%1 other message(s)", nullptr, widgets::many(m_letters.others)).arg(format::count(m_letters.others));
     return parts;

@@ -20,7 +20,15 @@ using State = BrokerFacts::State;
 
 namespace {
 constexpr int kNarrow = 320;
+
+/// Rounds a duration down to whole days, hours, minutes or seconds.
+qint64 inLargestUnit(qint64 ms) {
+    for (const qint64 unit : {86'400'000, 3'600'000, 60'000})
+        if (ms >= unit)
+            return ms - ms % unit;
+    return std::max<qint64>(1000, ms - ms % 1000);
 }
+} // namespace
 
 BrokerCard::BrokerCard(int id, QWidget* parent) : Card(parent) {
     m_facts.id = id;
@@ -158,7 +166,10 @@ void BrokerCard::show(const BrokerFacts& facts, qint64 nowMs) {
     setFigure(4, {format::bytes(facts.bytes)}, facts.bytes < 0 ? models::Certainty() : facts.size);
     const bool up = facts.state == State::Up; // the pill of a paused one says since when
     const qint64 age = facts.sinceMs > 0 ? std::max<qint64>(0, nowMs - facts.sinceMs) : -1;
-    set(5, !up ? QStringList{none} : age < 0 ? QStringList{tr("not known"), none} : QStringList{format::duration(std::max<qint64>(1000, age - age % 1000))});
+    set(5, !up       ? QStringList{none}
+           : age < 0 ? QStringList{tr("not known"), none}
+                     : QStringList{format::duration(std::max<qint64>(1000, age - age % 1000)),
+                                   format::duration(inLargestUnit(age))});
 
     if (up && age < 0)
         m_values[5]->setToolTip(

@@ -73,7 +73,7 @@ void PartitionsPage::makeTable() {
                               u"state"_s);
     // An offset is shown whole or not at all.
     m_table->setNarrow({{u"first"_s, 126}, {u"next"_s, 126}, {u"messages"_s, 126}, {u"state"_s, 200}},
-                       {u"bytes"_s, u"messages"_s, u"replicas"_s, u"first"_s});
+                       {u"first"_s, u"replicas"_s, u"bytes"_s, u"messages"_s});
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
         const QString state = index.data(models::StateRole).toString();

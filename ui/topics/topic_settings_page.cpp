@@ -16,7 +16,9 @@ TopicSettingsPage::TopicSettingsPage(shell::PageContext& context, models::sessio
     : TopicPage(u"topic-settings"_s, context, session, changes, parent)
     , m_editor(new changes::SettingsEditor(context, changes, flow(), this))
     , m_compaction(new CompactionCard(context, session, std::move(tools), m_editor, this)) {
-    auto* split = new QSplitter(Qt::Vertical, this);
+    auto* content = new QWidget(this);
+    auto* split = new QSplitter(Qt::Vertical, content);
+    widgets::pageLayout(content)->addWidget(split, 1);
     split->setChildrenCollapsible(false);
     split->setHandleWidth(theme::kCardGap);
     split->addWidget(m_compaction);
@@ -25,9 +27,11 @@ TopicSettingsPage::TopicSettingsPage(shell::PageContext& context, models::sessio
     split->setStretchFactor(1, 1);
     split->setSizes({380, 360}); // Six partitions and ten settings fit a window of the usual height.
     m_compaction->hide();
-    m_stack = new widgets::StateStack(split, this);
+    m_stack = new widgets::StateStack(content, this);
     m_stack->state()->asCard();
-    widgets::pageLayout(this)->addWidget(m_stack, 1);
+    auto* whole = new QVBoxLayout(this);
+    whole->setContentsMargins({});
+    whole->addWidget(m_stack);
     m_editor->setRefreshAction(refreshAction());
     listState().attach(this, m_editor->table(), m_editor->search());
     makeActions();

@@ -106,8 +106,10 @@ void TopicsPage::showEvent(QShowEvent* event) {
 }
 
 void TopicsPage::takeTopics() {
-    if (const auto topics = m_session->topics())
+    if (const auto topics = m_session->topics()) {
+        reserveWidths(*topics.data);
         m_model->setRows(topics->topics);
+    }
     refresh();
 }
 

@@ -16,6 +16,7 @@ struct Plan;
 }
 namespace models::session {
 class ClusterSession;
+struct TopicsSnapshot;
 }
 namespace models::topics {
 class TopicTableModel;
@@ -57,6 +58,7 @@ private:
     [[nodiscard]] bool listsProblems() const;
     // topics_page_table.cpp
     void setUpTable();
+    void reserveWidths(const models::session::TopicsSnapshot& topics);
     void requestRetention();
     void reloadRetention(const models::operations::Plan& applied);
     /// The recent write rate, from 0 to 1.
@@ -84,6 +86,7 @@ private:
     shell::Action* m_internal = nullptr;
     shell::Action* m_favorite = nullptr;
     shell::Action* m_grouped = nullptr;
+    QHash<QString, int> m_leastWidths;
     QSet<QString> m_favorites;
     changes::ListState m_listState;
     shell::Location m_place;

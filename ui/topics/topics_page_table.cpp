@@ -36,8 +36,6 @@ void TopicsPage::setUpTable() {
                                {u"keeps"_s, 110},
                                {u"state"_s, 240}},
                               u"state"_s);
-    m_table->setNarrow({{u"name"_s, 200}, {u"messages"_s, 110}, {u"state"_s, 240}},
-                       {u"byteRate"_s, u"recent"_s, u"keeps"_s, u"replicas"_s, u"partitions"_s, u"rate"_s});
     m_table->setAccessibleName(tr("Topics"));
     m_table->setCellStyle([this](const QModelIndex& index) {
         widgets::CellStyle look;
@@ -79,6 +77,24 @@ void TopicsPage::setUpTable() {
         context().setState(m_place, u"columns"_s, QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
     });
     context().onTick(m_table, [this] { requestRetention(); });
+}
+
+/// Names and warnings keep their room in a narrow window, and other columns are hidden instead.
+void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
+    constexpr int kNameMin = 170, kNameMax = 340, kCellPadding = 24, kHealthyState = 140, kWarningState = 240;
+    QString longest;
+    for (const auto& topic : topics.topics)
+        if (topic.name.size() > longest.size())
+            longest = topic.name;
+    const auto& look = theme::of(this);
+    const double name =
+        QFontMetricsF(look.font(theme::Face::Medium)).horizontalAdvance(longest) / std::max(1.0, look.textScale);
+    const bool healthy = topics.health.isExact() && topics.underReplicated + topics.offline + topics.leaderSilent == 0;
+    const QHash<QString, int> least{{u"name"_s, std::clamp(static_cast<int>(name) + kCellPadding, kNameMin, kNameMax)},
+                                    {u"messages"_s, 110},
+                                    {u"state"_s, healthy ? kHealthyState : kWarningState}};
+    if (std::exchange(m_leastWidths, least) != least)
+        m_table->setNarrow(least, {u"byteRate"_s, u"recent"_s, u"replicas"_s, u"keeps"_s, u"partitions"_s, u"rate"_s});
 }
 
 QList<double> TopicsPage::recent(const QString& topic) const {

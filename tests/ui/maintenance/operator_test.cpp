@@ -289,6 +289,8 @@ private slots:
         m_rig->named<QLineEdit>("Value")->setText(u"1 h"_s);
         QVERIFY(m_rig->confirm(u"dev"_s));
         EVENTUALLY(setting(topic, retention) == u"3600000" && setting(copy, retention) == u"3600000");
+        // The rig has no ticks, so only the change itself can have updated the Retention column.
+        EVENTUALLY(m_rig->row("Topics", copy + uR"(\|.*\|1 h)"_s) >= 0);
         QVERIFY(undo(m_rig->applied.last()));
         EVENTUALLY(setting(topic, retention) == u"5000000" && setting(copy, retention) == u"5000000");
 

@@ -245,6 +245,18 @@ private slots:
         QCOMPARE(hiddenRows->rowCount(), 3);
     }
 
+    void aLongNameIsNotCutWhileOtherColumnsHaveRoom() {
+        const QString name = u"com.example.shop.payments.v1.retry-5000"_s;
+        session::TopicsSnapshot topics;
+        topics.topics.emplaceBack().name = name;
+        topics.rowOfName.insert(name, 0);
+        SessionFiller::show(*m_session, {}, topics, {}, 1);
+        m_page->resize(1100 - 200, 600);
+        m_page->open({u"payments"_s, u"topics"_s, {}, {}});
+        const QFontMetrics metrics(ui::theme::of(m_page.get()).font(ui::theme::Face::Medium));
+        QTRY_VERIFY(list()->columnWidth(0) >= metrics.horizontalAdvance(name) + 20);
+    }
+
     void aLockedVaultSaysSo() {
         bool unlocked = false;
         auto* unlock = m_context->registry.add(
