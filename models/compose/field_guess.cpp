@@ -167,6 +167,8 @@ QString guessText(const FieldName& field, const OutlineType& type) {
         return u"{{product}}"_s;
     if (words == u"name" && endsInOneOf(owner, u"company|organization|merchant|vendor|supplier|shop|store"))
         return u"{{company}}"_s;
+    if (words == u"state" && endsInOneOf(owner, u"address|location"))
+        return u"{{pick CA IL MA NY TX WA}}"_s;
     for (const auto& [endings, text] : kTextGuesses)
         if (endsInOneOf(words, endings))
             return text.toString();

@@ -231,13 +231,15 @@ QString closestName(const QString& typed, const QStringList& candidates) {
     const auto plain = [](const QString& name) { return name.left(kLengthMax).toLower().remove(u'_').remove(u'-'); };
     const QString word = plain(typed);
     QString best;
-    qsizetype bestDistance = std::min<qsizetype>(3, word.size() / 2) + 1;
+    // Of names that are equally far away, the one that starts more like the word wins.
+    std::pair<qsizetype, qsizetype> bestRank{std::min<qsizetype>(3, word.size() / 2), 1};
     for (const auto& candidate : candidates) {
         const QString other = plain(candidate);
         const bool isPart = word.size() >= 3 && other != word && (other.startsWith(word) || other.endsWith(word));
-        if (const qsizetype distance = isPart ? 1 : nameDistance(word, other); distance < bestDistance) {
+        const qsizetype sharedStart = std::ranges::mismatch(word, other).in1 - word.begin();
+        if (const std::pair rank{isPart ? 1 : nameDistance(word, other), -sharedStart}; rank < bestRank) {
             best = candidate;
-            bestDistance = distance;
+            bestRank = rank;
         }
     }
     return best;

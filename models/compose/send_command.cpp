@@ -201,6 +201,12 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
                                    "placeholders such as '{\"id\": {{sequence}}}'")
                               .arg(draft.topic));
     change.destination = loadDestination(config, draft, profile);
+    const auto& outline = change.destination->value.outline;
+    if (value && change.destination->value.schema && !value->trimmed().startsWith(u'{') &&
+        !value->trimmed().startsWith(u'[') &&
+        !serdes::readForOutline(maskPlaceholders(value->toUtf8()), *outline, true, nullptr))
+        return badOptions(Text::tr("the value must be JSON for the subject %1; to send plain text, use --format text")
+                              .arg(change.destination->value.schema->choice.subject));
     if (choosesKey)
         chooseKey(draft, *change.destination, kWholeValueGenerated.toString());
     return change;

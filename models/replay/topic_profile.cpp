@@ -40,6 +40,7 @@ struct PlacementTally {
     };
     bool ofKey = false;
     std::map<serdes::IdPlacement, Use> uses = {};
+    qint64 withoutId = 0;
 
     void add(const client::Record& record) {
         if (!(ofKey ? record.key : record.value))
@@ -49,6 +50,8 @@ struct PlacementTally {
             auto& use = uses[*placement];
             if (use.count++ == 0 || record.timestampMs >= use.newest.timestampMs)
                 use.newest = record;
+        } else {
+            ++withoutId;
         }
     }
 };
@@ -59,6 +62,17 @@ QString likeliestSubject(const QStringList& subjects, const QString& topic) {
         if (registry::topicOfSubject(subject, [&topic](const QString& name) { return name == topic; }) == topic)
             return subject;
     return subjects.value(0);
+}
+
+/// Not every registry can say which subjects have a schema. Serializers may also name the subject after the record.
+QString subjectOfSchema(const client::ClientConfig& config, const serdes::SchemaId& id, const QString& record,
+                        const QString& topic, const QString& own, registry::SubjectClient& subjects) {
+    if (const QStringList known = registry::fetchSubjectsOf(config, id, own); !known.isEmpty())
+        return likeliestSubject(known, topic);
+    for (const QString& subject : {QString(topic + u'-' + record), record})
+        if (!record.isEmpty() && subjects.versions(subject, false))
+            return subject;
+    return {};
 }
 
 void profilePart(const client::ClientConfig& config, const PlacementTally& tally, registry::SubjectClient& subjects,
@@ -83,8 +97,9 @@ void profilePart(const client::ClientConfig& config, const PlacementTally& tally
     part.isPlacementSeen = true;
     if (read.schema && read.format == serdes::Format::Protobuf)
         part.message = QString::fromUtf8(read.variant.data(), std::ssize(read.variant));
-    if (read.schema && part.subject.isEmpty())
-        part.subject = likeliestSubject(registry::fetchSubjectsOf(config, read.id, own), profile.topic);
+    if (read.schema && part.subject.isEmpty() && commonest->second.count > tally.withoutId)
+        part.subject = subjectOfSchema(config, read.id, part.message.isEmpty() ? read.schema->name() : part.message,
+                                       profile.topic, own, subjects);
 }
 
 QString languageOf(serdes::SchemaKind kind) {

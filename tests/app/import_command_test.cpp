@@ -1,4 +1,4 @@
-// `samsa import` on a real cluster: what a script sees.
+// `samsa import` and `samsa send` on a real cluster: what a script sees.
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
 #include "tests/support/test_registry.h"
@@ -6,6 +6,7 @@
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
+#include <csignal>
 
 using namespace Qt::StringLiterals;
 using tests::ClusterHome;
@@ -15,6 +16,72 @@ using tests::samsa;
 class ImportCommandTest : public QObject {
     Q_OBJECT
 private slots:
+    void sendsAndImportsWithTheTopicsSchema() {
+        ClusterHome home;
+        qunsetenv("SAMSA_BROKER");
+        const auto up =
+            samsa(u"cluster up dev --brokers 1 --registry --port %1"_s.arg(ClusterHome::freePorts()).split(u' '));
+        QVERIFY2(up.code == 0, up.err);
+        const QString program = QStringLiteral(SAMSA_TEST_PROGRAM);
+        const auto onDev = [&program](const QString& line, QByteArray input = {}) {
+            return run(program, line.split(u' ') << u"-c"_s << u"dev"_s, input.replace('\'', '"'));
+        };
+        const auto count = [&](const QString& topic, const QString& condition) {
+            return onDev(u"search -q --count -t %1 --where %2"_s.arg(topic, condition)).out.trimmed().toInt();
+        };
+        QCOMPARE(onDev(u"topic create people --partitions 1 -y"_s).code, 0);
+        QCOMPARE(onDev(u"topic create plain --partitions 1 -y"_s).code, 0);
+        QCOMPARE(onDev(u"schema add people-value - -y"_s, "{'type':'record','name':'Person','fields':[{'name':'id','"
+                                                          "type':'long'},{'name':'email','type':'string'}]}")
+                     .code,
+                 0);
+
+        QCOMPARE(onDev(u"send -t people --generate 30 --plan"_s).code, 0);
+        QCOMPARE(onDev(u"send -t people --generate 30"_s).code, 3);
+        const auto generated = onDev(u"send -t people --generate 30 --json -y"_s);
+        QVERIFY2(generated.json().value(u"verified") == u"30 messages"_s, generated.out + generated.err);
+        QCOMPARE(count(u"people"_s, u"value.id>1000"_s), 30);
+
+        // Standard input is one JSON value or one value for each line, and has no placeholders.
+        QCOMPARE(onDev(u"send -t people --key-field id --header h=secret -y"_s,
+                       "{\r\n'id': 1,\r\n'email': '{{secret}}'\r\n}\r\n")
+                     .code,
+                 0);
+        QCOMPARE(
+            onDev(u"send -t people -y"_s, "\xEF\xBB\xBF{'id':2,'email':'secret'}\n\n{'id':3,'email':'secret'}\n").code,
+            0);
+        const auto wrong = onDev(u"send -t people -y"_s, "{'id':4,'email':'a'}\n{'id':'x','email':'b'}\n");
+        QVERIFY2(wrong.code == 2 && wrong.err.contains("message 2: id must be"), wrong.err);
+        QCOMPARE(count(u"people"_s, u"value.id<10"_s), 3);
+        QCOMPARE(count(u"people"_s, u"key==\"1\"&&value.email==\"{{secret}}\""_s), 1);
+        const QByteArray log = onDev(u"audit list --json"_s).out;
+        QVERIFY2(log.contains("SendMessages") && !log.contains("secret") && !log.contains("example.com"), log);
+
+        // Plain text has to be asked for, and an import encodes only when it is asked to.
+        const auto text = onDev(u"send -t people hello -y"_s);
+        QVERIFY2(text.code == 2 && text.err.contains("--format text"), text.err);
+        QVERIFY(onDev(u"send -t people hello --format text --plan"_s).out.contains("Warning: people has a schema"));
+        const QByteArray line = "{'id':5,'email':'c'}\n";
+        QVERIFY(onDev(u"import - -t people --plan"_s, line).err.contains("--encode"));
+        QCOMPARE(onDev(u"import - -t people --encode -y"_s, line).code, 0);
+        QVERIFY(onDev(u"search -q -t people --where value.id==5"_s).out.contains("\"value\":\"\\u0000"));
+        const auto withheld =
+            onDev(u"import - -t plain -y"_s, "{'topic':'a','partition':0,'offset':1,'withheld':'why'}\n");
+        QVERIFY2(withheld.code == 3 && withheld.err.contains("withheld by masking"), withheld.err);
+
+        QProcess slow;
+        slow.start(program, u"send -c dev -t plain n-{{sequence}} --generate 100000 --rate 20 -y"_s.split(u' '));
+        QTRY_VERIFY_WITH_TIMEOUT(count(u"plain"_s, u"value"_s) > 0, 60'000);
+        QCOMPARE(::kill(static_cast<pid_t>(slow.processId()), SIGINT), 0);
+        QVERIFY(slow.waitForFinished(60'000));
+        QCOMPARE(slow.exitCode(), 130);
+        const QByteArray said = slow.readAllStandardOutput();
+        QVERIFY2(said.contains("stopped after " +
+                               QLocale(QLocale::English).toString(count(u"plain"_s, u"value"_s)).toUtf8() +
+                               " of 100,000"),
+                 said);
+    }
+
     void importsOnARealCluster() {
         ClusterHome home;
         qunsetenv("SAMSA_BROKER");
