@@ -176,15 +176,16 @@ def check_following_a_producer():
     producer = Producer({"bootstrap.servers": SERVERS})
     for number in range(1, 41):
         context = SerializationContext(topic, MessageField.VALUE, [])
-        producer.produce(topic, serialize({"userId": "theirs"}, context), f"u-{number}", headers=context.headers)
+        producer.produce(topic, serialize({"userId": "from Python"}, context), f"u-{number}", headers=context.headers)
     assert producer.flush(60) == 0
-    samsa("send", "-t", topic, '{"userId": "ours"}', "--key", "u-{{sequence}}", "--generate", "40")
-    places = {"ours": {}, "theirs": {}}
+    samsa("send", "-t", topic, '{"userId": "from Samsa"}', "--key", "u-{{sequence}}", "--generate", "40")
+    places = {"from Samsa": {}, "from Python": {}}
     deserialize = AvroDeserializer(registry)
     for message in read(topic):
         assert message.headers()
         places[value_of(deserialize, message)["userId"]][message.key()] = message.partition()
-    fact("subject, framing and partitioner follow another producer", len(places["ours"]) == 40 and places["ours"] == places["theirs"], places)
+    fact("subject, framing and partitioner follow another producer",
+         len(places["from Samsa"]) == 40 and places["from Samsa"] == places["from Python"], places)
 
 
 for each_format in (avro, protobuf, json_schema):
