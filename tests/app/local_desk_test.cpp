@@ -117,6 +117,20 @@ private slots:
         QCOMPARE(desk.main().page(), page);
     }
 
+    void noKeyIsUsedTwiceWithEveryPageOpenInTwoTabs() {
+        ClusterHome home;
+        Desk desk(home.path());
+        startByForm(desk, u"mine"_s);
+        ui::shell::PageRegistry pages;
+        app::desktop::registerPages(pages, *desk.services);
+        for (int tab = 0; tab < 2; ++tab) {
+            desk.action("tab.new")->trigger();
+            for (const auto& spec : pages.entries())
+                desk.main().go({u"local:mine"_s, spec.kind, {}, {}});
+        }
+        QCOMPARE(desk.main().actions().problems(), QStringList());
+    }
+
     /// A keychain that is locked gives nothing to move to the vault.
     void aPasswordThatCannotBeFetchedStaysWhereItIs() {
         QTemporaryDir home;

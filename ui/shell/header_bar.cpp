@@ -250,6 +250,11 @@ void HeaderBar::show(const PageHeader& header, const QList<HeaderSubTab>& subTab
         m_actionLayout->addWidget(button);
         m_buttons.append(button);
     }
+    // More follows the quiet actions, which are the first to go into it.
+    m_actionLayout->removeWidget(m_moreButton);
+    const auto bordered = std::ranges::find_if(
+        m_buttons, [](const auto* button) { return theme::buttonKind(button) != theme::ButtonKind::Quiet; });
+    m_actionLayout->insertWidget(static_cast<int>(bordered - m_buttons.begin()), m_moreButton);
     fit();
 }
 

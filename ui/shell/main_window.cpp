@@ -167,13 +167,15 @@ QWidget* MainWindow::makeTopBar(QWidget* parent) {
     };
     m_drawerButton = new FlatButton(widgets::localAction(this, tr("Sidebar"), [this] { setDrawerOpen(!m_drawerOpen); }),
                                     drawer, m_brand);
-    const auto brand = [](const theme::Theme& t, bool) {
+    const auto brand = [](const theme::Theme& t, bool hovered) {
         return PieceLine{{Piece::icon(u"beetle"_s, t.accent, 20), Piece::text(u"Samsa"_s, Face::Strong, t.ink),
-                          Piece::icon(u"chevron-down"_s, t.ink2, 12)},
+                          Piece::icon(u"chevron-down"_s, hovered ? t.ink : t.ink2, 12)},
                          6,
                          6};
     };
-    m_menuButton = new FlatButton(m_actions.find(u"view.menu"_s), brand, m_brand);
+    auto* menuButton = new FlatButton(m_actions.find(u"view.menu"_s), brand, m_brand);
+    menuButton->setTinted(false);
+    m_menuButton = menuButton;
     m_menuButton->setMinimumHeight(26);
     auto* left = tightLayout(QBoxLayout::LeftToRight, m_brand);
     left->setContentsMargins(theme::kGap, 0, theme::kGap, 0);
@@ -324,10 +326,15 @@ void MainWindow::assignClusterColors() {
         }
     }
     for (const SidebarCluster* cluster : uncolored) {
-        // The first color is left to clusters that are not production.
-        const auto least = std::min_element(uses.begin() + (cluster->production ? 1 : 0), uses.end());
-        ++*least;
-        const int index = static_cast<int>(least - uses.begin());
+        // Among the least used colors, production takes magenta first and other clusters take it last.
+        const auto cost = [&uses, cluster](std::size_t color) {
+            return std::pair(uses[color], (color == 1) != cluster->production);
+        };
+        std::size_t least = 0;
+        for (std::size_t color = 1; color < uses.size(); ++color)
+            least = cost(color) < cost(least) ? color : least;
+        ++uses[least];
+        const int index = static_cast<int>(least);
         theme::setClusterColor(cluster->key, index);
         m_state.setValue(u"colors"_s, cluster->key, index);
     }

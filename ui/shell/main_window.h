@@ -191,6 +191,7 @@ private:
     QPointer<QWidget> m_quitQuestion;
     bool m_closingNow = false;
     bool m_drawerOpen = false;
+    QSize m_restoredSize;
     bool m_restored = false;
     bool m_fitted = false;
 };

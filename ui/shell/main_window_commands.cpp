@@ -116,9 +116,8 @@ void MainWindow::makeTabActions() {
     add(u"reopen"_s, tr("Reopen closed tab"), Qt::CTRL | Qt::SHIFT | Qt::Key_T, 0,
         [this] { showTab(m_tabs.reopen()); });
     add(u"next"_s, tr("Next tab"), Qt::CTRL | Qt::Key_Tab, 1, [cycle] { cycle(1); });
-    Action* previous =
-        add(u"previous"_s, tr("Previous tab"), Qt::CTRL | Qt::SHIFT | Qt::Key_Tab, 1, [cycle] { cycle(-1); });
-    previous->setShortcuts({previous->shortcut(), Qt::CTRL | Qt::Key_Backtab});
+    add(u"previous"_s, tr("Previous tab"), Qt::CTRL | Qt::SHIFT | Qt::Key_Tab, 1, [cycle] { cycle(-1); });
+
     add(u"nextPage"_s, tr("Next sub-tab"), Qt::CTRL | Qt::Key_PageDown, 1, [cycleSubTabs] { cycleSubTabs(1); });
     add(u"previousPage"_s, tr("Previous sub-tab"), Qt::CTRL | Qt::Key_PageUp, 1, [cycleSubTabs] { cycleSubTabs(-1); });
     add(u"moveBack"_s, tr("Move tab left"), Qt::CTRL | Qt::SHIFT | Qt::Key_PageUp, 2, [shift] { shift(-1); });

@@ -73,6 +73,7 @@ void MainWindow::restoreGeometryState() {
     }
     if (m_state.value(u"window"_s, QStringLiteral("maximized")).toBool())
         setWindowState(Qt::WindowMaximized);
+    m_restoredSize = this->size();
     m_restored = true;
 }
 
@@ -83,6 +84,8 @@ void MainWindow::fitToScreen() {
     if (frame.isNull())
         return; // It has no frame yet.
     m_fitted = true;
+    if (size() != m_restoredSize) // --size, or the user, has asked for this size.
+        return;
     const QRect free = screen()->availableGeometry();
     const QSize most = free.size() - QSize(frame.left() + frame.right(), frame.top() + frame.bottom());
     if (width() > most.width() || height() > most.height())

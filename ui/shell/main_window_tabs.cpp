@@ -231,12 +231,9 @@ void MainWindow::closeTab(Tab* tab) {
         removeTabs({tab});
         return;
     }
-    auto* dialog =
-        new widgets::Dialog(tr("Close this tab?"),
-                            tr("“%1” has work in progress (%2). Closing the tab ends a running search, and a "
-                               "draft can be reopened only until you quit.")
-                                .arg(tab->label().title, work),
-                            this);
+    auto* dialog = new widgets::Dialog(
+        tr("Close this tab?"), tr("“%1” has work in progress (%2), which may be lost.").arg(tab->label().title, work),
+        this);
     dialog->addChoice(tr("Keep it open"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
     dialog->addChoice(tr("Close tab"), theme::ButtonKind::Primary, [this, dialog, tab] {
         dialog->dismiss();
@@ -335,7 +332,7 @@ void MainWindow::saveTabs() {
     m_saveTimer->stop();
     QJsonArray open;
     for (const Tab* tab : tabs())
-        open.append(tab->toJson(m_commands.savesQueries && m_commands.savesQueries(tab->cluster())));
+        open.append(tab->toJson(m_commands.savesQueries));
     m_state.setValue(u"tabs"_s, u"open"_s, open);
     m_state.setValue(u"tabs"_s, u"current"_s, tabs().indexOf(m_tabs.lastUsed([](const Tab&) { return true; })));
     if (const auto last = lastLocation()) // An older Samsa reads only this.

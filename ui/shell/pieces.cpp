@@ -12,7 +12,7 @@ namespace ui::shell {
 
 namespace {
 
-constexpr int kShortestText = 28;
+constexpr int kShortestText = 44;
 
 /// It is -1 for a piece that is left out.
 int widthOfPiece(const Piece& piece, const theme::Theme& theme) {
@@ -139,7 +139,7 @@ void FlatButton::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     if (m_ringColor && (hasFocus() || underMouse())) {
         theme::drawBox(&painter, rect().adjusted(0, 1, 0, -1), {}, m_ringColor(t), theme::kChipRadius);
-    } else if (underMouse() || isDown()) {
+    } else if (m_tinted && (underMouse() || isDown())) {
         QColor tint = t.ink;
         tint.setAlphaF(0.06F);
         theme::drawBox(&painter, rect(), tint, {});

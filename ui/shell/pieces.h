@@ -46,6 +46,8 @@ public:
     FlatButton(QAction* action, Content content, QWidget* parent);
     /// The color of the focus ring, for a button on a colored band. Such a button has no background when hovered.
     void setRingColor(std::function<QColor(const theme::Theme&)> color) { m_ringColor = std::move(color); }
+    /// Whether it gets a background while it is hovered.
+    void setTinted(bool tinted) { m_tinted = tinted; }
     /// Call it when the content has changed.
     void refresh();
     QSize sizeHint() const override;
@@ -57,6 +59,7 @@ protected:
 
 private:
     Content m_content;
+    bool m_tinted = true;
     std::function<QColor(const theme::Theme&)> m_ringColor;
 };
 

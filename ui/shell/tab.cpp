@@ -275,13 +275,20 @@ void Tab::forgetState() {
     m_at = -1;
 }
 
-QJsonObject Tab::toJson(bool withQueries) const {
+QJsonObject Tab::toJson(const std::function<bool(const QString&)>& savesQueries) const {
+    const auto savable = [this, &savesQueries](const Location& place) {
+        Location plain = place.withoutSearch();
+        if (plain == place || !savesQueries)
+            return plain;
+        // A copy belongs to its target, but its query is about its source.
+        return savesQueries(m_cluster) && savesQueries(place.view.value(u"source"_s, m_cluster)) ? place : plain;
+    };
     const int first = std::max(0, m_at - kSavedStepsMax);
     const Location here = location();
     QJsonArray history;
     for (int i = first; i < m_history.size() && i <= m_at + kSavedStepsMax; ++i) {
         const Location& place = i == m_at ? here : m_history[i];
-        history.append(placeToJson(withQueries ? place : place.withoutSearch()));
+        history.append(placeToJson(savable(place)));
     }
     QJsonObject saved;
     const auto work = workByKind();
@@ -293,7 +300,7 @@ QJsonObject Tab::toJson(bool withQueries) const {
                      {u"at"_s, m_at - first},
                      {u"state"_s, m_state},
                      {u"work"_s, saved}};
-    if (withQueries || here == here.withoutSearch()) { // The title may quote the query.
+    if (savable(here) == here) { // The title may quote the query.
         json.insert(u"title", m_label.title);
         json.insert(u"icon", m_label.icon);
     }

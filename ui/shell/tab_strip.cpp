@@ -18,10 +18,12 @@ using namespace Qt::StringLiterals;
 namespace {
 constexpr int kGroupGap = 10;
 constexpr int kTabWidthMin = 96;
+constexpr int kCurrentExtra = 60;
 constexpr int kTabWidthMax = 240;
 constexpr int kLabelWidthMax = 190;
 constexpr int kTabPadding = 11;
 constexpr int kCloseSize = 12;
+constexpr int kClosableFrom = 120; ///< On a narrower tab, the close button would hide the title when it is hovered.
 } // namespace
 
 /// It paints one Item and names it for screen readers. The strip handles the mouse.
@@ -53,7 +55,8 @@ public:
             {Piece::icon(tab.label.icon, t.clusterColor(tab.cluster)),
              Piece::text(tab.label.title, current ? Face::Medium : Face::Text, current || hovered ? t.ink : t.ink2, 1),
              Piece::text(tab.label.note, Face::Small, t.ink3, 2), Piece::stretch(),
-             Piece::icon(current || hovered ? u"close"_s : QString(), t.ink2, kCloseSize)},
+             Piece::icon(current || (hovered && item.width >= kClosableFrom) ? u"close"_s : QString(), t.ink2,
+                         kCloseSize)},
             6,
             kTabPadding};
     }
@@ -61,7 +64,8 @@ public:
     /// In the strip's coordinates.
     [[nodiscard]] QRect closeRect() const {
         const QRect box(width() - kTabPadding - kCloseSize - 3, (height() - 18) / 2 + 1, 18, 18);
-        return item.isLabel ? QRect() : QStyle::visualRect(layoutDirection(), rect(), box).translated(pos());
+        const bool closable = !item.isLabel && (item.index == m_strip->m_current || item.width >= kClosableFrom);
+        return !closable ? QRect() : QStyle::visualRect(layoutDirection(), rect(), box).translated(pos());
     }
 
     Item item;
@@ -129,7 +133,7 @@ int TabStrip::groupSize(int first) const {
 TabStrip::Item TabStrip::measured(Item item) const {
     const auto& t = theme::of(this);
     const int most = qRound((item.isLabel ? kLabelWidthMax : kTabWidthMax) * t.textScale);
-    item.width = std::min(most, std::max(item.isLabel ? 0 : kTabWidthMin, Cell::line(*this, item, false).width(t)));
+    item.width = std::min(most, Cell::line(*this, item, false).width(t));
     return item;
 }
 
@@ -163,16 +167,20 @@ QList<TabStrip::Item> TabStrip::itemsFor(int room) const {
         if (labels[i].index != ownFirst)
             labels.removeAt(i);
     const qsizetype ownLabel = std::ranges::find(labels, ownFirst, &Item::index) - labels.begin();
-    while (own.size() > 1 && own.size() * kTabWidthMin > room - widthOf(labels)) {
+    const auto narrowed = [&own, shown](int most) { // The current tab needs more room, because it has a close button.
+        QList<Item> items = own;
+        for (Item& item : items)
+            item.width = std::min(item.width, item.index == shown ? most + kCurrentExtra : most);
+        return items;
+    };
+    while (own.size() > 1 && widthOf(narrowed(kTabWidthMin)) > room - widthOf(labels)) {
         shown - own.first().index > own.last().index - shown ? own.removeFirst() : own.removeLast();
         labels[ownLabel] = measured({ownFirst, true, labels[ownLabel].hidden + 1});
     }
-    // The widest tabs give way first.
-    for (int most = qRound(kTabWidthMax * theme::of(this).textScale);
-         most >= kTabWidthMin && widthOf(own) > room - widthOf(labels); most -= 2)
-        for (Item& item : own)
-            item.width = std::min(item.width, most);
-    return labels.first(ownLabel + 1) + own + labels.sliced(ownLabel + 1);
+    int most = qRound(kTabWidthMax * theme::of(this).textScale); // The widest tabs give way first.
+    while (most > kTabWidthMin && widthOf(narrowed(most)) > room - widthOf(labels))
+        --most;
+    return labels.first(ownLabel + 1) + narrowed(most) + labels.sliced(ownLabel + 1);
 }
 
 void TabStrip::arrange() {
@@ -249,6 +257,7 @@ void TabStrip::mousePressEvent(QMouseEvent* event) {
     m_pressedAt = event->pos();
     m_closing = -1;
     m_dragging = false;
+    m_selectedByPress = false;
     const Cell* cell = cellAt(event->pos());
     m_pressedOnTab = cell != nullptr;
     if (cell == nullptr)
@@ -261,6 +270,7 @@ void TabStrip::mousePressEvent(QMouseEvent* event) {
         m_closing = cell->item.index;
     } else if (left) {
         m_dragging = true;
+        m_selectedByPress = true;
         emit chosen(cell->item.index);
     }
 }
@@ -286,7 +296,8 @@ void TabStrip::mouseReleaseEvent(QMouseEvent* event) {
 }
 
 void TabStrip::mouseDoubleClickEvent(QMouseEvent* event) {
-    if (cellAt(event->pos()) != nullptr)
+    if (cellAt(event->pos()) != nullptr &&
+        !m_selectedByPress) // That click may have put a close button under the pointer.
         mousePressEvent(event);
     else if (event->button() == Qt::LeftButton && !m_pressedOnTab) // The first click may have closed the last tab.
         m_newTab->trigger();

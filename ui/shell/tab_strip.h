@@ -63,6 +63,7 @@ private:
     QPoint m_pressedAt;
     int m_closing = -1; ///< The tab whose close button is pressed.
     bool m_pressedOnTab = false;
+    bool m_selectedByPress = false;
     bool m_dragging = false;
 };
 

@@ -310,7 +310,8 @@ private slots:
         auto* session = desk.services->session(key);
         QVERIFY(session->state() == session::SessionState::Failed);
         QVERIFY(session->stateError().code == ErrorCode::Locked);
-        QVERIFY(shows(&desk.main(), u"The vault is locked. It holds the password for analytics."_qs));
+        QVERIFY(shows(&desk.main(), u"The vault is locked."_qs));
+        QVERIFY(shows(&desk.main(), u"It holds the password for analytics."_qs));
         auto* unlock = Desk::button(&desk.main(), u"Unlock the vault…"_qs);
         QVERIFY(unlock && unlock->isVisible());
         QTest::mouseClick(unlock, Qt::LeftButton);

@@ -33,6 +33,8 @@ private slots:
         QVERIFY(rig.actions->find(u"go.back"_s)->isEnabled());
         rig.press(Qt::Key_Tab);
         QCOMPARE(rig.page(), second);
+        rig.press(Qt::Key_Tab, Qt::ControlModifier | Qt::ShiftModifier);
+        QCOMPARE(rig.page(), first);
         QCOMPARE(rig.actions->problems(), QStringList());
     }
 
@@ -145,7 +147,10 @@ private slots:
         Rig rig;
         rig.window->go(Rig::at("prod", "messages", "orders", "planted-before"));
         rig.window->go(Rig::at("prod", "messages", "orders", "planted-now"));
-        rig.window->go(Rig::at("dev", "messages", "orders", "harmless"));
+        auto copy = Rig::at("dev", "copy", "orders", "planted-in-copy");
+        copy.view.insert(u"source"_s, u"prod"_s);
+        rig.window->go(copy);
+        rig.window->goInNewTab(Rig::at("dev", "messages", "orders", "harmless"));
         rig.restart();
         QFile file(rig.path());
         QVERIFY(file.open(QIODevice::ReadOnly));

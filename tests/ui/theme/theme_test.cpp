@@ -62,6 +62,7 @@ private slots:
         }
         need(4.5, "primary button", t.onAccent, t.accent);
         need(4.5, "production banner", t.onProd, t.prod);
+        need(4.5, "band of a locked cluster", t.onBand, t.band);
         for (const auto& ground : {t.bg, t.panel, t.raised})
             need(3.0, "border of a control", t.line2, ground);
         for (const auto& ground : {t.bg, t.panel, t.raised, t.sunken})
