@@ -128,7 +128,7 @@ private slots:
             for (const auto& spec : pages.entries())
                 desk.main().go({u"local:mine"_s, spec.kind, {}, {}});
         }
-        QCOMPARE(desk.main().actions().problems(), QStringList());
+        QCOMPARE(desk.main().actions().problems().join(u"; "_s), QString());
     }
 
     /// A keychain that is locked gives nothing to move to the vault.

@@ -97,6 +97,11 @@ void PieceLine::paint(QPainter* painter, const QRect& box, Qt::LayoutDirection d
             }
         }
     }
+    for (qsizetype i = 0; i < pieces.size() && spare > 0; ++i) { // A text that went may have left room for another.
+        const int back = pieces[i].yields == 1 ? std::min(spare, widthOfPiece(pieces[i], theme) - widths[i]) : 0;
+        widths[i] += back;
+        spare -= back;
+    }
     painter->save();
     painter->setLayoutDirection(direction);
     int x = box.left() + padding;

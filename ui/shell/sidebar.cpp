@@ -123,16 +123,17 @@ public:
             theme::drawBox(painter, box, theme::mix(t.ink, t.sunken, 0.05), {});
         const Piece name =
             Piece::text(row.text, row.current ? Face::Medium : Face::Text, row.current ? t.ink : t.ink2, 1);
-        Piece note =
+        const Piece note =
             Piece::text(row.note, Face::Small, row.tone == theme::Tone::Neutral ? t.ink3 : t.toneInk(row.tone), 2);
         PieceLine line{{Piece::icon(row.icon, row.current ? t.accent : t.ink2), name, Piece::stretch(), note}, 8};
         if (row.kind == SidebarRow::Kind::Cluster) {
             line = {{Piece::mark(row.location.cluster, 15), name, Piece::icon(row.icon, t.ink2, 12), Piece::stretch(),
                      note},
                     7};
-            // A long name must not push out bad news, and a harmless note is not worth half a word.
-            if (line.width(t) > box.width() && row.tone == theme::Tone::Neutral)
-                line.pieces.removeLast();
+            // Where the note does not fit, trouble shrinks to a sign. The tooltip has the words.
+            if (line.width(t) > box.width())
+                line.pieces.last() =
+                    Piece::icon(row.tone == theme::Tone::Neutral ? QString() : u"warning"_s, note.color, 13);
         }
         line.paint(painter, box, option.direction, t);
         if (m_view->hasFocus() && m_view->currentIndex() == index)
@@ -181,8 +182,9 @@ protected:
                              7,
                              9};
         name.paint(&painter, QRect(0, 7, width(), half), layoutDirection(), t);
-        const PieceLine state{
-            {Piece::text(m_cluster.summary, theme::Face::Small, t.toneInk(troubleOf(m_cluster)), 1)}, 0, 9};
+        PieceLine state{{Piece::text(m_cluster.summary, theme::Face::Small, t.toneInk(troubleOf(m_cluster)), 1)}, 0, 9};
+        if (state.width(t) > width() && troubleOf(m_cluster) != theme::Tone::Neutral)
+            state.pieces.first().value = m_cluster.note;
         state.paint(&painter, QRect(0, 6 + half, width(), half), layoutDirection(), t);
         if (hasFocus())
             theme::drawFocusRing(&painter, rect(), t, 7);
