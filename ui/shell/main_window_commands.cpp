@@ -139,7 +139,7 @@ void MainWindow::makeProgramActions() {
                                  .run = m_commands.addConnection});
     Action* startCluster = add({.id = u"file.startCluster"_s,
                                 .text = tr("Start a local cluster"),
-                                .key = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
+                                .key = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_N),
                                 .icon = u"play"_s,
                                 .menu = u"main"_s,
                                 .run = m_commands.startCluster});

@@ -261,6 +261,12 @@ void Style::drawControl(ControlElement element, const QStyleOption* option, QPai
     case CE_ComboBoxLabel:
         if (const auto* combo = qstyleoption_cast<const QStyleOptionComboBox*>(option); combo && !combo->editable) {
             QRect text = subControlRect(CC_ComboBox, combo, SC_ComboBoxEditField, widget);
+            if (!combo->currentIcon.isNull()) {
+                const QRect whole = text;
+                const QRect icon(whole.left(), whole.center().y() - 7, 16, 16);
+                combo->currentIcon.paint(painter, visualRect(combo->direction, whole, icon));
+                text = visualRect(combo->direction, whole, whole.adjusted(20, 0, 0, 0));
+            }
             painter->save();
             painter->setPen(combo->state & State_Enabled ? t.ink : combo->palette.color(QPalette::Disabled, QPalette::Text));
             painter->drawText(text, Qt::AlignVCenter | Qt::AlignLeading | Qt::TextSingleLine,
