@@ -131,7 +131,10 @@ void FieldView::drawRow(QPainter* painter, const QStyleOptionViewItem& option, c
     }
     if (const auto masked = m_fields->maskedText(item)) {
         const int mark = theme::textWidth(theme.font(theme::Face::Small), tr("masked")) + theme::kGap + 1;
-        put(theme::Face::Mono, theme.ink3, *masked, right - mark);
+        // The last four characters are the ones that matter.
+        put(theme::Face::Mono, theme.ink3,
+            theme::elided(theme.font(theme::Face::Mono), *masked, Qt::ElideLeft, std::max(0, right - mark - x)),
+            right - mark);
         put(theme::Face::Small, theme.ink3, tr("masked"), right);
     } else if (isSection || item->data(0, GroupRole).toBool()) {
         put(theme::Face::Small, isSection ? theme.ink2 : theme.ink3, item->text(1), right);

@@ -36,6 +36,11 @@ Query browsedPart(const Query& query) {
         .topics = {query.topic()}, .partitions = query.partitions, .start = query.start, .committed = query.committed};
 }
 
+/// Tells a tab's restored search from a link that opens in it. It has too few bits to give the text away.
+QStringList markOf(const Query& query) {
+    return {query.topic(), QString::number(qChecksum((query.text + query.since + query.until).toUtf8()) % 251)};
+}
+
 } // namespace
 
 MessagesPage::MessagesPage(shell::PageContext& context, models::session::ClusterSession* session,
@@ -105,8 +110,8 @@ void MessagesPage::makeWidgets() {
     m_newer = widgets::localAction(this, {}, [this] { m_actions.value("newest"_L1)->trigger(); });
     m_line->addButton(m_newer, {}, theme::ButtonKind::Normal);
     m_newer->setVisible(false);
-    m_closeButton = m_line->addButton(m_actions.value("searchClose"_L1), tr("Clear"));
-    m_originalsButton = m_line->addButton(m_actions.value("originals"_L1), {});
+    m_closeButton = m_line->addShrinkingButton(m_actions.value("searchClose"_L1), tr("Clear"), u"close"_s);
+    m_originalsButton = m_line->addShrinkingButton(m_actions.value("originals"_L1), {}, u"visible"_s);
     m_line->addButton(m_actions.value("columns"_L1), tr("Columns ▾"));
     card->body()->addWidget(m_line);
     m_lists = new QStackedWidget(card);
@@ -143,8 +148,9 @@ void MessagesPage::open(const shell::Location& place) {
         topic = models::session::firstTopic(
             *topics, m_place.name.isEmpty() ? context().state(page, u"topic"_s).toString() : m_place.name);
     const bool isOther = isFirst || topic != m_place.name;
-    // Coming back from another sub-tab keeps the query.
-    if (!isOther && (place.view.isEmpty() || place.view == location().view))
+    // The sidebar names no topic, and leads back to the query that the tab has.
+    if (!isOther && ((place.name.isEmpty() && place.view.isEmpty()) ||
+                     (place.view == location().view && !place.view.contains(u"offset"_s))))
         return refresh();
     if (isOther)
         leaveTopic();
@@ -159,8 +165,10 @@ void MessagesPage::open(const shell::Location& place) {
         query.kind = m_bar->query().kind;
     const QString sort = place.view.value(u"sort"_s, Sort().column);
     m_sort = {sort.startsWith(u'-') ? sort.mid(1) : sort, sort.startsWith(u'-')};
-    // A page is made once for its tab, so this mark can only be left from an earlier run of the program.
-    const bool isRestored = isFirst && !topic.isEmpty() && context().tabState(u"messages.searched"_s) == topic;
+    // A page is made once for its tab, so a mark can only be left from an earlier run. The window may have removed the
+    // text from the place that it restores.
+    const QStringList mark = isFirst ? context().tabState(u"messages.searched"_s).toStringList() : QStringList();
+    const bool isRestored = !mark.isEmpty() && mark.first() == topic && (query.text.isEmpty() || mark == markOf(query));
     m_wanted.reset();
     if (isFirst)
         restoreTab();
@@ -228,7 +236,7 @@ void MessagesPage::apply(Query query, bool run) {
         m_browsed.reset();
     if (!query.isSearch())
         m_sort = {};
-    context().setTabState(u"messages.searched"_s, query.isSearch() ? QVariant(m_place.name) : QVariant());
+    context().setTabState(u"messages.searched"_s, query.isSearch() ? QVariant(markOf(m_pinned)) : QVariant());
     setMode(!query.problem().isEmpty() ? Mode::NotRun
             : !query.isSearch()        ? Mode::Browsing
             : run                      ? Mode::Waiting
@@ -417,6 +425,10 @@ QString MessagesPage::tabTitle() const {
     const QString saved =
         SavedSearches(context(), m_place).nameOf({m_place.cluster, m_place.kind, m_place.name, m_query.toView()});
     return saved.isEmpty() ? tr("Search in %1").arg(m_place.name) : saved;
+}
+
+QString MessagesPage::tabIcon() const {
+    return m_query.isSearch() ? u"search"_s : QString();
 }
 
 QString MessagesPage::workInProgress() const {

@@ -75,6 +75,7 @@ public:
     [[nodiscard]] shell::Location link() const override;
     [[nodiscard]] QWidget* firstFocus() override;
     [[nodiscard]] QString tabTitle() const override;
+    [[nodiscard]] QString tabIcon() const override;
     [[nodiscard]] QString workInProgress() const override;
     /// Asks which topic's keys or values this schema file is for.
     void offerSchemaFile(const QString& path);

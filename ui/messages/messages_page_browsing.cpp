@@ -74,7 +74,8 @@ void MessagesPage::read() {
 }
 
 void MessagesPage::showWanted() {
-    if (!m_wanted || !m_browsed || m_window->isLoading() || m_window->state() != MessageWindow::State::Ready)
+    if (!m_wanted || !m_browsed || m_window->topic().isEmpty() || m_window->isLoading() ||
+        m_window->state() != MessageWindow::State::Ready)
         return;
     const auto [id, isLinked] = *std::exchange(m_wanted, std::nullopt);
     if (m_view->choose(id.partition, id.offset) || !isLinked)

@@ -1,6 +1,7 @@
 #include "ui/messages/result_line.h"
 
 #include "ui/messages/search_histogram.h"
+#include "ui/theme/icons.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
 
@@ -60,6 +61,30 @@ QWidget* ResultLine::addButton(QAction* action, const QString& text, theme::Butt
     auto* button = (new widgets::Button(action, text, kind, this))->small();
     m_line->addWidget(button);
     return button;
+}
+
+QWidget* ResultLine::addShrinkingButton(QAction* action, const QString& text, const QString& icon) {
+    auto* both = new QWidget(this);
+    auto* row = new QHBoxLayout(both);
+    row->setContentsMargins({});
+    auto* wide = (new widgets::Button(action, text, theme::ButtonKind::Quiet, both))->small();
+    auto* narrow = (new widgets::Button(action, QStringLiteral(" "), theme::ButtonKind::Quiet, both))->small();
+    narrow->setIcon(theme::icon(icon));
+    narrow->hide();
+    row->addWidget(wide);
+    row->addWidget(narrow);
+    m_shrinking.emplaceBack(wide, narrow);
+    m_line->addWidget(both);
+    return both;
+}
+
+void ResultLine::resizeEvent(QResizeEvent*) {
+    constexpr int kWideEnough = 800;
+    const bool isWide = width() >= kWideEnough * theme::of(this).textScale;
+    for (const auto& [wide, narrow] : std::as_const(m_shrinking)) {
+        wide->setVisible(isWide);
+        narrow->setVisible(!isWide);
+    }
 }
 
 void ResultLine::paintEvent(QPaintEvent*) {

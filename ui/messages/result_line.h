@@ -32,10 +32,13 @@ public:
     void setProgress(double share);
     /// Returns the button, which the caller shows and hides.
     QWidget* addButton(QAction* action, const QString& text, theme::ButtonKind kind = theme::ButtonKind::Quiet);
+    /// The same for a button that becomes an icon in a narrow list.
+    QWidget* addShrinkingButton(QAction* action, const QString& text, const QString& icon);
     [[nodiscard]] SearchHistogram* histogram() const { return m_histogram; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     QHBoxLayout* m_line;
@@ -43,6 +46,7 @@ private:
     widgets::PlainLabel* m_sentence;
     widgets::PlainLabel* m_notes;
     SearchHistogram* m_histogram;
+    QList<std::pair<QWidget*, QWidget*>> m_shrinking; ///< Each button with its text and as an icon.
     double m_share = -1;
 };
 

@@ -21,7 +21,7 @@ using models::search::PatternKind;
 namespace {
 
 constexpr int kBarIconWidth = 29, kBarInset = 5, kChipGap = 5;
-constexpr int kFieldWanted = 340, kFieldLeast = 200;
+constexpr int kFieldWanted = 340, kFieldLeast = 260;
 constexpr int kTopicChipsMax = 6;
 
 QString kindName(PatternKind kind) {
@@ -305,8 +305,11 @@ void QueryBar::setQuery(const Query& query) {
     d->isSetting = true;
     d->limits = query;
     d->field->setKind(query.kind);
-    if (d->field->text() != query.text)
+    if (d->field->text() != query.text) {
         d->field->setText(query.text);
+        if (!d->field->hasFocus())
+            d->field->setCursorPosition(0);
+    }
     d->isSetting = false;
     d->makeChips();
     d->showProblem();

@@ -167,6 +167,9 @@ private slots:
         view->choose(0, 3);
         m_page->open(*link); // another message of the topic that is open
         QTRY_VERIFY(view->current() && view->current()->offset == 12);
+        view->choose(0, 3);
+        m_page->open(*link); // The same link again.
+        QTRY_VERIFY(view->current() && view->current()->offset == 12);
         open(u"payments"_qs);
         QVERIFY(shows(u"payments"_qs));
         m_page->open(*link);

@@ -20,6 +20,7 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 #include <librdkafka/rdkafka.h>
@@ -206,6 +207,21 @@ private slots:
         QCOMPARE(rows(), kOrders / 4);
         QCOMPARE(list()->currentRow(), 4);
         QVERIFY(m_page->workInProgress().isEmpty());
+        makePage();
+        open({{u"text"_s, u"PLACED"_s}}); // A link that opens in a restored tab runs.
+        QVERIFY(searched());
+        open({}); // Back leads to the topic without the search.
+        QTRY_COMPARE_WITH_TIMEOUT(rows(), kOrders, kWaitMs);
+    }
+
+    void liveContinuesASearch() {
+        open({{u"text"_s, u"PAID"_s}});
+        QVERIFY(searched());
+        const QSignalSpy continued(m_page->search(), &search::Search::stateChanged);
+        run("live");
+        QTRY_VERIFY_WITH_TIMEOUT(continued.size() >= 2, kWaitMs);
+        QVERIFY(m_page->workInProgress().isEmpty() && searched());
+        QCOMPARE(rows(), kOrders / 4);
     }
 
     void aFieldColumnSortsAsNumbers() {
@@ -262,7 +278,9 @@ private slots:
             open(view);
             QTRY_VERIFY_WITH_TIMEOUT(rows() == kOrders && holdsOriginals(), kWaitMs);
             maskEmail();
-            QVERIFY(!holdsOriginals() && field(u"email"_s) == nullptr);
+            QVERIFY(!holdsOriginals());
+            // The masked rows may be there already.
+            QVERIFY(field(u"email"_s) == nullptr || !field(u"email"_s)->text(1).contains(u"@mail.test"));
             QTRY_VERIFY_WITH_TIMEOUT(rows() == kOrders && field(u"email"_s) != nullptr, kWaitMs);
             QVERIFY(!holdsOriginals() && m_page->status().contains(u"1 field(s) masked"_s));
             run("copy");
