@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/accessible.h"
 
 #include <QDateTime>
 #include <QHelpEvent>
@@ -37,7 +38,7 @@ SearchHistogram::SearchHistogram(QWidget* parent) : QWidget(parent) {
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setAccessibleName(tr("Messages over time"));
-    setMouseTracking(false);
+    widgets::setAccessibleRole(this, QAccessible::Chart);
 }
 
 QSize SearchHistogram::sizeHint() const {

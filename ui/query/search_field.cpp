@@ -47,10 +47,9 @@ SearchField::SearchField(QWidget* parent)
 
 void SearchField::setKind(PatternKind kind) {
     m_kind = kind;
-    setPlaceholderText(kind == PatternKind::Text ? tr("Search keys, values and headers")
-                       : kind == PatternKind::Regex
-                           ? tr("Search by regular expression, for example (?i)order-\\d+")
-                           : tr("Search by condition, for example value.amount > 990 && headers.source == \"web\""));
+    setPlaceholderText(kind == PatternKind::Text    ? tr("Search messages")
+                       : kind == PatternKind::Regex ? tr("(?i)order-\\d+")
+                                                    : tr("value.amount > 990"));
     judge();
 }
 
