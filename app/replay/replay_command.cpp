@@ -294,7 +294,8 @@ private:
         if (applied)
             return printReport(*m_context->report);
         const int code = failed(applied.error());
-        if (!m_context->control.progress().replayId.isEmpty() && code == kFailure)
+        const bool wouldFailAgain = applied.error().code == ErrorCode::Corrupt;
+        if (!m_context->control.progress().replayId.isEmpty() && code == kFailure && !wouldFailAgain)
             printLines(u"nothing is lost: run the same command to continue"_qs);
         return code;
     }

@@ -87,7 +87,8 @@ Result<Rule> ruleOf(const Edit& edit) {
         edit.kind,       program.operands[0], Literal(edit.text), edit.text.toStdString(), edit.with.toStdString(),
         client::kUnknown};
     const auto place = rule.place.kind;
-    if (place == Operand::Kind::Partition || place == Operand::Kind::Offset || place == Operand::Kind::Size)
+    if (place == Operand::Kind::Partition || place == Operand::Kind::Offset || place == Operand::Kind::Size ||
+        place == Operand::Kind::KeyHex)
         return refuse(ReplayEditsText::tr("only key, value, headers and timestamp can be changed"));
     if (edit.kind == Kind::Replace && edit.text.isEmpty())
         return refuse(ReplayEditsText::tr("the text to look for is missing"));

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
+#include "models/masking/saved_masks.h"
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/message_selection.h"
@@ -250,12 +251,24 @@ void describeWhole(const QList<Prepared>& parts, operations::Plan& plan) {
     }
 }
 
+Result<masking::Masks> sourceMasksOf(const ReplayMessages& change, const operations::ClusterInfo& source) {
+    if (!change.order.file.isEmpty())
+        return masking::Masks();
+    if (!change.sourceBackends)
+        return masking::loadMasks(change.progress->store.database(), source.key);
+    auto masks = *TRY(change.sourceBackends->get<masking::Masks>());
+    // That back end has the secret, but its rules are as old as the connection.
+    if (const auto current = change.sourceBackends->get<masking::MaskSource>()) {
+        const auto now = (*current)->load(true);
+        masks.rules = now.rules;
+        masks.problem = now.problem;
+    }
+    return masks;
+}
+
 Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operations::ClusterInfo& source) {
     auto& progress = *change.progress;
-    masking::Masks masks;
-    if (change.order.file.isEmpty())
-        masks = change.sourceBackends ? *TRY(change.sourceBackends->get<masking::Masks>())
-                                      : masking::loadMasks(progress.store.database(), source.key);
+    const auto masks = TRY(sourceMasksOf(change, source));
     QList<Prepared> parts;
     for (auto order : QList<Order>{change.order} + change.further) {
         order.sourceMasks = masks;

@@ -4,6 +4,7 @@
 #include "models/base/format.h"
 #include "models/changes/change_service.h"
 #include "models/client/record_reader.h"
+#include "models/masking/saved_masks.h"
 #include "models/replay/replay_history.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
@@ -66,6 +67,9 @@ struct Site {
         masks = std::make_unique<masking::ClusterMasks>(key, key, load, log.get());
         const auto provide = [log, load](operations::Backends& backends) {
             backends.provide<audit::AuditLog>([log]() -> Result<std::shared_ptr<audit::AuditLog>> { return log; });
+            backends.provide<masking::MaskSource>([load]() -> Result<std::shared_ptr<masking::MaskSource>> {
+                return std::make_shared<masking::MaskSource>([load](bool) { return load(); });
+            });
             backends.provide<masking::Masks>([load]() -> Result<std::shared_ptr<masking::Masks>> {
                 return std::make_shared<masking::Masks>(load());
             });
@@ -472,6 +476,15 @@ private slots:
         }
         QCOMPARE(all.size(), 25);
         QCOMPARE(keys.size(), 25);
+    }
+
+    void aRuleThatIsAddedLaterJoinsThePlan() {
+        auto at = open({u"there"_s, u"copy"_s, u"people"_s, {{u"source"_s, u"here"_s}, {u"topic"_s, u"people"_s}}});
+        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"Mask 1 field(s)"));
+        auto& here = *m_sites[u"here"_s];
+        here.rules->rules.append({u"people"_s, u"value.email"_s, masking::Method::Hide});
+        here.masks->reload();
+        VERIFY_ON(at, at->comesToSay(u"Mask 2 field(s)"_s));
     }
 
     void aReplayWithinAClusterSendsOriginalsButShowsNone() {
