@@ -394,6 +394,8 @@ void CopyPage::showPlanned(const QList<models::replay::Prepared>& parts) {
     m_schemas->showPlanned(parts);
     m_partitioner->showPlanned(parts);
     m_masking->showPlanned(parts);
+    if (!parts.isEmpty()) // The source's rules are known by now, and decide what may be saved.
+        emit locationChanged();
 }
 
 shell::PageHeader CopyPage::header() const {

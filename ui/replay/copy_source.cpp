@@ -26,25 +26,25 @@ CopySource::CopySource(ReplayTools tools, QWidget* parent)
     , m_bar(new query::QueryBar(query::Limit::Time | query::Limit::Partitions, this))
     , m_extras(new QWidget(this))
     , m_notice(new QWidget(this)) {
+    m_clusterBox->setPlaceholderText(tr("Choose a cluster"));
     m_topicBox->setAccessibleName(tr("From topic"));
     m_topicBox->setPlaceholderText(tr("Choose a topic"));
     limitWidth(m_topicBox);
     widgets::setMono(m_topicBox);
     auto* first = controlRow();
     first->addWidget(m_clusterBox);
-    first->addWidget(m_topicBox, 2);
-    first->addStretch(1);
-    first->addWidget(m_rate);
+    first->addWidget(m_topicBox, 1);
 
     m_addTopic = new widgets::ChoiceBox(m_extras);
     m_addTopic->setAccessibleName(tr("Add a topic"));
     m_addTopic->setPlaceholderText(tr("Add a topic"));
     limitWidth(m_addTopic);
     m_pill = new widgets::PillLabel({}, theme::Tone::Neutral, this);
-    first->insertWidget(2, m_pill);
     m_extras->setLayout(new widgets::FlowLayout(theme::kGap));
     m_extras->layout()->setContentsMargins({});
-    m_extras->layout()->addWidget(m_addTopic);
+    m_pill->setMinimumHeight(theme::kFieldHeight);
+    for (QWidget* each : std::initializer_list<QWidget*>{m_pill, m_rate, m_addTopic})
+        m_extras->layout()->addWidget(each);
 
     m_noticeText = wrappedLabel({}, m_notice, theme::Face::Text, theme::Ink::Primary);
     m_noticeAction = widgets::localAction(this, tr("Use the whole topic"), [this] {
@@ -71,8 +71,8 @@ CopySource::CopySource(ReplayTools tools, QWidget* parent)
     column->setSpacing(theme::kGap);
     column->addLayout(first);
     column->addWidget(m_bar);
-    column->addWidget(m_extras);
     column->addWidget(m_notice);
+    column->addWidget(m_extras);
     setFocusProxy(m_topicBox);
 
     connect(m_clusterBox, &QComboBox::activated, this, [this] {
@@ -183,7 +183,7 @@ void CopySource::follow(bool isTarget) {
     if (isProduction)
         m_pill->set(session->isReadOnly() ? tr("Production, stays locked") : tr("Production"), theme::Tone::Neutral);
     m_pill->setVisible(isProduction);
-    m_extras->setVisible(m_selectionName.isEmpty() && (m_topics.size() > 1 || (!isTarget && !m_topics.isEmpty())));
+    m_addTopic->setVisible(m_selectionName.isEmpty() && (m_topics.size() > 1 || (!isTarget && !m_topics.isEmpty())));
     showNotice();
 }
 

@@ -128,12 +128,12 @@ TargetTopicField::TargetTopicField(QWidget* parent)
     widgets::setMono(m_topic);
     auto* row = controlRow();
     setLayout(row);
-    row->addWidget(m_topic, 2);
+    row->addWidget(m_topic, 1);
     for (QWidget* each : std::initializer_list<QWidget*>{m_sameNames, m_pill, m_create}) {
         row->addWidget(each);
         each->hide();
     }
-    row->addStretch(1);
+    row->addStretch(0);
     setFocusProxy(m_topic);
     connect(m_topic, &QLineEdit::textChanged, this, [this] {
         const QSignalBlocker once(m_create);

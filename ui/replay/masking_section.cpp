@@ -21,7 +21,7 @@ namespace {
 
 /// The columns of the head and of each line have the same shares of the width, whatever they contain.
 void addColumns(QWidget* row, const QList<QWidget*>& cells, QWidget* end) {
-    constexpr std::array shares{5, 4, 5, 5};
+    constexpr std::array shares{7, 5, 5, 7};
     auto* layout = controlRow();
     row->setLayout(layout);
     for (std::size_t i = 0; i < shares.size(); ++i) {

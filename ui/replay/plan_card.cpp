@@ -8,6 +8,7 @@
 #include "ui/widgets/label.h"
 #include "ui/widgets/many.h"
 
+#include <QScopeGuard>
 #include <QScrollArea>
 
 namespace ui::replay {
@@ -16,6 +17,16 @@ using namespace Qt::StringLiterals;
 using models::replay::Finding;
 using models::replay::Prepared;
 namespace format = models::format;
+
+namespace {
+
+/// The content must be complete, because widgets that are added to a visible one appear only later.
+void replaceContent(QScrollArea* area, QWidget* content) {
+    area->setWidget(content);
+    content->setAutoFillBackground(false);
+}
+
+} // namespace
 
 PlannedCount countOf(const QList<Prepared>& parts) {
     PlannedCount count;
@@ -43,6 +54,7 @@ PlanCard::PlanCard(QWidget* parent)
     , m_scroll(new QScrollArea(this))
     , m_footer(new QVBoxLayout) {
     keepNoteInHead();
+    head()->setContentsMargins(theme::kPad, theme::kGap, theme::kPad, theme::kGap);
     m_scroll->setAccessibleName(tr("Plan"));
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
@@ -55,7 +67,7 @@ PlanCard::PlanCard(QWidget* parent)
     m_footer->setContentsMargins(theme::kPad, theme::kGap, theme::kPad, theme::kGap);
     m_footer->setSpacing(theme::kGap);
     body()->addLayout(m_footer);
-    clear();
+    showReason({}, theme::Ink::Secondary);
 }
 
 void PlanCard::clear() {
@@ -64,8 +76,6 @@ void PlanCard::clear() {
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addStretch(1);
-    m_scroll->setWidget(m_content); // It deletes the earlier one.
-    m_content->setAutoFillBackground(false);
     m_steps = 0;
     setNote(tr("updates as you type"));
 }
@@ -85,6 +95,7 @@ QVBoxLayout* PlanCard::addBlock() {
 void PlanCard::showReason(const QString& reason, theme::Ink ink) {
     clear();
     addBlock()->addWidget(wrappedLabel(reason, m_content, theme::Face::Text, ink));
+    replaceContent(m_scroll, m_content);
 }
 
 void PlanCard::markOutdated(const QString& note) {
@@ -96,6 +107,7 @@ void PlanCard::markOutdated(const QString& note) {
 void PlanCard::showPlan(const QList<Prepared>& parts, const QString& source, const QString& target,
                         const QString& refusal) {
     clear();
+    const auto show = qScopeGuard([this] { replaceContent(m_scroll, m_content); });
     addHeadline(parts, source, target);
     const auto findings = models::replay::findingsOf(parts);
     const auto addFindings = [&](QVBoxLayout* block, Finding::Level level, const QString& icon, theme::Ink ink) {
@@ -170,6 +182,11 @@ void PlanCard::addHeadline(const QList<Prepared>& parts, const QString& source, 
     addEnd(tr("From"), order.file.isEmpty() ? source : QString(), from);
     addEnd(tr("To"), target, to);
     block->addLayout(ends);
+    // In a low window, the warnings are out of sight while the button is not.
+    const auto findings = models::replay::findingsOf(parts);
+    if (const auto warnings = static_cast<int>(std::ranges::count(findings, Finding::Level::Warning, &Finding::level)))
+        block->addWidget(wrappedLabel(tr("See %n warning(s) below.", nullptr, warnings), m_content, theme::Face::Text,
+                                      theme::Ink::Warn));
 }
 
 void PlanCard::addSteps(const QList<Prepared>& parts, const QString& source, const QString& target) {

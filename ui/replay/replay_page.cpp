@@ -152,8 +152,8 @@ void ReplayPage::makeFooter() {
     auto* buttons = new widgets::FlowLayout(theme::kGap);
     for (auto* action : {m_plain, m_count, m_try, m_pause, m_stop})
         buttons->addWidget(new widgets::Button(action, theme::ButtonKind::Normal, m_card));
+    buttons->addWidget(new widgets::Button(m_apply, theme::ButtonKind::Primary, m_card));
     m_card->footer()->addLayout(buttons);
-    m_card->footer()->addWidget(new widgets::Button(m_apply, theme::ButtonKind::Primary, m_card));
 }
 
 QVBoxLayout* ReplayPage::addSection(const QString& title) {

@@ -233,6 +233,7 @@ class CopyPageTest : public QObject {
         else
             tab->page = new ui::replay::CopyPage(tab->context, tools, place.cluster, &tab->window);
         (new QVBoxLayout(&tab->window))->addWidget(tab->page);
+        tab->window.layout()->setSizeConstraint(QLayout::SetNoConstraint);
         tab->page->open(place);
         tab->window.show();
         return tab;
