@@ -289,7 +289,7 @@ def check_killed_copy(prod, dev):
     for name, word in (("prod", "CopyMessages"), ("dev", "ReplayMessages")):
         entries = json.loads(samsa("audit", "list", "-c", name, "--json").stdout)["entries"]
         newest = next(entry for entry in entries if entry["kind"] == word)
-        shown = samsa("audit", "show", str(newest["id"]), "-c", name).stdout
+        shown = samsa("audit", "describe", str(newest["id"]), "-c", name).stdout
         check(f"the audit log of {name} names what was masked", "value.email" in shown, shown)
 
 
