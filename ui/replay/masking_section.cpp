@@ -19,16 +19,25 @@ using models::masking::Method;
 
 namespace {
 
-/// The columns of the head and of each line have the same shares of the width, whatever they contain.
+void addMethods(QComboBox* box) {
+    for (const auto each : {Method::Pseudonym, Method::LastFour, Method::Hide, Method::Remove})
+        box->addItem(models::masking::toTitle(each), models::masking::toId(each));
+}
+
+/// The head and each line have the same columns, whatever they contain. The second is as wide as a rule needs.
 void addColumns(QWidget* row, const QList<QWidget*>& cells, QWidget* end) {
-    constexpr std::array shares{7, 5, 5, 7};
+    constexpr std::array shares{7, 0, 5, 7};
     auto* layout = controlRow();
     row->setLayout(layout);
     for (std::size_t i = 0; i < shares.size(); ++i) {
         QWidget* cell = cells[static_cast<qsizetype>(i)];
-        cell->setSizePolicy(QSizePolicy::Ignored, cell->sizePolicy().verticalPolicy());
+        if (shares[i] > 0)
+            cell->setSizePolicy(QSizePolicy::Ignored, cell->sizePolicy().verticalPolicy());
         layout->addWidget(cell, shares[i]);
     }
+    QComboBox measured;
+    addMethods(&measured);
+    cells[1]->setFixedWidth(measured.sizeHint().width());
     end->setFixedWidth(theme::kFieldHeight);
     layout->addWidget(end);
 }
@@ -111,8 +120,7 @@ void MaskingSection::addLine(const QString& field, Method method, bool ofSource)
     widgets::setMono(line.field);
     offerNames(line.field, m_fields);
     line.method->setAccessibleName(tr("Masking rule"));
-    for (const auto each : {Method::Pseudonym, Method::LastFour, Method::Hide, Method::Remove})
-        line.method->addItem(models::masking::toTitle(each), models::masking::toId(each));
+    addMethods(line.method);
     line.method->setCurrentIndex(line.method->findData(models::masking::toId(method)));
     line.method->setEnabled(!ofSource);
     QWidget* end = nullptr;

@@ -5,9 +5,12 @@
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
 #include "ui/replay/form_parts.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/accessible.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/many.h"
 
+#include <QPainter>
 #include <QScopeGuard>
 #include <QScrollArea>
 
@@ -19,6 +22,29 @@ using models::replay::Prepared;
 namespace format = models::format;
 
 namespace {
+
+/// It takes the focus so that the keyboard can scroll it, and shows when it has it.
+class PlanScroll : public QScrollArea {
+public:
+    explicit PlanScroll(QWidget* parent)
+        : QScrollArea(parent) {
+        setViewportMargins(theme::kFocusRing, theme::kFocusRing, theme::kFocusRing, theme::kFocusRing);
+        setFocusPolicy(Qt::TabFocus);
+        widgets::setAccessibleRole(this, QAccessible::Grouping);
+    }
+
+protected:
+    bool event(QEvent* event) override {
+        const bool handled = QScrollArea::event(event);
+        if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
+            update();
+        } else if (event->type() == QEvent::Paint && hasFocus()) {
+            QPainter painter(this);
+            theme::drawFocusRing(&painter, viewport()->geometry(), theme::of(this));
+        }
+        return handled;
+    }
+};
 
 /// The content must be complete, because widgets that are added to a visible one appear only later.
 void replaceContent(QScrollArea* area, QWidget* content) {
@@ -51,7 +77,7 @@ PlannedCount countOf(const QList<Prepared>& parts) {
 
 PlanCard::PlanCard(QWidget* parent)
     : Card(tr("Plan"), {}, parent)
-    , m_scroll(new QScrollArea(this))
+    , m_scroll(new PlanScroll(this))
     , m_footer(new QVBoxLayout) {
     keepNoteInHead();
     head()->setContentsMargins(theme::kPad, theme::kGap, theme::kPad, theme::kGap);
