@@ -17,11 +17,14 @@ using Values = QList<QJsonObject>;
 struct ExpectedDraft {
     QJsonObject value;
     bool holdsOriginals = false; ///< It was made from a masked message, so it must not reach the disk.
+    bool hasOrigin = false;
+    bool wasMaskedLater = false; ///< It is dropped from the disk once its tab has been shown.
 };
 
 struct ExpectedTab {
     QString cluster, kind, topic;
     QString query = {};
+    bool wasRestored = false;
 
     // Messages
     bool hasRun = true;                           ///< A restored search has not.

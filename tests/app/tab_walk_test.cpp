@@ -141,6 +141,9 @@ private:
         } else {
             m_rig.apply(topic.first, models::masking::AddMasks{rules});
             m_world.masked.insert(topic);
+            for (auto& each : m_tabs)
+                if (each.cluster == topic.first && each.drafts.value(topic.second).hasOrigin)
+                    each.drafts[topic.second].wasMaskedLater = true;
         }
         UNTIL(m_rig.services().masks(topic.first)->current().appliesTo(topic.second) == m_world.masked.contains(topic));
         for (auto& each : m_tabs)
@@ -162,7 +165,7 @@ private:
             each.drafts.removeIf([](const auto& draft) { return draft.value().holdsOriginals; });
             each.isBlocked =
                 each.kind == u"copy" && (each.isBlocked || each.selected || (isSensitive && !each.query.isEmpty()));
-            each.mayLoseEdit = true;
+            each.mayLoseEdit = each.wasRestored = true;
             if (isSensitive)
                 each.query.clear();
             each.hasRun = each.query.isEmpty();
@@ -222,7 +225,7 @@ private:
         UNTIL(file.open(QIODevice::ReadOnly));
         Values exported, expected;
         while (!file.atEnd())
-            exported.append(QJsonDocument::fromJson(file.readLine())[u"value"].toObject());
+            exported.append(QJsonDocument::fromJson(QJsonDocument::fromJson(file.readLine())[u"value"].toString().toUtf8()).object());
         for (const auto& position : positions)
             expected.append(m_world.shown(here(), position));
         expectSame(exported, expected);
@@ -237,7 +240,7 @@ private:
     void editAsDraft() {
         ExpectedTab opened{tab().cluster, u"send"_s, tab().topic};
         const bool isMasked = m_world.masked.contains(here());
-        opened.drafts[opened.topic] = {m_world.messages[here()][inspected()], isMasked};
+        opened.drafts[opened.topic] = {m_world.messages[here()][inspected()], isMasked, true};
         m_rig.trigger(u"messages.edit"_s);
         adopt(opened);
         if (isMasked)
@@ -382,6 +385,8 @@ private:
         UNTIL(m_rig.find<QComboBox>(u"Topic"_s)->currentText() == tab().topic &&
               !m_rig.text().contains(u"still loading"));
         const QString shown = m_rig.find<QPlainTextEdit>(u"Value"_s)->toPlainText();
+        if (tab().wasRestored && tab().drafts.value(tab().topic).wasMaskedLater && shown.isEmpty())
+            tab().drafts.remove(tab().topic);
         if (tab().drafts.contains(tab().topic))
             expectSame({QJsonDocument::fromJson(shown.toUtf8()).object()}, {tab().drafts[tab().topic].value});
         else

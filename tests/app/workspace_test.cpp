@@ -89,7 +89,8 @@ private slots:
             const QString local = rig.startCluster(u"busy"_s);
             rig.openWindow();
             rig.createTopic(local, u"orders"_s, 2, sampleOrders(50));
-            rig.kcat(local, u"-qe -X auto.offset.reset=earliest -G billing orders"_s.split(u' '));
+            rig.createTopic(local, u"payments"_s, 1, "1\t1\n"); // The session itself fetches for a group that lags.
+            rig.kcat(local, u"-qe -X auto.offset.reset=earliest -G billing payments"_s.split(u' '));
             const QString key = saveConnection(rig, local, false, counter.url());
             auto& main = rig.main();
             main.go({key, u"topics"_s, {}, {}});

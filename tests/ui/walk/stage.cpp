@@ -5,7 +5,6 @@
 #include "models/base/task.h"
 #include "models/messages/message_window.h"
 #include "models/metrics/metrics_store.h"
-#include "tests/support/heard.h"
 #include "tests/support/local_filler.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/subject_filler.h"
@@ -16,6 +15,7 @@
 #include <QCoreApplication>
 #include <QFile>
 #include <QSignalSpy>
+#include <QTest>
 
 namespace tests {
 
@@ -123,7 +123,8 @@ Stage::Stage(State state) : m_state(state) {
         connections::ConnectionProfile profile;
         profile.name = name;
         profile.production = name.startsWith(u"payments");
-        profile.config.bootstrapServers = u"127.0.0.1:1"_s;
+        // With one address, both would count as production.
+        profile.config.bootstrapServers = profile.production ? u"127.0.0.1:2"_s : u"127.0.0.1:1"_s;
         const QString key = m_services->connections->save(profile);
         (profile.production ? m_production : m_cluster) = key;
     }
@@ -314,8 +315,7 @@ void Stage::waitForAudit() {
     auto* model = main().page()->findChild<audit::AuditTableModel*>();
     if (model == nullptr)
         return;
-    QSignalSpy answered(model, &audit::AuditTableModel::answered);
-    if (!model->isAnswered() && !answered.wait(30'000))
+    if (!QTest::qWaitFor([model] { return model->isAnswered(); }, 30'000))
         qFatal("the audit log did not answer");
 }
 
@@ -381,7 +381,7 @@ void Stage::fillCompaction() {
     survey.fromFiles = true;
     QSignalSpy reckoned(page->analysis(), &compaction::CompactionAnalysis::forecastChanged);
     page->analysis()->take(survey);
-    if (!tests::heard(reckoned, 30'000))
+    if (!QTest::qWaitFor([&reckoned] { return !reckoned.isEmpty(); }, 30'000))
         qFatal("the forecast did not come");
 }
 

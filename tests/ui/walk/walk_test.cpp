@@ -31,6 +31,8 @@
 using namespace tests;
 using namespace Qt::StringLiterals;
 
+const QStringList kStateNames{u"empty"_s, u"loading"_s, u"failed"_s, u"full"_s};
+
 class WalkTest : public QObject {
     Q_OBJECT
     struct Place {
@@ -75,7 +77,7 @@ class WalkTest : public QObject {
         if (state == State::Full)
             places.append({u"brokers"_s, {}, u"moves"_s, {{u"show"_s, u"moves"_s}}});
         if (state == State::Empty)
-            places += {{u"welcome"_s}, {u"gallery"_s}};
+            places << Place{u"welcome"_s} << Place{u"gallery"_s};
         return places;
     }
 
@@ -311,12 +313,15 @@ private slots:
 
     void everywhere_data() {
         QTest::addColumn<QString>("language");
+        QTest::addColumn<int>("state");
         for (const char* language : {"English", "long", "mirrored"})
-            QTest::newRow(language) << QString::fromLatin1(language);
+            for (int state = 0; state < kStateNames.size(); ++state)
+                QTest::addRow("%s-%s", language, qPrintable(kStateNames[state])) << QString::fromLatin1(language) << state;
     }
 
     void everywhere() {
         QFETCH(QString, language);
+        QFETCH(int, state);
         LongEnglish longer(&m_english);
         if (language == u"long")
             QCoreApplication::installTranslator(&longer);
@@ -325,10 +330,7 @@ private slots:
         timer.start();
         m_views = 0;
         m_faults.clear();
-        walk(State::Empty, language, u"empty"_s);
-        walk(State::Loading, language, u"loading"_s);
-        walk(State::Failed, language, u"failed"_s);
-        walk(State::Full, language, u"full"_s);
+        walk(static_cast<State>(state), language, kStateNames[state]);
         QCoreApplication::removeTranslator(&longer);
         QGuiApplication::setLayoutDirection(Qt::LeftToRight);
         qInfo("%d views in %lld ms", m_views, static_cast<long long>(timer.elapsed()));
