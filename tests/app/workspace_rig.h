@@ -48,6 +48,8 @@ public:
     }
     /// Quits, and starts from what is on disk.
     void restart() {
+        for (const auto& cluster : m_servers.keys()) // No query is saved while a cluster's rules are unknown.
+            UNTIL(services().masks(cluster) && services().masks(cluster)->isLoaded());
         main().closeNow();
         m_desk->window.reset();
         m_desk->services.reset();

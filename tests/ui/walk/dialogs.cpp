@@ -86,12 +86,11 @@ const QList<Over>& overs() {
         {"edit a setting", "topic-settings", true,
          [](Stage& stage) {
              for (auto* table : stage.main().page()->findChildren<ui::widgets::TableView*>())
-                 if (table->isVisible() && table->selectKey(Stage::longTopic() + u"/retention.ms"_s))
+                 if (table->isVisible() && table->selectKey(u"retention.ms"_s))
                      QTest::keyClick(table, Qt::Key_Return);
              auto* dialog = stage.main().findChild<ui::widgets::Dialog*>(QString(), Qt::FindDirectChildrenOnly);
              QVERIFY(dialog);
-             QCOMPARE(dialog->accessibleName(),
-                      u"retention.ms"_s); // the setting's name goes to the cluster, not the row's key
+             QCOMPARE(dialog->accessibleName(), u"retention.ms"_s);
          }},
         {"compare messages", "messages", false,
          [](Stage& stage) {

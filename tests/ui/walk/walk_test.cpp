@@ -45,8 +45,17 @@ class WalkTest : public QObject {
     QMap<QString, bool> m_kinds; ///< The pages of a cluster, and whether each is about a topic.
     QString m_how;               ///< The language, theme, size and state.
     bool m_checksFocus = false;
-    QStringList m_faults;
+    QSet<QString> m_faults;
     int m_views = 0;
+
+    /// A fault that many views have is printed once, with the first of them.
+    void report(const QString& where, const QString& fault) {
+        static const QRegularExpression number(u"\\d+"_s);
+        if (const QString kind = QString(fault).remove(number); !m_faults.contains(kind)) {
+            m_faults.insert(kind);
+            std::fprintf(stderr, "%s: %s\n", qPrintable(where), qPrintable(fault));
+        }
+    }
 
     void look(Stage& stage, const QString& what, QWidget* part = nullptr) {
         Stage::settle();
@@ -57,7 +66,7 @@ class WalkTest : public QObject {
         if (m_checksFocus)
             faults += focusFaults(root);
         for (const auto& fault : faults)
-            m_faults.append(where + u": "_s + fault);
+            report(where, fault);
         if (const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !folder.isEmpty())
             root->window()->grab().save(folder + u'/' + QString(where).replace(u' ', u'-').replace(u'/', u'_') +
                                         u".png"_s);
@@ -112,7 +121,8 @@ class WalkTest : public QObject {
         }
         if (state == State::Full)
             lookAtCrowdedWindow(stage);
-        m_faults += stage.actions().problems();
+        for (const auto& problem : stage.actions().problems())
+            report(m_how, problem);
     }
 
     void lookAtDialogs(Stage& stage) {
@@ -126,7 +136,7 @@ class WalkTest : public QObject {
             if (auto* shown = overIn(stage.main()))
                 look(stage, QLatin1String(over.name), shown);
             else
-                m_faults.append(u"%1: %2 did not open"_s.arg(m_how, QLatin1String(over.name)));
+                report(m_how, QLatin1String(over.name) + u" did not open"_s);
             while (auto* any = overIn(stage.main())) {
                 if (auto* dialog = qobject_cast<ui::widgets::Dialog*>(any))
                     dialog->dismiss();
@@ -334,17 +344,7 @@ private slots:
         QCoreApplication::removeTranslator(&longer);
         QGuiApplication::setLayoutDirection(Qt::LeftToRight);
         qInfo("%d views in %lld ms", m_views, static_cast<long long>(timer.elapsed()));
-        // The same fault in many views is told once, with the first view.
-        static const QRegularExpression number(u"\\d+"_s);
-        QMap<QString, std::pair<QString, int>> told;
-        for (const auto& fault : m_faults) {
-            auto& one = told[fault.section(u": "_s, 1).remove(number)];
-            if (one.second++ == 0)
-                one.first = fault;
-        }
-        for (const auto& [first, count] : told)
-            std::fprintf(stderr, "%4d x  %s\n", count, qPrintable(first));
-        QVERIFY2(m_faults.isEmpty(), qPrintable(QString::number(m_faults.size()) + u" faults, "_s + QString::number(told.size()) + u" different ones: they stand above"_s));
+        QVERIFY2(m_faults.isEmpty(), qPrintable(u"%1 different faults are listed above"_s.arg(m_faults.size())));
     }
 };
 
