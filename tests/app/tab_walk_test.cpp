@@ -73,13 +73,13 @@ private:
         const bool reads = now.kind == u"messages", writes = now.kind == u"send", copies = now.kind == u"copy";
         const bool hasRows = reads && now.hasRun, hasSelection = hasRows && now.selected;
         const bool canEdit = copies && !now.isBlocked;
-        const QList<Step> steps{
-            {"open a tab", hasRoom ? 3 : 0, &TabWalk::openTab},
-            {"switch tabs", m_tabs.size() > 1 ? 9 : 0, &TabWalk::switchTab},
+        QList<Step> steps{
+            {"open a tab", hasRoom ? 2 : 0, &TabWalk::openTab},
+            {"switch tabs", m_tabs.size() > 1 ? 6 : 0, &TabWalk::switchTab},
             {"close the tab",
              m_tabs.size() < 3           ? 0
-             : now.isBlocked || !hasRoom ? 8
-                                         : 1,
+             : now.isBlocked || !hasRoom ? 12
+                                         : 2,
              &TabWalk::closeTab},
             {"switch a masking rule", 3, &TabWalk::switchRule},
             {"restart", 2, &TabWalk::restart},
@@ -101,9 +101,10 @@ private:
             {"copy from another topic", copies ? 2 : 0, &TabWalk::copyOtherTopic},
             {"apply the copy", canEdit && m_targets.contains(now.topic) ? 9 : 0, &TabWalk::applyCopy}};
         int total = 0;
-        for (const auto& each : steps) {
+        for (auto& each : steps) {
+            if (m_taken[QLatin1String(each.name)] < 2) // Steps that need others first would be too rare.
+                each.weight *= 4;
             total += each.weight;
-            m_taken[QLatin1String(each.name)] += 0;
         }
         int left = m_random.bounded(total);
         const auto chosen =
@@ -501,7 +502,7 @@ private slots:
         tests::WorkspaceRig::attempt(
             [&](tests::WorkspaceRig& rig) { tests::TabWalk(rig, static_cast<quint32>(seed), taken).walk(kSteps); });
         if (seed == 1 && !QTest::currentTestFailed()) // The seed that always runs must take every kind of step.
-            QCOMPARE(taken.keys(0), QStringList());
+            QCOMPARE(taken.keys(0).join(u", "), QString());
     }
 };
 

@@ -194,12 +194,20 @@ private slots:
                 for (const auto& fault : tests::layoutFaults(&rig.main(), {}) + tests::nameFaults(&rig.main()))
                     faults.append(name + u": "_s + fault);
             };
+            const auto lookAtDialog = [&](const QString& action) {
+                rig.trigger(action);
+                REQUIRE(rig.desk().dialog() != nullptr);
+                layOut();
+                faults += tests::layoutFaults(rig.desk().dialog(), {});
+                rig.desk().dialog()->dismiss();
+            };
             rig.main().go({key, u"messages"_s, u"orders"_s, {{u"text"_s, u"PAID"_s}, {u"since"_s, u"2 h ago"_s}}});
             UNTIL(rig.list()->window()->rowCount() == 100 && rig.main().page()->workInProgress().isEmpty());
             look(u"results"_s);
             rig.main().go({key, u"send"_s, u"orders"_s, {{u"partition"_s, u"0"_s}, {u"offset"_s, u"0"_s}}});
             UNTIL(rig.action(u"send.message"_s)->isEnabled());
             look(u"draft"_s);
+            lookAtDialog(u"send.command"_s);
             rig.main().goInNewTab(
                 {key,
                  u"copy"_s,
@@ -207,9 +215,7 @@ private slots:
                  {{u"source"_s, key}, {u"topic"_s, u"orders"_s}, {u"mask"_s, u"value.customer.id"_s}}});
             UNTIL(rig.action(u"copy.apply"_s)->isEnabled());
             look(u"plan"_s);
-            rig.trigger(u"copy.command"_s);
-            layOut();
-            faults += tests::layoutFaults(rig.desk().dialog(), {});
+            lookAtDialog(u"copy.command"_s);
             if (!faults.isEmpty())
                 throw tests::Stuck{faults.join(u'\n')};
         });

@@ -32,7 +32,7 @@ using BrokerCommand = BrokerCard::BrokerCommand;
 
 namespace {
 
-constexpr int kCardWidthMin = 270;
+constexpr int kCardWidthMin = 290;
 
 BrokerAction::Kind kindOf(BrokerCommand wish) {
     switch (wish) {

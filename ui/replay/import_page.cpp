@@ -117,7 +117,7 @@ void ImportPage::makeFileSection() {
     limitWidth(m_readAs);
     m_keyField = new QLineEdit(owner);
     m_keyField->setAccessibleName(tr("Key from"));
-    m_keyField->setPlaceholderText(tr("Key from a field, such as customer.id"));
+    m_keyField->setPlaceholderText(tr("Key field, optional"));
     m_keyField->setToolTip(tr("A message without a key gets one from this field of its value, or from this column"));
     auto* second = controlRow();
     second->addWidget(m_readAs, 1);

@@ -29,6 +29,11 @@ void addColumns(QWidget* row, const QList<QWidget*>& cells, QWidget* end) {
         cell->setSizePolicy(QSizePolicy::Ignored, cell->sizePolicy().verticalPolicy());
         layout->addWidget(cell, shares[i]);
     }
+    constexpr int kChoiceFrameWidth = 44;
+    for (const auto method : {Method::Pseudonym, Method::LastFour}) {
+        const int needed = row->fontMetrics().horizontalAdvance(models::masking::toTitle(method)) + kChoiceFrameWidth;
+        cells[1]->setMinimumWidth(std::max(cells[1]->minimumWidth(), needed));
+    }
     end->setFixedWidth(theme::kFieldHeight);
     layout->addWidget(end);
 }

@@ -5,9 +5,13 @@
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
 #include "ui/replay/form_parts.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/accessible.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/many.h"
 
+#include <QEvent>
+#include <QPainter>
 #include <QScopeGuard>
 #include <QScrollArea>
 
@@ -49,9 +53,33 @@ PlannedCount countOf(const QList<Prepared>& parts) {
     return count;
 }
 
+namespace {
+
+/// A long plan scrolls by keyboard, so the area shows when it has the focus.
+class PlanScrollArea : public QScrollArea {
+public:
+    explicit PlanScrollArea(QWidget* parent)
+        : QScrollArea(parent) {
+        setViewportMargins(2, 2, 2, 2);
+        widgets::setAccessibleRole(this, QAccessible::Grouping);
+    }
+
+protected:
+    bool event(QEvent* event) override {
+        const bool handled = QScrollArea::event(event);
+        if (event->type() == QEvent::Paint && hasFocus()) {
+            QPainter painter(this);
+            theme::drawFocusRing(&painter, rect(), theme::of(this));
+        }
+        return handled;
+    }
+};
+
+} // namespace
+
 PlanCard::PlanCard(QWidget* parent)
     : Card(tr("Plan"), {}, parent)
-    , m_scroll(new QScrollArea(this))
+    , m_scroll(new PlanScrollArea(this))
     , m_footer(new QVBoxLayout) {
     keepNoteInHead();
     head()->setContentsMargins(theme::kPad, theme::kGap, theme::kPad, theme::kGap);

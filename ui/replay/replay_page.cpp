@@ -150,7 +150,8 @@ void ReplayPage::makeFooter() {
     m_card->footer()->addWidget(m_result);
     m_card->footer()->addWidget(m_bar);
     auto* buttons = new widgets::FlowLayout(theme::kGap);
-    for (auto* action : {m_plain, m_count, m_try, m_pause, m_stop})
+    buttons->addWidget(new widgets::Button(m_plain, tr("Without transactions"), theme::ButtonKind::Normal, m_card));
+    for (auto* action : {m_count, m_try, m_pause, m_stop})
         buttons->addWidget(new widgets::Button(action, theme::ButtonKind::Normal, m_card));
     buttons->addWidget(new widgets::Button(m_apply, theme::ButtonKind::Primary, m_card));
     m_card->footer()->addLayout(buttons);

@@ -227,7 +227,7 @@ Sidebar::Sidebar(const QList<QAction*>& additions, QWidget* parent)
     });
     layout->addWidget(m_list, 1);
 
-    auto* addAction = new QAction(tr("Add a cluster"), this);
+    auto* addAction = new QAction(tr("Add cluster"), this);
     const auto plus = [addAction](const theme::Theme& t, bool) {
         return PieceLine{{Piece::icon(u"plus"_s, t.ink2), Piece::text(addAction->text(), theme::Face::Text, t.ink2, 1)},
                          7};

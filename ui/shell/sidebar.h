@@ -39,7 +39,7 @@ struct SidebarSection {
 class Sidebar : public QWidget {
     Q_OBJECT
 public:
-    /// "Add a cluster" offers the actions of `additions`.
+    /// "Add cluster" offers the actions of `additions`.
     Sidebar(const QList<QAction*>& additions, QWidget* parent);
     void setSections(const QList<SidebarSection>& sections);
     [[nodiscard]] const QList<SidebarSection>& sections() const { return m_sections; }

@@ -117,7 +117,6 @@ const QList<Over>& overs() {
                                              stage.main().page(), [] {});
          }},
         {"save a draft as a template", "send", true, press("send.saveTemplateAs")},
-        {"send as a command", "send", true, press("send.command")},
         {"clear the send history", "send", true, press("send.clearHistory")},
         {"save a copy as a template", "copy", true, press("copy.save")},
         {"templates of copies", "copy", true,

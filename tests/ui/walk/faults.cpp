@@ -116,7 +116,9 @@ QString textFault(const QWidget* widget, const QStringList& data) {
         return field->text().isEmpty() && needed > room ? QStringLiteral("has room for %1, its hint needs %2").arg(room).arg(needed) : QString();
     }
     if (qobject_cast<const QAbstractButton*>(widget) || qobject_cast<const SegmentedChoice*>(widget)) {
-        if (widget->width() < widget->sizeHint().width() || widget->height() < widget->sizeHint().height())
+        const bool mayBeCut = isData(widget->accessibleName(), data);
+        if ((widget->width() < widget->sizeHint().width() && !mayBeCut) ||
+            widget->height() < widget->sizeHint().height())
             return QStringLiteral("is %1x%2, it needs %3x%4").arg(widget->width()).arg(widget->height()).arg(widget->sizeHint().width()).arg(widget->sizeHint().height());
         return {};
     }
