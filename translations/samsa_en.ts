@@ -118,6 +118,27 @@
                 <numerusform>%Ln partitions below min.insync.replicas in %1</numerusform>
             </translation>
         </message>
+        <message numerus="yes">
+            <source>%n rule(s)</source>
+            <translation>
+                <numerusform>%n rule</numerusform>
+                <numerusform>%n rules</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>it has %n rule(s)</source>
+            <translation>
+                <numerusform>it has %n rule</numerusform>
+                <numerusform>it has %n rules</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>it has %n silenced rule(s)</source>
+            <translation>
+                <numerusform>it has %n silenced rule</numerusform>
+                <numerusform>it has %n silenced rules</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>Changes</name>
@@ -182,6 +203,16 @@
         </message>
     </context>
     <context>
+        <name>ClusterStatus</name>
+        <message numerus="yes">
+            <source>%n broker(s)</source>
+            <translation>
+                <numerusform>%n broker</numerusform>
+                <numerusform>%n brokers</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>ClusterView</name>
         <message numerus="yes">
             <source>this login cannot see %Ln topic(s)</source>
@@ -226,6 +257,13 @@
             <translation>
                 <numerusform>%n the same</numerusform>
                 <numerusform>%n the same</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 … %n line(s)</source>
+            <translation>
+                <numerusform>%1 … %n line</numerusform>
+                <numerusform>%1 … %n lines</numerusform>
             </translation>
         </message>
     </context>
@@ -364,6 +402,64 @@
             <translation>
                 <numerusform>%Ln partition under min ISR</numerusform>
                 <numerusform>%Ln partitions under min ISR</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>Export</name>
+        <message numerus="yes">
+            <source>(%n byte(s) that could not be decoded)</source>
+            <translation>
+                <numerusform>(%n byte that could not be decoded)</numerusform>
+                <numerusform>(%n bytes that could not be decoded)</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ExportDialog</name>
+        <message numerus="yes">
+            <source>%1 selected message(s)</source>
+            <translation>
+                <numerusform>%1 selected message</numerusform>
+                <numerusform>%1 selected messages</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Mask %n field(s)</source>
+            <translation>
+                <numerusform>Mask %n field</numerusform>
+                <numerusform>Mask %n fields</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ExportTask</name>
+        <message numerus="yes">
+            <source>Saved %1 message(s) to %2</source>
+            <translation>
+                <numerusform>Saved %1 message to %2</numerusform>
+                <numerusform>Saved %1 messages to %2</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Exporting %n topic(s)</source>
+            <translation>
+                <numerusform>Exporting %n topic</numerusform>
+                <numerusform>Exporting %n topics</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln selected message(s) could not be included: no longer loaded</source>
+            <translation>
+                <numerusform>%Ln selected message could not be included: no longer loaded</numerusform>
+                <numerusform>%Ln selected messages could not be included: no longer loaded</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Withheld the contents of %Ln message(s) that could not be masked</source>
+            <translation>
+                <numerusform>Withheld the contents of %Ln message that could not be masked</numerusform>
+                <numerusform>Withheld the contents of %Ln messages that could not be masked</numerusform>
             </translation>
         </message>
     </context>
@@ -551,6 +647,47 @@
         </message>
     </context>
     <context>
+        <name>MaskDialog</name>
+        <message numerus="yes">
+            <source>Sampled %n message(s). Check the other fields yourself.</source>
+            <translation>
+                <numerusform>Sampled %n message. Check the other fields yourself.</numerusform>
+                <numerusform>Sampled %n messages. Check the other fields yourself.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n message(s) could not be decoded.</source>
+            <translation>
+                <numerusform>%n message could not be decoded.</numerusform>
+                <numerusform>%n messages could not be decoded.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>Masking</name>
+        <message numerus="yes">
+            <source>%n field(s)</source>
+            <translation>
+                <numerusform>%n field</numerusform>
+                <numerusform>%n fields</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n rule(s)</source>
+            <translation>
+                <numerusform>%n rule</numerusform>
+                <numerusform>%n rules</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n message(s) could not be decoded</source>
+            <translation>
+                <numerusform>%n message could not be decoded</numerusform>
+                <numerusform>%n messages could not be decoded</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>Overview</name>
         <message numerus="yes">
             <source>leads %n partition(s)</source>
@@ -618,7 +755,7 @@
         <message numerus="yes">
             <source>%n group(s). Not enough data yet to tell whether they are keeping up.</source>
             <translation>
-                <numerusform>%n group. Not enough data yet to tell whether they are keeping up.</numerusform>
+                <numerusform>%n group. Not enough data yet to tell whether it is keeping up.</numerusform>
                 <numerusform>%n groups. Not enough data yet to tell whether they are keeping up.</numerusform>
             </translation>
         </message>
@@ -638,12 +775,12 @@
         </message>
     </context>
     <context>
-        <name>RecordPanes</name>
+        <name>Query</name>
         <message numerus="yes">
-            <source>%Ln field(s)</source>
+            <source>%1 and %n more topic(s)</source>
             <translation>
-                <numerusform>%Ln field</numerusform>
-                <numerusform>%Ln fields</numerusform>
+                <numerusform>%1 and %n more topic</numerusform>
+                <numerusform>%1 and %n more topics</numerusform>
             </translation>
         </message>
     </context>
@@ -657,17 +794,41 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>The topic %1 does not exist on the target. Create it first; a partition count of %n lets each message keep its partition.</source>
-            <translation>
-                <numerusform>The topic %1 does not exist on the target. Create it first; a partition count of %n lets each message keep its partition.</numerusform>
-                <numerusform>The topic %1 does not exist on the target. Create it first; a partition count of %n lets each message keep its partition.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</source>
             <translation>
                 <numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform>
                 <numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ReplayTask</name>
+        <message numerus="yes">
+            <source>%1 message(s) arrived, %2, in %3.</source>
+            <translation>
+                <numerusform>%1 message arrived, %2, in %3.</numerusform>
+                <numerusform>%1 messages arrived, %2, in %3.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Stopped after %1 message(s). You can continue it.</source>
+            <translation>
+                <numerusform>Stopped after %1 message. You can continue it.</numerusform>
+                <numerusform>Stopped after %1 messages. You can continue it.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Paused after %1 message(s), %2.</source>
+            <translation>
+                <numerusform>Paused after %1 message, %2.</numerusform>
+                <numerusform>Paused after %1 messages, %2.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 message(s) arrived, %2, %3, %4 of the range.</source>
+            <translation>
+                <numerusform>%1 message arrived, %2, %3, %4 of the range.</numerusform>
+                <numerusform>%1 messages arrived, %2, %3, %4 of the range.</numerusform>
             </translation>
         </message>
     </context>
@@ -678,6 +839,37 @@
             <translation>
                 <numerusform>%n message could not be decoded</numerusform>
                 <numerusform>%n messages could not be decoded</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n message(s) could not be masked and (is) withheld</source>
+            <translation>
+                <numerusform>%n message could not be masked and is withheld</numerusform>
+                <numerusform>%n messages could not be masked and are withheld</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>SearchReport</name>
+        <message numerus="yes">
+            <source>in %1 message(s).</source>
+            <translation>
+                <numerusform>in %1 message.</numerusform>
+                <numerusform>in %1 messages.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 more range(s) could not be read.</source>
+            <translation>
+                <numerusform>%1 more range could not be read.</numerusform>
+                <numerusform>%1 more ranges could not be read.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 message(s) could not be decoded: %2</source>
+            <translation>
+                <numerusform>%1 message could not be decoded: %2</numerusform>
+                <numerusform>%1 messages could not be decoded: %2</numerusform>
             </translation>
         </message>
     </context>
@@ -766,13 +958,6 @@
     <context>
         <name>app::desktop::InterruptedReplays</name>
         <message numerus="yes">
-            <source>%1 message(s) arrived, %2.</source>
-            <translation>
-                <numerusform>%1 message arrived, %2.</numerusform>
-                <numerusform>%1 messages arrived, %2.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>The replay of %1 to %2 was interrupted after %3 message(s).</source>
             <translation>
                 <numerusform>The replay of %1 to %2 was interrupted after %3 message.</numerusform>
@@ -793,14 +978,18 @@
                 <numerusform>%1 messages arrived as of %2.</numerusform>
             </translation>
         </message>
-    </context>
-    <context>
-        <name>app::desktop::Window</name>
         <message numerus="yes">
-            <source>%n broker(s)</source>
+            <source>A copy of several topics was interrupted after %1 message(s).</source>
             <translation>
-                <numerusform>%n broker</numerusform>
-                <numerusform>%n brokers</numerusform>
+                <numerusform>A copy of several topics was interrupted after %1 message.</numerusform>
+                <numerusform>A copy of several topics was interrupted after %1 messages.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Copy %n topic(s) on %1 to %2</source>
+            <translation>
+                <numerusform>Copy %n topic on %1 to %2</numerusform>
+                <numerusform>Copy %n topics on %1 to %2</numerusform>
             </translation>
         </message>
     </context>
@@ -837,13 +1026,6 @@
                 <numerusform>%Ln ACLs matching nothing</numerusform>
             </translation>
         </message>
-        <message numerus="yes">
-            <source>%Ln SCRAM user(s)</source>
-            <translation>
-                <numerusform>%Ln SCRAM user</numerusform>
-                <numerusform>%Ln SCRAM users</numerusform>
-            </translation>
-        </message>
     </context>
     <context>
         <name>ui::access::RuleDialog</name>
@@ -852,6 +1034,16 @@
             <translation>
                 <numerusform>and %n more</numerusform>
                 <numerusform>and %n more</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::access::UsersPage</name>
+        <message numerus="yes">
+            <source>%Ln SCRAM user(s)</source>
+            <translation>
+                <numerusform>%Ln SCRAM user</numerusform>
+                <numerusform>%Ln SCRAM users</numerusform>
             </translation>
         </message>
     </context>
@@ -930,6 +1122,16 @@
         </message>
     </context>
     <context>
+        <name>ui::compose::DraftCard</name>
+        <message numerus="yes">
+            <source>and %n more</source>
+            <translation>
+                <numerusform>and %n more</numerusform>
+                <numerusform>and %n more</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>ui::connections::TestPanel</name>
         <message numerus="yes">
             <source>Connected: %n broker(s).</source>
@@ -942,13 +1144,6 @@
     <context>
         <name>ui::deadletters::DeadLettersPage</name>
         <message numerus="yes">
-            <source>%n attempt(s)</source>
-            <translation>
-                <numerusform>%n attempt</numerusform>
-                <numerusform>%n attempts</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>%1 dead letter(s)</source>
             <translation>
                 <numerusform>%1 dead letter</numerusform>
@@ -960,6 +1155,16 @@
             <translation>
                 <numerusform>%1 other message</numerusform>
                 <numerusform>%1 other messages</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::deadletters::LetterDetails</name>
+        <message numerus="yes">
+            <source>%n attempt(s)</source>
+            <translation>
+                <numerusform>%n attempt</numerusform>
+                <numerusform>%n attempts</numerusform>
             </translation>
         </message>
     </context>
@@ -1125,14 +1330,24 @@
         </message>
     </context>
     <context>
-        <name>ui::messages::MessagesPage</name>
+        <name>ui::messages::FieldTree</name>
         <message numerus="yes">
-            <source>%n partition(s)</source>
+            <source>%Ln item(s)</source>
             <translation>
-                <numerusform>%n partition</numerusform>
-                <numerusform>%n partitions</numerusform>
+                <numerusform>%Ln item</numerusform>
+                <numerusform>%Ln items</numerusform>
             </translation>
         </message>
+        <message numerus="yes">
+            <source>%Ln field(s)</source>
+            <translation>
+                <numerusform>%Ln field</numerusform>
+                <numerusform>%Ln fields</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::messages::MessagesPage</name>
         <message numerus="yes">
             <source>%1 message(s)</source>
             <translation>
@@ -1141,62 +1356,45 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>%Ln message(s) loaded</source>
+            <source>%Ln selected message(s)</source>
             <translation>
-                <numerusform>%Ln message loaded</numerusform>
-                <numerusform>%Ln messages loaded</numerusform>
+                <numerusform>%Ln selected message</numerusform>
+                <numerusform>%Ln selected messages</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>%1 selected message(s)</source>
+            <source>%n field(s) masked</source>
             <translation>
-                <numerusform>%1 selected message</numerusform>
-                <numerusform>%1 selected messages</numerusform>
+                <numerusform>%n field masked</numerusform>
+                <numerusform>%n fields masked</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>%1 search result(s)</source>
+            <source>%Ln result(s) of an unfinished search</source>
             <translation>
-                <numerusform>%1 search result</numerusform>
-                <numerusform>%1 search results</numerusform>
+                <numerusform>%Ln result of an unfinished search</numerusform>
+                <numerusform>%Ln results of an unfinished search</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>Export %1 message(s)</source>
+            <source>%Ln search result(s)</source>
             <translation>
-                <numerusform>Export %1 message</numerusform>
-                <numerusform>Export %1 messages</numerusform>
+                <numerusform>%Ln search result</numerusform>
+                <numerusform>%Ln search results</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>Saved %1 message(s) to %2</source>
+            <source>%Ln loaded message(s)</source>
             <translation>
-                <numerusform>Saved %1 message to %2</numerusform>
-                <numerusform>Saved %1 messages to %2</numerusform>
+                <numerusform>%Ln loaded message</numerusform>
+                <numerusform>%Ln loaded messages</numerusform>
             </translation>
         </message>
         <message numerus="yes">
-            <source>%1 selected message(s) could not be included: no longer loaded.</source>
+            <source>%Ln listed result(s); the topic may have more</source>
             <translation>
-                <numerusform>%1 selected message could not be included: no longer loaded.</numerusform>
-                <numerusform>%1 selected messages could not be included: no longer loaded.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::messages::SearchPanel</name>
-        <message numerus="yes">
-            <source>%1 more range(s) could not be read.</source>
-            <translation>
-                <numerusform>%1 more range could not be read.</numerusform>
-                <numerusform>%1 more ranges could not be read.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) could not be decoded: %2</source>
-            <translation>
-                <numerusform>%1 message could not be decoded: %2</numerusform>
-                <numerusform>%1 messages could not be decoded: %2</numerusform>
+                <numerusform>%Ln listed result; the topic may have more</numerusform>
+                <numerusform>%Ln listed results; the topic may have more</numerusform>
             </translation>
         </message>
     </context>
@@ -1245,6 +1443,26 @@
         </message>
     </context>
     <context>
+        <name>ui::query::LimitEditor</name>
+        <message numerus="yes">
+            <source>For example 0-2, 5. The topic has %n partition(s).</source>
+            <translation>
+                <numerusform>For example 0-2, 5. The topic has %n partition.</numerusform>
+                <numerusform>For example 0-2, 5. The topic has %n partitions.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::query::QueryBar</name>
+        <message numerus="yes">
+            <source>%n more topic(s)</source>
+            <translation>
+                <numerusform>%n more topic</numerusform>
+                <numerusform>%n more topics</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>ui::replay::EditsPanel</name>
         <message numerus="yes">
             <source>%n message(s) cannot be changed like this.</source>
@@ -1269,43 +1487,57 @@
         </message>
     </context>
     <context>
-        <name>ui::replay::ReplayPanel</name>
+        <name>ui::replay::MaskingSection</name>
         <message numerus="yes">
-            <source>%1 message(s) arrived, %2, in %3.</source>
+            <source>%n more field(s) may be personal.</source>
             <translation>
-                <numerusform>%1 message arrived, %2, in %3.</numerusform>
-                <numerusform>%1 messages arrived, %2, in %3.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Stopped after %1 message(s). Run the same plan again to continue.</source>
-            <translation>
-                <numerusform>Stopped after %1 message. Run the same plan again to continue.</numerusform>
-                <numerusform>Stopped after %1 messages. Run the same plan again to continue.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Paused after %1 message(s), %2.</source>
-            <translation>
-                <numerusform>Paused after %1 message, %2.</numerusform>
-                <numerusform>Paused after %1 messages, %2.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) arrived, %2, %3, %4 of the range.</source>
-            <translation>
-                <numerusform>%1 message arrived, %2, %3, %4 of the range.</numerusform>
-                <numerusform>%1 messages arrived, %2, %3, %4 of the range.</numerusform>
+                <numerusform>%n more field may be personal.</numerusform>
+                <numerusform>%n more fields may be personal.</numerusform>
             </translation>
         </message>
     </context>
     <context>
-        <name>ui::replay::SendPage</name>
+        <name>ui::replay::PlanCard</name>
         <message numerus="yes">
-            <source>and %n more</source>
+            <source>%1 message(s)</source>
             <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
+                <numerusform>%1 message</numerusform>
+                <numerusform>%1 messages</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>At most %1 message(s)</source>
+            <translation>
+                <numerusform>At most %1 message</numerusform>
+                <numerusform>At most %1 messages</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>See %n warning(s) below.</source>
+            <translation>
+                <numerusform>See %n warning below.</numerusform>
+                <numerusform>See %n warnings below.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Register %n schema(s) on %1</source>
+            <translation>
+                <numerusform>Register %n schema on %1</numerusform>
+                <numerusform>Register %n schemas on %1</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Continues after %1 message(s) that arrived earlier.</source>
+            <translation>
+                <numerusform>Continues after %1 message that arrived earlier.</numerusform>
+                <numerusform>Continues after %1 messages that arrived earlier.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Mask %n field(s)</source>
+            <translation>
+                <numerusform>Mask %n field</numerusform>
+                <numerusform>Mask %n fields</numerusform>
             </translation>
         </message>
     </context>
@@ -1367,15 +1599,42 @@
     <context>
         <name>ui::shell::MainWindow</name>
         <message numerus="yes">
-            <source>%n task(s) running</source>
+            <source>Quit with %n running task(s)?</source>
             <translation>
-                <numerusform>%n task running</numerusform>
-                <numerusform>%n tasks running</numerusform>
+                <numerusform>Quit with %n running task?</numerusform>
+                <numerusform>Quit with %n running tasks?</numerusform>
             </translation>
         </message>
     </context>
     <context>
-        <name>ui::topics::CompactionPage</name>
+        <name>ui::shell::StatusBar</name>
+        <message numerus="yes">
+            <source>%n unfinished task(s)</source>
+            <translation>
+                <numerusform>%n unfinished task</numerusform>
+                <numerusform>%n unfinished tasks</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n task(s)</source>
+            <translation>
+                <numerusform>%n task</numerusform>
+                <numerusform>%n tasks</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::shell::TabStrip</name>
+        <message numerus="yes">
+            <source>%n tab(s)</source>
+            <translation>
+                <numerusform>%n tab</numerusform>
+                <numerusform>%n tabs</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::topics::CompactionCard</name>
         <message numerus="yes">
             <source>Cleaned immediately: partition(s) %1.</source>
             <translation>
@@ -1388,13 +1647,6 @@
             <translation>
                 <numerusform>%n partition will be cleaned immediately.</numerusform>
                 <numerusform>%n partitions will be cleaned immediately.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n unapplied change(s)</source>
-            <translation>
-                <numerusform>%n unapplied change</numerusform>
-                <numerusform>%n unapplied changes</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -1416,17 +1668,7 @@
         </message>
     </context>
     <context>
-        <name>ui::topics::ReadBy</name>
-        <message numerus="yes">
-            <source>and %Ln more</source>
-            <translation>
-                <numerusform>and %Ln more</numerusform>
-                <numerusform>and %Ln more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::topics::TopicView</name>
+        <name>ui::topics::PartitionsPage</name>
         <message numerus="yes">
             <source>%Ln partition(s)</source>
             <translation>
@@ -1443,7 +1685,7 @@
         </message>
     </context>
     <context>
-        <name>ui::topics::TopicsPage</name>
+        <name>ui::topics::TopicActions</name>
         <message numerus="yes">
             <source>Delete %n topic(s)</source>
             <translation>
@@ -1451,6 +1693,19 @@
                 <numerusform>Delete %n topics</numerusform>
             </translation>
         </message>
+    </context>
+    <context>
+        <name>ui::topics::TopicSettingsPage</name>
+        <message numerus="yes">
+            <source>%n unapplied change(s)</source>
+            <translation>
+                <numerusform>%n unapplied change</numerusform>
+                <numerusform>%n unapplied changes</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::topics::TopicsPage</name>
         <message numerus="yes">
             <source>%Ln topic(s)</source>
             <translation>

@@ -227,7 +227,7 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     if (!sink.firstProblem().isEmpty())
         gaps.append(sink.firstProblem());
     if (sink.withheld() > 0)
-        gaps.append(SampleText::tr("%n message(s) could not be masked and were withheld", nullptr,
+        gaps.append(SampleText::tr("%n message(s) could not be masked and (is) withheld", nullptr,
                                    static_cast<int>(sink.withheld())));
     if (decoders.unread->count() > 0)
         gaps.append(

@@ -73,13 +73,13 @@ private:
         const bool reads = now.kind == u"messages", writes = now.kind == u"send", copies = now.kind == u"copy";
         const bool hasRows = reads && now.hasRun, hasSelection = hasRows && now.selected;
         const bool canEdit = copies && !now.isBlocked;
-        const QList<Step> steps{
-            {"open a tab", hasRoom ? 3 : 0, &TabWalk::openTab},
-            {"switch tabs", m_tabs.size() > 1 ? 9 : 0, &TabWalk::switchTab},
+        QList<Step> steps{
+            {"open a tab", hasRoom ? 2 : 0, &TabWalk::openTab},
+            {"switch tabs", m_tabs.size() > 1 ? 6 : 0, &TabWalk::switchTab},
             {"close the tab",
              m_tabs.size() < 3           ? 0
-             : now.isBlocked || !hasRoom ? 8
-                                         : 1,
+             : now.isBlocked || !hasRoom ? 12
+                                         : 2,
              &TabWalk::closeTab},
             {"switch a masking rule", 3, &TabWalk::switchRule},
             {"restart", 2, &TabWalk::restart},
@@ -101,9 +101,10 @@ private:
             {"copy from another topic", copies ? 2 : 0, &TabWalk::copyOtherTopic},
             {"apply the copy", canEdit && m_targets.contains(now.topic) ? 9 : 0, &TabWalk::applyCopy}};
         int total = 0;
-        for (const auto& each : steps) {
+        for (auto& each : steps) {
+            if (m_taken[QLatin1String(each.name)] < 2) // Steps that need others first would be too rare.
+                each.weight *= 4;
             total += each.weight;
-            m_taken[QLatin1String(each.name)] += 0;
         }
         int left = m_random.bounded(total);
         const auto chosen =
@@ -141,6 +142,9 @@ private:
         } else {
             m_rig.apply(topic.first, models::masking::AddMasks{rules});
             m_world.masked.insert(topic);
+            for (auto& each : m_tabs)
+                if (each.cluster == topic.first && each.drafts.value(topic.second).hasOrigin)
+                    each.drafts[topic.second].wasMaskedLater = true;
         }
         UNTIL(m_rig.services().masks(topic.first)->current().appliesTo(topic.second) == m_world.masked.contains(topic));
         for (auto& each : m_tabs)
@@ -162,7 +166,7 @@ private:
             each.drafts.removeIf([](const auto& draft) { return draft.value().holdsOriginals; });
             each.isBlocked =
                 each.kind == u"copy" && (each.isBlocked || each.selected || (isSensitive && !each.query.isEmpty()));
-            each.mayLoseEdit = true;
+            each.mayLoseEdit = each.wasRestored = true;
             if (isSensitive)
                 each.query.clear();
             each.hasRun = each.query.isEmpty();
@@ -222,7 +226,7 @@ private:
         UNTIL(file.open(QIODevice::ReadOnly));
         Values exported, expected;
         while (!file.atEnd())
-            exported.append(QJsonDocument::fromJson(file.readLine())[u"value"].toObject());
+            exported.append(QJsonDocument::fromJson(QJsonDocument::fromJson(file.readLine())[u"value"].toString().toUtf8()).object());
         for (const auto& position : positions)
             expected.append(m_world.shown(here(), position));
         expectSame(exported, expected);
@@ -237,7 +241,7 @@ private:
     void editAsDraft() {
         ExpectedTab opened{tab().cluster, u"send"_s, tab().topic};
         const bool isMasked = m_world.masked.contains(here());
-        opened.drafts[opened.topic] = {m_world.messages[here()][inspected()], isMasked};
+        opened.drafts[opened.topic] = {m_world.messages[here()][inspected()], isMasked, true};
         m_rig.trigger(u"messages.edit"_s);
         adopt(opened);
         if (isMasked)
@@ -382,6 +386,8 @@ private:
         UNTIL(m_rig.find<QComboBox>(u"Topic"_s)->currentText() == tab().topic &&
               !m_rig.text().contains(u"still loading"));
         const QString shown = m_rig.find<QPlainTextEdit>(u"Value"_s)->toPlainText();
+        if (tab().wasRestored && tab().drafts.value(tab().topic).wasMaskedLater && shown.isEmpty())
+            tab().drafts.remove(tab().topic);
         if (tab().drafts.contains(tab().topic))
             expectSame({QJsonDocument::fromJson(shown.toUtf8()).object()}, {tab().drafts[tab().topic].value});
         else
@@ -496,7 +502,7 @@ private slots:
         tests::WorkspaceRig::attempt(
             [&](tests::WorkspaceRig& rig) { tests::TabWalk(rig, static_cast<quint32>(seed), taken).walk(kSteps); });
         if (seed == 1 && !QTest::currentTestFailed()) // The seed that always runs must take every kind of step.
-            QCOMPARE(taken.keys(0), QStringList());
+            QCOMPARE(taken.keys(0).join(u", "), QString());
     }
 };
 

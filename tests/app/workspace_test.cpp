@@ -89,7 +89,8 @@ private slots:
             const QString local = rig.startCluster(u"busy"_s);
             rig.openWindow();
             rig.createTopic(local, u"orders"_s, 2, sampleOrders(50));
-            rig.kcat(local, u"-qe -X auto.offset.reset=earliest -G billing orders"_s.split(u' '));
+            rig.createTopic(local, u"payments"_s, 1, "1\t1\n"); // The session itself fetches for a group that lags.
+            rig.kcat(local, u"-qe -X auto.offset.reset=earliest -G billing payments"_s.split(u' '));
             const QString key = saveConnection(rig, local, false, counter.url());
             auto& main = rig.main();
             main.go({key, u"topics"_s, {}, {}});
@@ -193,12 +194,20 @@ private slots:
                 for (const auto& fault : tests::layoutFaults(&rig.main(), {}) + tests::nameFaults(&rig.main()))
                     faults.append(name + u": "_s + fault);
             };
+            const auto lookAtDialog = [&](const QString& action) {
+                rig.trigger(action);
+                REQUIRE(rig.desk().dialog() != nullptr);
+                layOut();
+                faults += tests::layoutFaults(rig.desk().dialog(), {});
+                rig.desk().dialog()->dismiss();
+            };
             rig.main().go({key, u"messages"_s, u"orders"_s, {{u"text"_s, u"PAID"_s}, {u"since"_s, u"2 h ago"_s}}});
             UNTIL(rig.list()->window()->rowCount() == 100 && rig.main().page()->workInProgress().isEmpty());
             look(u"results"_s);
             rig.main().go({key, u"send"_s, u"orders"_s, {{u"partition"_s, u"0"_s}, {u"offset"_s, u"0"_s}}});
             UNTIL(rig.action(u"send.message"_s)->isEnabled());
             look(u"draft"_s);
+            lookAtDialog(u"send.command"_s);
             rig.main().goInNewTab(
                 {key,
                  u"copy"_s,
@@ -206,9 +215,7 @@ private slots:
                  {{u"source"_s, key}, {u"topic"_s, u"orders"_s}, {u"mask"_s, u"value.customer.id"_s}}});
             UNTIL(rig.action(u"copy.apply"_s)->isEnabled());
             look(u"plan"_s);
-            rig.trigger(u"copy.command"_s);
-            layOut();
-            faults += tests::layoutFaults(rig.desk().dialog(), {});
+            lookAtDialog(u"copy.command"_s);
             if (!faults.isEmpty())
                 throw tests::Stuck{faults.join(u'\n')};
         });

@@ -267,7 +267,7 @@ void MaskingSection::showSuggestion() {
     const auto& first = m_suggestions.first();
     QString text = tr("%1 is not masked. %2").arg(first.rule.field, first.reason);
     if (const auto more = static_cast<int>(m_suggestions.size()) - 1; more > 0)
-        text += u' ' + tr("%n more field(s) look personal.", nullptr, more);
+        text += u' ' + tr("%n more field(s) may be personal.", nullptr, more);
     m_suggestionText->setText(text);
 }
 

@@ -86,12 +86,11 @@ const QList<Over>& overs() {
         {"edit a setting", "topic-settings", true,
          [](Stage& stage) {
              for (auto* table : stage.main().page()->findChildren<ui::widgets::TableView*>())
-                 if (table->isVisible() && table->selectKey(Stage::longTopic() + u"/retention.ms"_s))
+                 if (table->isVisible() && table->selectKey(u"retention.ms"_s))
                      QTest::keyClick(table, Qt::Key_Return);
              auto* dialog = stage.main().findChild<ui::widgets::Dialog*>(QString(), Qt::FindDirectChildrenOnly);
              QVERIFY(dialog);
-             QCOMPARE(dialog->accessibleName(),
-                      u"retention.ms"_s); // the setting's name goes to the cluster, not the row's key
+             QCOMPARE(dialog->accessibleName(), u"retention.ms"_s);
          }},
         {"compare messages", "messages", false,
          [](Stage& stage) {
@@ -118,7 +117,6 @@ const QList<Over>& overs() {
                                              stage.main().page(), [] {});
          }},
         {"save a draft as a template", "send", true, press("send.saveTemplateAs")},
-        {"send as a command", "send", true, press("send.command")},
         {"clear the send history", "send", true, press("send.clearHistory")},
         {"save a copy as a template", "copy", true, press("copy.save")},
         {"templates of copies", "copy", true,

@@ -31,6 +31,8 @@
 using namespace tests;
 using namespace Qt::StringLiterals;
 
+const QStringList kStateNames{u"empty"_s, u"loading"_s, u"failed"_s, u"full"_s};
+
 class WalkTest : public QObject {
     Q_OBJECT
     struct Place {
@@ -43,8 +45,17 @@ class WalkTest : public QObject {
     QMap<QString, bool> m_kinds; ///< The pages of a cluster, and whether each is about a topic.
     QString m_how;               ///< The language, theme, size and state.
     bool m_checksFocus = false;
-    QStringList m_faults;
+    QSet<QString> m_faults;
     int m_views = 0;
+
+    /// A fault that many views have is printed once, with the first of them.
+    void report(const QString& where, const QString& fault) {
+        static const QRegularExpression number(u"\\d+"_s);
+        if (const QString kind = QString(fault).remove(number); !m_faults.contains(kind)) {
+            m_faults.insert(kind);
+            std::fprintf(stderr, "%s: %s\n", qPrintable(where), qPrintable(fault));
+        }
+    }
 
     void look(Stage& stage, const QString& what, QWidget* part = nullptr) {
         Stage::settle();
@@ -55,7 +66,7 @@ class WalkTest : public QObject {
         if (m_checksFocus)
             faults += focusFaults(root);
         for (const auto& fault : faults)
-            m_faults.append(where + u": "_s + fault);
+            report(where, fault);
         if (const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !folder.isEmpty())
             root->window()->grab().save(folder + u'/' + QString(where).replace(u' ', u'-').replace(u'/', u'_') +
                                         u".png"_s);
@@ -75,7 +86,7 @@ class WalkTest : public QObject {
         if (state == State::Full)
             places.append({u"brokers"_s, {}, u"moves"_s, {{u"show"_s, u"moves"_s}}});
         if (state == State::Empty)
-            places += {{u"welcome"_s}, {u"gallery"_s}};
+            places << Place{u"welcome"_s} << Place{u"gallery"_s};
         return places;
     }
 
@@ -110,7 +121,8 @@ class WalkTest : public QObject {
         }
         if (state == State::Full)
             lookAtCrowdedWindow(stage);
-        m_faults += stage.actions().problems();
+        for (const auto& problem : stage.actions().problems())
+            report(m_how, problem);
     }
 
     void lookAtDialogs(Stage& stage) {
@@ -124,7 +136,7 @@ class WalkTest : public QObject {
             if (auto* shown = overIn(stage.main()))
                 look(stage, QLatin1String(over.name), shown);
             else
-                m_faults.append(u"%1: %2 did not open"_s.arg(m_how, QLatin1String(over.name)));
+                report(m_how, QLatin1String(over.name) + u" did not open"_s);
             while (auto* any = overIn(stage.main())) {
                 if (auto* dialog = qobject_cast<ui::widgets::Dialog*>(any))
                     dialog->dismiss();
@@ -311,12 +323,15 @@ private slots:
 
     void everywhere_data() {
         QTest::addColumn<QString>("language");
+        QTest::addColumn<int>("state");
         for (const char* language : {"English", "long", "mirrored"})
-            QTest::newRow(language) << QString::fromLatin1(language);
+            for (int state = 0; state < kStateNames.size(); ++state)
+                QTest::addRow("%s-%s", language, qPrintable(kStateNames[state])) << QString::fromLatin1(language) << state;
     }
 
     void everywhere() {
         QFETCH(QString, language);
+        QFETCH(int, state);
         LongEnglish longer(&m_english);
         if (language == u"long")
             QCoreApplication::installTranslator(&longer);
@@ -325,24 +340,11 @@ private slots:
         timer.start();
         m_views = 0;
         m_faults.clear();
-        walk(State::Empty, language, u"empty"_s);
-        walk(State::Loading, language, u"loading"_s);
-        walk(State::Failed, language, u"failed"_s);
-        walk(State::Full, language, u"full"_s);
+        walk(static_cast<State>(state), language, kStateNames[state]);
         QCoreApplication::removeTranslator(&longer);
         QGuiApplication::setLayoutDirection(Qt::LeftToRight);
         qInfo("%d views in %lld ms", m_views, static_cast<long long>(timer.elapsed()));
-        // The same fault in many views is told once, with the first view.
-        static const QRegularExpression number(u"\\d+"_s);
-        QMap<QString, std::pair<QString, int>> told;
-        for (const auto& fault : m_faults) {
-            auto& one = told[fault.section(u": "_s, 1).remove(number)];
-            if (one.second++ == 0)
-                one.first = fault;
-        }
-        for (const auto& [first, count] : told)
-            std::fprintf(stderr, "%4d x  %s\n", count, qPrintable(first));
-        QVERIFY2(m_faults.isEmpty(), qPrintable(QString::number(m_faults.size()) + u" faults, "_s + QString::number(told.size()) + u" different ones: they stand above"_s));
+        QVERIFY2(m_faults.isEmpty(), qPrintable(u"%1 different faults are listed above"_s.arg(m_faults.size())));
     }
 };
 
