@@ -1,6 +1,5 @@
 // `mask list` and `mask suggest`.
 #include "models/connections/stored_connections.h"
-#include "models/masking/rule_path.h"
 #include "models/masking/saved_masks.h"
 #include "models/masking/text.h"
 #include "models/masking/topic_sample.h"
@@ -45,7 +44,7 @@ Result<operations::Answer> listMasks(const operations::Arguments& arguments, ope
                                             {u"savedWith"_s, Text::tr("Saved with")}}}};
     section.emptyText = Text::tr("No field is masked.");
     for (const auto& rule : masks.rules)
-        if (!arguments.has(u"topic"_s) || matchesTopic(rule.topic, arguments.text(u"topic"_s)))
+        if (!arguments.has(u"topic"_s) || Masks{{rule}}.appliesTo(arguments.text(u"topic"_s)))
             section.table.rows.append({QString::number(section.table.rows.size()),
                                        {{rule.topic}, {rule.field}, methodCell(rule.method), {ownerOf(rule)}}});
     return operations::Answer{{section}};

@@ -1,5 +1,6 @@
 #include "models/masking/masks.h"
 
+#include "models/masking/failure_names.h"
 #include "models/masking/rule_path.h"
 #include "models/masking/text.h"
 
@@ -104,18 +105,26 @@ bool covers(const QString& field, const QStringList& path) {
 
 QList<Rule> Masks::rulesFor(const QString& topic) const {
     QList<Rule> found;
-    for (const auto& rule : rules) {
-        if (!matchesTopic(rule.topic, topic))
-            continue;
-        found.removeIf([&rule](const Rule& earlier) { return earlier.field == rule.field; });
-        found.append(rule);
+    if (rules.isEmpty())
+        return found;
+    QStringList names = topicsFailingInto(topic);
+    names.prepend(topic);
+    while (!names.isEmpty()) { // The topic's own rules come last, so they count.
+        const QString name = names.takeLast();
+        for (const auto& rule : rules) {
+            if (!matchesTopic(rule.topic, name))
+                continue;
+            found.removeIf([&rule](const Rule& earlier) { return earlier.field == rule.field; });
+            found.append(rule);
+        }
     }
     return found;
 }
 
 bool Masks::appliesTo(const QString& topic) const {
     return !problem.isEmpty() ||
-           std::ranges::any_of(rules, [&topic](const Rule& rule) { return matchesTopic(rule.topic, topic); });
+           std::ranges::any_of(rules, [&topic](const Rule& rule) { return matchesTopic(rule.topic, topic); }) ||
+           !rulesFor(topic).isEmpty();
 }
 
 } // namespace models::masking

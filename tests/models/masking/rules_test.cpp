@@ -45,6 +45,20 @@ private slots:
         QVERIFY(masks.appliesTo(u"shop.orders.v1"_s) && !masks.appliesTo(u"shop.v1"_s));
     }
 
+    void rulesCoverDeadLettersAndRetries() {
+        using namespace models::masking;
+        Masks masks{{{u"orders"_s, u"key"_s}, {u"*.bills"_s, u"key"_s}}};
+        const QString covered = u"orders.DLT orders-dlq orders.retry-5000 orders_retry_5m orders-retry-0-dlt "
+                                "dlq.orders dead-letter-topic-orders error.orders.billing shop.bills.DLT"_s;
+        for (const auto& topic : covered.split(u' '))
+            QVERIFY2(masks.appliesTo(topic) && masks.rulesFor(topic).size() == 1, qPrintable(topic));
+        for (const auto& topic : u"orders.eu orders.eu.DLT old-orders-dlq ordersdlq dlq error.orders"_s.split(u' '))
+            QVERIFY2(!masks.appliesTo(topic) && masks.rulesFor(topic).isEmpty(), qPrintable(topic));
+        masks.rules.prepend({u"orders.DLT"_s, u"key"_s, Method::Hide});
+        QVERIFY(masks.rulesFor(u"orders.DLT"_s) == masks.rules.first(1));
+        QVERIFY(masks.rulesFor(u"orders"_s) == masks.rules.sliced(1, 1));
+    }
+
     void rulesChangeOnALockedClusterAndCanBeUndone() {
         tests::OperationRig rig;
         models::masking::registerOperations(rig.registry);
