@@ -20,8 +20,9 @@ bool namesSchema(std::string_view header) {
 
 /// Dead letters say in these headers where they came from, and a number there may equal a masked one by chance.
 bool namesOrigin(std::string_view header) {
-    return header.ends_with("topic") || header.ends_with("partition") || header.ends_with("offset") ||
-           header.ends_with("timestamp");
+    if (header.ends_with("topic")) // Others, such as a topic for replies, may be named after a person.
+        return header.contains("original") || header.ends_with("errors.topic") || header == "dead-letter-topic";
+    return header.ends_with("partition") || header.ends_with("offset") || header.ends_with("timestamp");
 }
 
 } // namespace

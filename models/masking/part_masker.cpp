@@ -2,7 +2,6 @@
 
 #include "models/masking/text.h"
 #include "models/serdes/avro_schema.h"
-#include "models/serdes/connect_json.h"
 #include "models/serdes/inflate.h"
 #include "models/serdes/protobuf_fields.h"
 #include "models/serdes/self_describing.h"
@@ -53,6 +52,27 @@ public:
     void restart() override { *this = {}; }
 };
 
+/// Connect's converter also reads envelopes that are indented, begin with the payload or have a null schema.
+bool mayBeEnvelope(std::string_view json) {
+    const auto name = json.substr(std::min(json.find('"'), json.size()));
+    return name.starts_with(R"("schema")") || name.starts_with(R"("payload")");
+}
+
+bool isEnvelope(const serdes::JsonValue& root) {
+    const auto* schema = root.find("schema");
+    return root.children.size() == 2 && root.find("payload") != nullptr && schema != nullptr &&
+           (schema->kind == serdes::JsonValue::Kind::Null || schema->find("type") != nullptr);
+}
+
+/// Without standard message indexes the type is a guess, which counts only if every field can be read with it.
+bool fitsThroughout(const serdes::Decoder& decoder, const serdes::Part& part, const serdes::Decoder::Outcome& guess,
+                    serdes::Decoder::Memory& memory) {
+    serdes::JsonValue fields;
+    serdes::ValueSink sink(&fields);
+    const auto whole = decoder.tell(part, sink, kWait, &memory);
+    return whole.schema == guess.schema && whole.problem.isEmpty() && whole.variant == guess.variant;
+}
+
 QString obstacleText(Obstacle obstacle, bool isKey) {
     switch (obstacle) {
     case Obstacle::UnknownFields:
@@ -94,7 +114,7 @@ std::expected<QByteArray, QString> PartMasker::mask(const serdes::Part& part) {
     if (part.bytes.empty())
         return QByteArray("");
     // The decoder would check plain JSON twice before the rewriter checks it.
-    if (part.bytes[0] == '{' && m_decoder->choice().isAutomatic() && !serdes::isConnectEnvelope(part.bytes) &&
+    if (part.bytes[0] == '{' && m_decoder->choice().isAutomatic() && !mayBeEnvelope(part.bytes) &&
         !serdes::framingOf(part).id && maskJson(part.bytes, 0, m_rewrite) == Obstacle::None)
         return result();
 
@@ -137,6 +157,8 @@ std::optional<Obstacle> PartMasker::maskFields(const serdes::Part& part, const O
     case Format::Protobuf:
         if (!outcome.schema || outcome.guessed || !outcome.problem.isEmpty())
             return std::nullopt;
+        if (outcome.unusualIndexes && !fitsThroughout(*m_decoder, part, outcome, m_memory))
+            return Obstacle::Damaged;
         return maskWithSchema(part, outcome, begin);
     case Format::Json:
         if (outcome.id && !outcome.schema) // Without its schema, the result might not be valid.
@@ -210,6 +232,9 @@ Obstacle PartMasker::maskJsonPart(const serdes::Part& part, const Outcome& outco
         if (!guide.isIndifferent())
             return maskTree(editable(part), {.guide = &guide}, m_rewrite);
     }
+    if (!outcome.id && mayBeEnvelope(part.bytes))
+        if (const auto message = editable(part); message.hasFields() && isEnvelope(message.value()))
+            return maskTree(message, {.isConnectEnvelope = true}, m_rewrite);
     return maskJson(part.bytes, outcome.begin, m_rewrite);
 }
 

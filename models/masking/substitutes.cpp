@@ -31,7 +31,11 @@ void appendLastFour(std::string_view original, std::string& to) {
 
 bool mayHoldFields(std::string_view text) {
     const auto first = text.find_first_not_of(" \t\r\n");
-    return first != std::string_view::npos && (text[first] == '{' || text[first] == '[' || text[first] == '<');
+    if (first == std::string_view::npos)
+        return false;
+    text.remove_prefix(first);
+    // A JSON object begins with the last two after it was quoted once more, or encoded as base64.
+    return text[0] == '{' || text[0] == '[' || text[0] == '<' || text.starts_with("\"{") || text.starts_with("eyJ");
 }
 
 void Substitutes::beginMessage(bool remembersTexts) {

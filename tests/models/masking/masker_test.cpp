@@ -42,6 +42,13 @@ private slots:
         row("text", "value.a=hide", "a,secret", "withheld");
         row("XML", "value.a=hide", "<a>secret</a>", "withheld");
         row("JSON in a string", "value.a.b=hide", "{`a`:`{\\`b\\`:1}`}", "withheld");
+        row("JSON quoted twice", "value.a.b=hide", "{`a`:`\\`{}\\``}", "withheld");
+        row("JSON as base64", "value.a.b=hide", "{`a`:`eyJiIjoxfQ==`}", "withheld");
+        row("Connect without a schema", "value.a=hide", "{`schema`:null,`payload`:{`a`:`secret`}}",
+            "{`schema`:null,`payload`:{`a`:`********`}}");
+        row("Connect's payload first", "value.a=hide", "{`payload`:{`a`:`secret`},`schema`:{`type`:`struct`}}",
+            "{`payload`:{`a`:`********`},`schema`:{`type`:`struct`}}");
+        row("no envelope", "value=hide", "{`schema`:`v1`,`payload`:2}", "{`schema`:`********`,`payload`:0}");
         row("Connect", "value.a=remove value.d=hide",
             "{`schema`:{`fields`:[{`field`:`a`,`optional`:true},{`field`:`d`,`type`:`bytes`,`name`:"
             "`org.apache.kafka.connect.data.Decimal`}]},`payload`:{`a`:`secret`,`d`:`MDk=`}}",
@@ -88,6 +95,10 @@ private slots:
         QVERIFY(entry.contains("********") && !entry.contains("key") && !entry.contains("old") &&
                 !entry.contains("new"));
         QCOMPARE(rig.bytes(start + "\x0a\x01x\x1a\x06secret"), "withheld");
+
+        // A message of the second type that lacks its indexes is no map entry of the first.
+        const auto two = proto("syntax=`proto3`; message O { map<string,string> m=1; } message P { string mail=1; }");
+        QCOMPARE(MaskingRig(u"value.mail"_s, two).bytes(framed(QByteArray("\x0a\x0d") + "ada@mail.test")), "withheld");
 
         const auto old = proto("syntax=`proto2`; message M { required string a=1; optional string b=2; }");
         QCOMPARE(MaskingRig(u"value=remove"_s, old).bytes(start + "\x0a\x01x\x12\x01y"),
@@ -152,6 +163,11 @@ private slots:
         QCOMPARE(*masked.headers[1].value, "web");
         QCOMPARE(masked.mask->fields, (QStringList{u"value.mail"_s, u"headers.trace-id"_s,
                                                    u"headers.kafka_dlt-exception-message"_s, u"headers.serialized"_s}));
+
+        record.headers = {{"reply-topic", "to.ada@mail.test"}, {"kafka_dlt-original-topic", "ada@mail.test"}};
+        const auto topics = MaskingRig(u"value.mail=hide"_s).masker.mask(record).value().headers;
+        QCOMPARE(*topics[0].value, "to.********");
+        QCOMPARE(*topics[1].value, "ada@mail.test");
     }
 
     void unknownRulesWithholdEverything() {
