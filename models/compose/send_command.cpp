@@ -52,7 +52,11 @@ Result<Draft> templateDraft(const QString& name, operations::Context& context) {
 
 Result<QString> textOfFile(const Arguments& arguments, const QString& name) {
     QString text = arguments.fileText(name);
-    if (text.contains(QChar::Null))
+    // What is not UTF-8 was read as UTF-16 or Windows-1252, which would change the bytes of binary data.
+    const auto isBinary = [](QChar each) {
+        return each == QChar::ReplacementCharacter || (each < u' ' && !each.isSpace());
+    };
+    if (text.contains(QChar::Null) || (!arguments.bytes(name).isValidUtf8() && std::ranges::any_of(text, isBinary)))
         return badOptions(
             Text::tr("--%1 takes text; to send binary data, use samsa topic send --value-file").arg(name));
     return text;
@@ -168,6 +172,9 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
     auto value = TRY(givenText(arguments, u"value"_s));
     if (arguments.has(u"input"_s)) {
         change.values = TRY(valuesOfInput(arguments));
+        if (draft.skip >= change.values.size())
+            return badOptions(Text::tr("--skip passes over all of the input, so there is nothing to send"));
+        change.values.remove(0, draft.skip);
         value = escapePlaceholders(QString::fromUtf8(change.values.first()));
     }
     const bool isTombstone = arguments.flag(u"tombstone"_s);
@@ -366,7 +373,7 @@ void declareSendCommand(operations::Registry& registry) {
         {.name = u"seed"_s,
          .help = Text::tr("A number. The same seed gives the same messages; without it, they differ each time.")},
         {.name = u"skip"_s,
-         .help = Text::tr("Pass over this many of the seed's messages, to continue an earlier run.")},
+         .help = Text::tr("Pass over this many messages of the seed or the input, to continue an earlier run.")},
         {.name = u"template"_s,
          .help = Text::tr("Start from this template of the Send page. Other options override it.")},
         {.name = u"value-file"_s, .type = Type::File, .help = Text::tr("A file whose text is the value.")},

@@ -45,13 +45,15 @@ Result<MessageSample> sampleMessages(const SendMessages& change, const QString& 
     if (!composer.problems().isEmpty())
         return fail(ErrorCode::Invalid, what, placedSentence(composer.problems().first(), change.draft));
     const bool checksAll = !change.values.isEmpty();
+    const qint64 firstNumber = checksAll ? change.draft.skip + 1 : 1; // Skipped messages of the input still count.
     client::Record record;
     for (qint64 number = 0; number < change.draft.count; ++number) {
         if (!checksAll && (number >= kPlannedMessagesMax || sample.bytes > kPlannedBytesMax))
             break;
         if (const auto made = composeMessage(change, composer, number, record); !made)
-            return fail(ErrorCode::Invalid, what,
-                        Text::tr("message %1: %2").arg(format::count(number + 1), serdes::safeText(made.error())));
+            return fail(
+                ErrorCode::Invalid, what,
+                Text::tr("message %1: %2").arg(format::count(firstNumber + number), serdes::safeText(made.error())));
         if (number == 0) {
             sample.first = record;
             sample.key = composer.shown(true);
@@ -154,6 +156,8 @@ QList<QStringList> SendMessages::commands() const {
             if (const qsizetype at = words.indexOf(option); at >= 0)
                 words.remove(at, 2);
         words << u"--input"_s << u"values.txt"_s;
+        if (draft.skip > 0 && !words.contains(u"--skip"_s))
+            words << u"--skip"_s << QString::number(draft.skip);
     }
     return {words};
 }

@@ -57,6 +57,15 @@ private slots:
         const QByteArray log = onDev(u"audit list --json"_s).out;
         QVERIFY2(log.contains("SendMessages") && !log.contains("secret") && !log.contains("example.com"), log);
 
+        // --skip continues an input, and binary data is not taken for Windows-1252.
+        const QByteArray three = "{'id':21,'email':'a'}\n{'id':22,'email':'b'}\n{'id':23,'email':'c'}\n";
+        QCOMPARE(onDev(u"send -t people --skip 3 -y"_s, three).code, 2);
+        QCOMPARE(onDev(u"send -t people --skip 2 -y"_s, three).code, 0);
+        QCOMPARE(count(u"people"_s, u"value.id>20&&value.id<30"_s), 1);
+        QCOMPARE(count(u"people"_s, u"value.id==23"_s), 1);
+        const auto binary = onDev(u"send -t plain -y"_s, "\x08\x96\x01");
+        QVERIFY2(binary.code == 2 && binary.err.contains("binary data"), binary.err);
+
         // Plain text has to be asked for, and an import encodes only when it is asked to.
         const auto text = onDev(u"send -t people hello -y"_s);
         QVERIFY2(text.code == 2 && text.err.contains("--format text"), text.err);
