@@ -79,6 +79,8 @@ QString toStored(const CopyOptions& options, const CopyDecisions& decided) {
         json.insert(u"newSubjects"_s, QJsonArray::fromStringList(decided.newSubjects));
     if (!decided.group.isEmpty())
         json.insert(u"group"_s, decided.group);
+    if (!decided.sourceTopicId.isEmpty())
+        json.insert(u"sourceTopicId"_s, decided.sourceTopicId);
     if (json.isEmpty())
         return {};
     if (!options.registry.isEmpty() && !options.registry.contains(u'@')) // An address may contain a password.
@@ -121,6 +123,7 @@ Result<StoredOptions> fromStored(const QString& text) {
     decided.hasSourceRegistry = json[u"hasSourceRegistry"].toBool();
     decided.newSubjects = json[u"newSubjects"].toVariant().toStringList();
     decided.group = json[u"group"].toString();
+    decided.sourceTopicId = json[u"sourceTopicId"].toString();
     return stored;
 }
 

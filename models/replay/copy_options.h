@@ -51,6 +51,7 @@ struct CopyDecisions {
     bool hasSourceRegistry = false;
     QStringList newSubjects = {}; ///< The target's subjects that this copy creates.
     QString group = {};           ///< Replays of several topics that were started together share it.
+    QString sourceTopicId = {};   ///< The topic that the offsets belong to. Empty if the brokers do not report it.
     bool operator==(const CopyDecisions&) const = default;
 };
 

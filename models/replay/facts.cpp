@@ -365,6 +365,18 @@ Result<std::optional<MessageSelection>> chooseMessages(Prepared& prepared, wire:
     return selection;
 }
 
+/// In a topic that was created again, the offsets of an interrupted replay mean other messages.
+Result<void> checkSourceIsSame(const Prepared& resumed, const client::TopicState& topic) {
+    const QString& begunWith = resumed.order.decided.sourceTopicId;
+    if (begunWith.isEmpty() || topic.topicId.isEmpty() || begunWith == topic.topicId || resumed.done() ||
+        resumed.offsetsLeft() == 0)
+        return {};
+    return fail(ErrorCode::ChangedMeanwhile, Text::tr("continue replay %1").arg(resumed.order.id),
+                Text::tr("%1 was deleted and created again since the replay began. Start a new replay with a new name "
+                         "(--id), or forget this one in Running tasks")
+                    .arg(topic.name));
+}
+
 void widenTimes(Sample& sample, qint64 oldestMs, qint64 newestMs) {
     if (oldestMs >= 0 && (sample.oldestMs < 0 || oldestMs < sample.oldestMs))
         sample.oldestMs = oldestMs;
@@ -409,6 +421,10 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     auto reader = TRY(wire::openReader(order.source, order.sourceTopic, true, true));
     const bool resumes = TRY(
         resumeEarlier(prepared, store, source.clusterId.isEmpty() ? order.source.bootstrapServers : source.clusterId));
+    if (resumes)
+        TRY(checkSourceIsSame(prepared, *topic));
+    else
+        order.decided.sourceTopicId = topic->topicId;
     TRY(decideMasks(prepared));
     planTargetTopic(prepared);
     const QString cut =

@@ -92,6 +92,7 @@ private slots:
                                            {u"*"_s, u"value.iban"_s, Method::Remove}};
         QVERIFY(first.order.decided.rules == applied);
         first.order.id = u"r-1"_s;
+        first.order.decided.sourceTopicId = u"first"_s;
         QVERIFY(store.begin(first.order, first.order.request, true));
         auto stored = *store.find(u"r-1"_s).value();
         QVERIFY(!(stored.options + stored.request).contains(u"planted"));
@@ -101,6 +102,7 @@ private slots:
         resumed.order.id = orderToResume(stored).id;
         QVERIFY(resumeEarlier(resumed, store, u"A"_s).value() && decideMasks(resumed));
         QVERIFY(resumed.order.decided.rules == applied);
+        QCOMPARE(resumed.order.decided.sourceTopicId, u"first"_s);
         resumed.order.sourceMasks.key = QByteArray(32, 'x');
         QVERIFY2(!decideMasks(resumed), "another secret would give other pseudonyms");
 
