@@ -159,7 +159,8 @@ protected:
         m_desktop->type(name);
         m_desktop->key(u"Return"_s);
         carriedOut(u"the topic is gone"_s, [&](const Sight& sight) {
-            return sight.over().isEmpty() && sight.place().endsWith(u"/topics"_s) && sight.count(u"Topics"_s) > 0 && sight.row(u"Topics"_s, name).isEmpty();
+            return sight.over().isEmpty() && sight.place().section(u'?', 0, 0).endsWith(u"/topics"_s) &&
+                   sight.count(u"Topics"_s) > 0 && sight.row(u"Topics"_s, name).isEmpty();
         });
     }
     /// From a topic's messages; it ends in a new tab. A local cluster shows no plan.

@@ -150,7 +150,7 @@ class StoryTest : public QObject, tests::StoryHands {
         m_desktop->key(u"ctrl+shift+d"_s);
         EXPECT(u"and back"_s, sight.all[u"dark"_s].toBool() == dark);
         m_desktop->key(u"alt+Left"_s);
-        EXPECT(u"back leads back"_s, sight.place().endsWith(u"/groups"_s));
+        EXPECT(u"back leads back"_s, sight.place().section(u'?', 0, 0).endsWith(u"/groups"_s));
         m_desktop->key(u"question"_s);
         EXPECT(u"every key is told"_s, sight.over().contains(u"key"_s, Qt::CaseInsensitive));
         m_desktop->key(u"Escape"_s);

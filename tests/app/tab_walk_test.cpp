@@ -402,7 +402,12 @@ private:
         if (std::exchange(expected.mayLoseEdit, false) && textOf(u"New value"_s).isEmpty())
             expected.newColor.clear(); // Edits of sensitive data are not saved.
         REQUIRE(textOf(u"New value"_s) == expected.newColor);
-        REQUIRE((textOf(u"Field to mask"_s) == u"value.name") == expected.hidesName);
+        QStringList expectedMasks;
+        if (expected.source != expected.cluster && m_world.masked.contains({expected.source, expected.sourceTopic}))
+            expectedMasks.append(u"value.email"_s);
+        if (expected.hidesName)
+            expectedMasks.append(u"value.name"_s);
+        UNTIL(textsOf(u"Field to mask"_s) == expectedMasks);
         if (expected.isBlocked)
             UNTIL(m_rig.action(u"copy.apply"_s)
                       ->refusal()
@@ -454,11 +459,15 @@ private:
         return positions;
     }
     Position inspected() { return listed().at(m_rig.list()->currentRow()); }
-    /// The text of the last field of this name, or none.
-    QString textOf(const QString& name) {
-        const auto fields = m_rig.all<QLineEdit>(name);
-        return fields.isEmpty() ? QString() : fields.last()->text();
+    /// The texts of the fields with this name, sorted.
+    QStringList textsOf(const QString& name) {
+        QStringList texts;
+        for (const auto* field : m_rig.all<QLineEdit>(name))
+            texts.append(field->text());
+        texts.sort();
+        return texts;
     }
+    QString textOf(const QString& name) { return textsOf(name).join(u'|'); }
     void press(const QString& button) { CountingUser(m_rig.desk()).press(button); }
     models::audit::AuditEntry newestAuditEntry() {
         return m_rig.services().audit->newest(tab().cluster, 1).result()->value(0);

@@ -15,7 +15,7 @@ namespace {
 /// A proxy that counts the Kafka requests that pass it, by their API key.
 class RequestCounter {
 public:
-    static constexpr int kFetch = 1, kMetadata = 3;
+    static constexpr int kFetch = 1, kMetadata = 3, kDescribeLogDirs = 35;
     RequestCounter() {
         m_proxy.names = {{"localhost", 0}, {"127.0.0.1", 0}};
         m_proxy.onClientBytes = [this](std::string_view bytes) {
@@ -134,6 +134,7 @@ private slots:
             return;
         qInfo() << "requests by API key, with one tab:" << alone << "and with 20 more:" << beside;
         QVERIFY(alone.value(RequestCounter::kMetadata) > 0);
+        alone[RequestCounter::kDescribeLogDirs] += 0; // The session may send it less than once in a period.
         // The session's own requests may fall on either side of the period's ends.
         for (const auto& [api, count] : beside.asKeyValueRange())
             QVERIFY2(count <= (alone.contains(api) ? alone[api] * 4 / 3 + 2 : 0), qPrintable(u"API key %1"_s.arg(api)));
@@ -195,8 +196,7 @@ private slots:
                     faults.append(name + u": "_s + fault);
             };
             const auto lookAtDialog = [&](const QString& action) {
-                rig.trigger(action);
-                REQUIRE(rig.desk().dialog() != nullptr);
+                UNTIL(rig.trigger(action), rig.desk().dialog() != nullptr);
                 layOut();
                 faults += tests::layoutFaults(rig.desk().dialog(), {});
                 rig.desk().dialog()->dismiss();

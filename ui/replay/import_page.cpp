@@ -98,7 +98,8 @@ void ImportPage::makeFileSection() {
         tr("JSON, CSV, or output from kcat -J, kafka-ui or samsa search; may be compressed with gzip or zstd"));
     widgets::setMono(m_file);
     auto* browse = addAction(
-        u"file"_s, tr("Choose…"), tr("Choose a file of messages: JSON, CSV, or another tool's export"),
+        u"file"_s, tr("Import messages from a file…"),
+        tr("Choose a file of messages: JSON, CSV, or another tool's export"),
         [this] {
             const QString path = QFileDialog::getOpenFileName(
                 this, tr("Import messages"), m_file->text(),
@@ -109,7 +110,7 @@ void ImportPage::makeFileSection() {
         QKeySequence(tr("Ctrl+O")));
     auto* first = controlRow();
     first->addWidget(m_file, 1);
-    first->addWidget(new widgets::Button(browse, theme::ButtonKind::Normal, owner));
+    first->addWidget(new widgets::Button(browse, tr("Choose…"), theme::ButtonKind::Normal, owner));
 
     m_readAs = new QComboBox(owner);
     m_readAs->setAccessibleName(tr("Read as"));
