@@ -59,7 +59,7 @@ PartWriter editedWriter(const client::ClientConfig& config, const Draft& draft, 
     writer.editable = std::move(editable);
     serdes::NullSink nothing;
     const auto read = decoder.tell(stored.part(), nothing, serdes::SchemaSource::Wait::Yes, nullptr);
-    const QString message = QString::fromUtf8(read.variant.data(), std::ssize(read.variant));
+    const QString message = QString::fromUtf8(QByteArrayView(read.variant));
     if (read.schema)
         writer.encoder =
             serdes::Encoder::make(read.schema, {.placement = serdes::IdPlacement::None, .message = message})

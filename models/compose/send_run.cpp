@@ -137,7 +137,7 @@ Result<QString> sendSingle(const SendMessages& change, const client::ApprovedPla
     replay::ProduceMessage message{change.draft.topic, record.partition, record.key,
                                    record.value,       record.headers,   record.timestampMs};
     message.delivery = change.firstDelivery;
-    const QString report = TRY(message.apply(approved, context));
+    QString report = TRY(message.apply(approved, context));
     replay::Progress progress;
     progress.tally = {1, record.sizeBytes()};
     progress.offsetsDone = progress.offsetsTotal = 1;

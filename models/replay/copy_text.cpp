@@ -22,10 +22,14 @@ QList<Finding> idleRules(const QList<Prepared>& parts) {
     for (const auto& [field, count] : hits.asKeyValueRange()) {
         if (count > 0 || sampled == 0)
             continue;
-        if (std::ranges::count(parts.first().order.options.masks, field, &masking::Rule::field) > 0)
-            findings.append({Finding::Level::Warning,
-                             Text::tr("No sampled message has %1 (%2 were read), so this rule may mask nothing. Check "
-                                      "its spelling.")
+        const auto isSaved = [&field](const Prepared& part) {
+            const auto rules = part.order.sourceMasks.rulesFor(part.order.sourceTopic);
+            return std::ranges::count(rules, field, &masking::Rule::field) > 0;
+        };
+        if (std::ranges::none_of(parts, isSaved))
+            findings.append({parts.first().earlier ? Finding::Level::Warning : Finding::Level::Blocker,
+                             Text::tr("No sampled message has %1 (%2 were read). Check its spelling. If the field is "
+                                      "only rare, add it to the source's masking rules.")
                                  .arg(field, format::count(sampled))});
         else
             findings.append(

@@ -96,7 +96,7 @@ void profilePart(const client::ClientConfig& config, const PlacementTally& tally
     part.placement = commonest->first;
     part.isPlacementSeen = true;
     if (read.schema && read.format == serdes::Format::Protobuf)
-        part.message = QString::fromUtf8(read.variant.data(), std::ssize(read.variant));
+        part.message = QString::fromUtf8(QByteArrayView(read.variant));
     if (read.schema && part.subject.isEmpty() && commonest->second.count > tally.withoutId)
         part.subject = subjectOfSchema(config, read.id, part.message.isEmpty() ? read.schema->name() : part.message,
                                        profile.topic, own, subjects);

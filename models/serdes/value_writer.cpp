@@ -24,7 +24,7 @@ QString WritePath::text() const {
             steps.prepend(QStringLiteral("[%1]").arg(scope->m_element));
         else
             steps.prepend(QLatin1String(scope->m_outer != nullptr ? "." : "") +
-                          QString::fromUtf8(scope->m_field.data(), std::ssize(scope->m_field)));
+                          QString::fromUtf8(QByteArrayView(scope->m_field)));
     }
     return steps.join(QString());
 }

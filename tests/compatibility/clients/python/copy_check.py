@@ -201,9 +201,9 @@ def check_refusals(prod, dev):
         imported = samsa("import", export.name, "-c", "dev", "-t", "kept", "--yes")
         check("the same holds for an export", imported.returncode == 3 and "--keep-schema-ids" in imported.stderr,
               imported.stderr)
-    typo = samsa(*copy, "--copy-schemas", "--mask", "value.emial", "--plan")
-    check("a rule that matches nothing is called out", "Warning: No sampled message has value.emial" in typo.stderr,
-          typo.stderr)
+    typo = samsa(*copy, "--copy-schemas", "--mask", "value.emial", "--yes")
+    check("a rule that matches nothing stops the copy",
+          typo.returncode == 3 and "No sampled message has value.emial" in typo.stderr, typo.stderr)
     check("a plan creates nothing", "customers" not in dev.topics() and
           "customers-value" not in dev.registry.get_subjects())
 
