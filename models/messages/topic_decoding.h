@@ -73,7 +73,7 @@ private:
         qint64 offset = 0;
         qint64 timestampMs = -1; ///< a topic that was deleted and made again has its offsets again
         bool ofKey = false;
-        FieldPath field = {}; ///< empty = all of the key or value
+        FieldPath field = {};          ///< empty = all of the key or value
         QList<FieldPath> without = {}; ///< Of otherFields().
         bool operator==(const LineId&) const = default;
         friend size_t qHash(const LineId& id, size_t seed) {

@@ -26,7 +26,7 @@ struct ProduceMessage {
     QString basedOn = {};                  ///< Names the message that was edited, for the plan and the audit log.
     bool sentBefore = false;               ///< That message is a dead letter that has been sent back already.
     std::shared_ptr<const EditedOriginal> original = {};
-    bool lacksContent = false; ///< It was read from JSON, so it cannot be planned.
+    bool lacksContent = false;                       ///< It was read from JSON, so it cannot be planned.
     std::shared_ptr<client::Delivery> delivery = {}; ///< If set, apply() stores there where the message arrived.
     SAMSA_CHANGE(ProduceMessage);
 };

@@ -30,8 +30,8 @@ private:
     const QList<Range> m_ranges;
     const MakeMasker m_makeMasker;
     std::unique_ptr<masking::Masker> m_masker; ///< For what the strict reader returns.
-    QHash<int, qint64> m_ends; ///< by partition
-    QHash<int, qint64> m_next; ///< of the scan: after what was handed out
+    QHash<int, qint64> m_ends;                 ///< by partition
+    QHash<int, qint64> m_next;                 ///< of the scan: after what was handed out
     std::unique_ptr<ReadAhead> m_scan;
     std::unique_ptr<client::RecordReader> m_reader;
 };

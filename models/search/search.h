@@ -24,7 +24,7 @@ public:
 
     struct Topic {
         QString name;
-        Decoders decoders = {}; ///< none: those of the pattern
+        Decoders decoders = {};      ///< none: those of the pattern
         bool showsOriginals = false; ///< The masks do not apply to it.
     };
     /// Partition -1: none of the topic was read.

@@ -11,8 +11,8 @@ namespace models::serdes {
 
 /// The outcome of a check, in translated sentences. Both are empty only if the whole schema was applied and is met.
 struct SchemaCheck {
-    QString fault = {};     ///< names the first field that is wrong, and what it must be
-    QString unchecked = {}; ///< says what could not be checked, and why
+    QString fault = {};                              ///< names the first field that is wrong, and what it must be
+    QString unchecked = {};                          ///< says what could not be checked, and why
     ValueFault::Kind kind = ValueFault::Kind::Wrong; ///< of `fault`
     std::vector<std::string> location = {};          ///< of `fault`, as in ValueFault
 };

@@ -35,7 +35,7 @@ struct ProtobufField {
     bool map = false;      ///< `message` is the type of its entries
     bool presence = false; ///< when it is not there it is not set; else it has its default
     bool required = false;
-    int message = -1;      ///< a type of the schema
+    int message = -1; ///< a type of the schema
     int enumeration = -1;
     int oneof = -1;
     std::string name, jsonName;

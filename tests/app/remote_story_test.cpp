@@ -125,7 +125,10 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         showSettings();
         giveSetting(u"retention.ms"_s, u"3 h"_s);
         applySettings(u"letters"_s);
-        EXPECT(u"the setting is what was typed"_s, sight.row(u"Settings"_s, u"retention.ms"_s).value(1) == u"3 h"_s && sight.says(u"retention.ms=10800000"_s), 30'000);
+        EXPECT(u"the setting is what was typed"_s,
+               sight.row(u"Settings"_s, u"retention.ms"_s).value(1) == u"3 h"_s &&
+                   sight.says(u"retention.ms=10800000"_s),
+               30'000);
         QUICK();
     }
 

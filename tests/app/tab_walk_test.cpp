@@ -226,7 +226,9 @@ private:
         UNTIL(file.open(QIODevice::ReadOnly));
         Values exported, expected;
         while (!file.atEnd())
-            exported.append(QJsonDocument::fromJson(QJsonDocument::fromJson(file.readLine())[u"value"].toString().toUtf8()).object());
+            exported.append(
+                QJsonDocument::fromJson(QJsonDocument::fromJson(file.readLine())[u"value"].toString().toUtf8())
+                    .object());
         for (const auto& position : positions)
             expected.append(m_world.shown(here(), position));
         expectSame(exported, expected);

@@ -337,9 +337,9 @@ void AccessPage::setShow(Show show) {
         header->logicalIndex(0) == RuleTableModel::ResourceColumn) {
         header->moveSection(header->visualIndex(RuleTableModel::PrincipalColumn), show == ByPrincipal ? 0 : 2);
         header->moveSection(header->visualIndex(RuleTableModel::ResourceColumn), show == ByPrincipal ? 1 : 0);
-        }
-        m_table->sortByColumn(first, Qt::AscendingOrder);
-        refresh();
+    }
+    m_table->sortByColumn(first, Qt::AscendingOrder);
+    refresh();
 }
 
 /// Judged by everything that is known, on a thread of its own: a rule for everybody on a large cluster takes a while.

@@ -96,7 +96,7 @@ private:
     shell::Location m_place;
     models::audit::AuditChoices m_choices;
     QString m_entryOfPlace; ///< It is selected when the answer arrives.
-    bool m_asked = false; ///< another question, whose answer has not come yet
+    bool m_asked = false;   ///< another question, whose answer has not come yet
     changes::ListState m_listState;
 };
 

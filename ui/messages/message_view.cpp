@@ -70,11 +70,15 @@ void MessageView::setSources(const QList<Source>& sources) {
     viewport()->update();
 }
 
-int MessageView::rowHeight() const { return theme::of(this).rowHeight(); }
+int MessageView::rowHeight() const {
+    return theme::of(this).rowHeight();
+}
 int MessageView::headHeight() const {
     return rowHeight();
 }
-int MessageView::pageRows() const { return qMax(1, (viewport()->height() - headHeight()) / rowHeight()); }
+int MessageView::pageRows() const {
+    return qMax(1, (viewport()->height() - headHeight()) / rowHeight());
+}
 
 QRect MessageView::cellRect(int row, int column) const {
     return columns(headHeight() - m_pixel + (row - m_top) * rowHeight(), rowHeight()).value(column);

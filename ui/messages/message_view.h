@@ -196,7 +196,7 @@ private:
     std::function<void(QMenu*)> m_rowMenu;
     QTimer* m_jump; ///< one reading per drag of the thumb, not one per pixel
     QCache<Id, Texts> m_texts;
-    QDate m_today; ///< when they were made: times of other days have their date
+    QDate m_today;    ///< when they were made: times of other days have their date
     int m_copies = 0; ///< Only the newest copy reaches the clipboard.
 };
 

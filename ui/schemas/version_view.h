@@ -8,7 +8,7 @@
 namespace ui::widgets {
 class CodeEditor;
 class PlainLabel;
-}
+} // namespace ui::widgets
 
 namespace ui::schemas {
 

@@ -58,18 +58,18 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         const auto* session = services.session(cluster);
         return session != nullptr && session->groups() ? consumerCount(*session->groups(), name) : QString();
     };
-    const auto settings = shell::clusterPage(services, [&services](shell::PageContext& context, auto* session,
-                                                                   QWidget* parent) {
-        const auto logDirectories = [&services, name = models::workbench::Services::localName(session->key())] {
-            QMap<int, QStringList> directories;
-            if (const auto local = services.local.cluster(name))
-                for (const auto& node : local->nodes)
-                    directories.insert(node.id, node.logDirectories);
-            return directories;
-        };
-        return new TopicSettingsPage(context, session, services.changes(session->key()),
-                                     {&services.jobs, logDirectories}, parent);
-    });
+    const auto settings =
+        shell::clusterPage(services, [&services](shell::PageContext& context, auto* session, QWidget* parent) {
+            const auto logDirectories = [&services, name = models::workbench::Services::localName(session->key())] {
+                QMap<int, QStringList> directories;
+                if (const auto local = services.local.cluster(name))
+                    for (const auto& node : local->nodes)
+                        directories.insert(node.id, node.logDirectories);
+                return directories;
+            };
+            return new TopicSettingsPage(context, session, services.changes(session->key()),
+                                         {&services.jobs, logDirectories}, parent);
+        });
     return {{.kind = u"topics"_s,
              .title = TopicsPage::tr("Topics"),
              .make = shell::clusterPage<TopicsPage>(services),

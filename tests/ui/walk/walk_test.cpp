@@ -326,7 +326,8 @@ private slots:
         QTest::addColumn<int>("state");
         for (const char* language : {"English", "long", "mirrored"})
             for (int state = 0; state < kStateNames.size(); ++state)
-                QTest::addRow("%s-%s", language, qPrintable(kStateNames[state])) << QString::fromLatin1(language) << state;
+                QTest::addRow("%s-%s", language, qPrintable(kStateNames[state]))
+                    << QString::fromLatin1(language) << state;
     }
 
     void everywhere() {

@@ -132,7 +132,7 @@ def check_format(prepare, framing):
          [(f"A-{number}", f"c{number}@example.com") for number in range(1, 6)], orders[:5])
     fact(f"{title}: generated messages are read, and their keys are their IDs", len(orders) == 205 and all(
         order["customer"]["email"].endswith("@example.com") and message.key().decode() == order["orderId"]
-        for order, message in zip(orders[5:], messages[5:])), orders[5:8])
+        for order, message in zip(orders[5:], messages[5:], strict=False)), orders[5:8])
     in_header = ["__value_schema_id" in dict(message.headers() or []) for message in messages]
     fact(f"{title}: all have the topic's framing", set(in_header) == {framing == "header"} and (
         framing == "header" or {message.value()[0] for message in messages} == {int(framing == "guid")}))
@@ -160,7 +160,7 @@ def check_avro_types_and_keys():
     order = value_of(deserialize, message)
     fact("logical types and both forms of unions arrive", order == {
         "orderId": "Zürich", "customer": {"email": "e"}, "total": decimal.Decimal("-12.50"), "trace": None,
-        "at": datetime.datetime(2026, 11, 26, 13, tzinfo=datetime.timezone.utc), "tags": {"plain": 1, "named": "x"}}, order)
+        "at": datetime.datetime(2026, 11, 26, 13, tzinfo=datetime.UTC), "tags": {"plain": 1, "named": "x"}}, order)
     fact("the key is encoded too", deserialize(message.key(), SerializationContext(topic, MessageField.KEY)) == "Zürich")
     row = value_of(deserialize, read(f"cells-{RUN}")[0])
     fact("a table's cells get the types of their fields",
