@@ -34,6 +34,11 @@ constexpr int kProgressSteps = 1000;
 constexpr int kSectionTitleWidth = 92;
 constexpr int kPlanWidth = 348, kNarrowPlanWidth = 260;
 
+/// A trial leaves its ranges in `tried`. A run that finished leaves its topics without any.
+bool formWasSent(const QMap<QString, QList<models::replay::Range>>& tried) {
+    return !tried.isEmpty() && std::ranges::all_of(tried, [](const auto& ranges) { return ranges.isEmpty(); });
+}
+
 QString saveOffsets(const QString& path, const QList<models::replay::Range>& ranges) {
     QSaveFile file(path);
     const QByteArray text = models::replay::offsetsText(ranges, u'\n').toLatin1() + '\n';
@@ -312,7 +317,7 @@ void ReplayPage::confirm(const Plan& plan) {
     auto* service = target().changes;
     if (service == nullptr || isRunning())
         return;
-    if (plan.typeToConfirm.isEmpty() && !service->locked())
+    if (plan.typeToConfirm.isEmpty() && !service->locked() && !formWasSent(m_tried))
         return begin(plan);
     auto* dialog = changes::openPlan(plan, service, context(), this);
     connect(dialog, &widgets::PlanDialog::approved, this, [this, dialog, plan, edits = m_edits] {
@@ -399,7 +404,10 @@ void ReplayPage::showState() {
                             : !m_plan || m_planning ? tr("The plan is being updated")
                                                     : QString();
     const bool changed = m_apply->refusal() != refusal;
-    m_apply->setText(applyText().replace(u'&', u"&&"_s));
+    QString text = applyText();
+    if (m_plan && formWasSent(m_tried) && !m_parts.first().earlier)
+        text = tr("%1 again…").arg(text);
+    m_apply->setText(text.replace(u'&', u"&&"_s));
     m_apply->setRefusal(refusal);
     m_command->setRefusal(refusal);
     const bool isResumed = !m_parts.isEmpty() && m_parts.first().earlier;

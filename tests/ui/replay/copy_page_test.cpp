@@ -351,6 +351,11 @@ private slots:
                     should.insert(*record.value);
         QCOMPARE(should.size(), 4);
         QCOMPARE(sent, should);
+
+        // A second press asks before it sends duplicates.
+        VERIFY_ON(at, at->getsPlan());
+        QCOMPARE(at->action("apply")->text(), u"Replay 4 again…"_s);
+        QVERIFY(!at->start());
     }
 
     void aReplayIsPausedSlowedAndStopped() {
