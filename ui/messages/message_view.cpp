@@ -189,7 +189,8 @@ void MessageView::syncBar() {
     if (m_syncing || verticalScrollBar()->isSliderDown())
         return;
     m_syncing = true;
-    const qint64 total = qMax<qint64>(1, m_window->totalOffsets());
+    const qint64 total =
+        std::max<qint64>({1, m_window->totalOffsets(), m_window->rowCount()}); // Results have no offsets.
     verticalScrollBar()->setPageStep(int(qBound(qint64(kBarSteps / 200), qint64(pageRows()) * kBarSteps / total, qint64(kBarSteps))));
     double fraction = 0;
     if (m_window->rowCount() > 0)

@@ -41,6 +41,7 @@ ResultLine::ResultLine(QWidget* parent)
 
 void ResultLine::setText(const ResultText& text) {
     m_count->setText(text.count);
+    m_count->setInk(text.isAlarming ? theme::Ink::Warn : theme::Ink::Accent);
     m_count->setVisible(!text.count.isEmpty());
     m_sentence->setText(text.sentence);
     m_notes->setText(text.notes.join(u' '));

@@ -96,7 +96,8 @@ ResultText reportOn(const Search& search, const query::Query& query) {
         text.notes << SearchReport::tr("%1 message(s) could not be decoded: %2", nullptr,
                                        widgets::many(unread->count()))
                           .arg(format::count(unread->count()), unread->reasons().first().first);
-    text.isAlarming = hasUnread || !search.problems().isEmpty();
+    const bool hasFailed = search.state() == Search::State::Over && !search.end();
+    text.isAlarming = hasUnread || hasFailed || !search.problems().isEmpty();
     return text;
 }
 

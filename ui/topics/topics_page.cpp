@@ -232,8 +232,8 @@ QStringList TopicsPage::status() const {
             tr("%1 message(s)", nullptr, widgets::many(topics->messages)).arg(format::count(topics->messages)),
             topics->messageCertainty);
     if (topics && topics->bytes >= 0)
-        parts << tr("%1 on disk, not counting replicas")
-                     .arg(models::qualified(format::bytes(topics->bytes), topics->byteCertainty));
+        parts << tr("%1, not counting replicas")
+                     .arg(models::qualified(tr("%1 on disk").arg(format::bytes(topics->bytes)), topics->byteCertainty));
     return parts;
 }
 
