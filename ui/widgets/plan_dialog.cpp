@@ -18,13 +18,17 @@ namespace {
 constexpr qsizetype kLinesMax = 100; ///< The dialog scrolls, but nobody reads more than this.
 constexpr qsizetype kLinesFirstMax = 12;
 constexpr qsizetype kAssumptionsMax = 4;
+constexpr int kPlanNameWidth = 140;
 
 QGridLayout* planGrid(const PlanText& plan, QWidget* parent) {
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(20);
     grid->setVerticalSpacing(4);
     const auto add = [&](const QString& text, int row, int column, theme::Face face, theme::Ink ink) {
-        grid->addWidget(new PlainLabel(text, parent, face, ink), row, column);
+        auto* label = new PlainLabel(text, parent, face, ink);
+        if (column == 0) // A long value must not take the room of the names.
+            label->setMinimumWidth(std::min(label->sizeHint().width(), kPlanNameWidth));
+        grid->addWidget(label, row, column);
     };
     // Something new has no values before, and a column of dashes would say nothing.
     const bool isNew = std::ranges::all_of(plan.lines, [](const PlanLine& line) { return line.before.isEmpty(); });
