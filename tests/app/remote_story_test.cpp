@@ -148,6 +148,13 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         return file.fileName();
     }
 
+    void fillTarget(const QString& topic) {
+        fill(u"To topic"_s, topic);
+        EXPECT(u"the topic is typed"_s, sight.all[u"focus"_s][u"value"_s].toString() == topic);
+        if (m_desktop->look().find(u"field"_s, u"^To topic$"_s).isEmpty()) // The completions cover the page.
+            m_desktop->key(u"Escape"_s);
+    }
+
     void foundAndSentAgain() {
         goTo(u"topic letters"_s, u"messages/letters"_s);
         m_desktop->key(u"F5"_s); // it was open before the import: what came since is announced, and read when one asks
@@ -161,7 +168,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         EXPECT(u"they are chosen on the page that sends"_s,
                sight.place().contains(u"/copy"_s) && sight.says(u"^%1 search results from"_s.arg(kFound)));
         EXPECT(u"no button sends something else"_s, sight.find(u"button"_s, u"^Send 1"_s).isEmpty());
-        fill(u"To topic"_s, u"letters-again"_s);
+        fillTarget(u"letters-again"_s);
         applyPlan(u"^Replay %1$"_s.arg(kFound));
         EXPECT(u"each of them arrived"_s, sight.says(u"^%1 messages arrived"_s.arg(kFound)), 60'000);
         goTo(u"topic letters-again"_s, u"messages/letters-again"_s);
@@ -252,7 +259,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
     void askImport(const QString& rate, const QString& button) {
         goTo(u"import"_s, u"import"_s);
         fill(u"File"_s, letters(u"many"_s, kLong));
-        fill(u"To topic"_s, u"letters-again"_s);
+        fillTarget(u"letters-again"_s);
         fill(u"Messages per second"_s, rate);
         applyPlan(button);
     }
@@ -262,7 +269,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         static const QRegularExpression line(u"^([\\d,]+) messages arrived"_s);
         const auto nodes = sight.all[u"nodes"_s].toArray();
         for (const auto& node : nodes)
-            if (const auto found = line.match(node[u"name"_s].toString()); found.hasMatch())
+            if (const auto found = line.match(node[u"value"_s].toString()); found.hasMatch())
                 return found.captured(1).remove(u',').toInt();
         return -1;
     }

@@ -4,6 +4,7 @@
 #include "tests/support/test_registry.h"
 #include "tests/ui/walk/faults.h"
 #include "tests/ui/walk/long_english.h"
+#include "ui/widgets/notice_bar.h"
 
 #include <QTreeWidget>
 #include <QtEndian>
@@ -200,6 +201,7 @@ private slots:
                 layOut();
                 faults += tests::layoutFaults(rig.desk().dialog(), {});
                 rig.desk().dialog()->dismiss();
+                rig.main().findChild<ui::widgets::NoticeBar*>()->hide(); // An early try may have been refused.
             };
             rig.main().go({key, u"messages"_s, u"orders"_s, {{u"text"_s, u"PAID"_s}, {u"since"_s, u"2 h ago"_s}}});
             UNTIL(rig.list()->window()->rowCount() == 100 && rig.main().page()->workInProgress().isEmpty());

@@ -192,7 +192,8 @@ bool RealDesktop::terminate() {
 
 bool RealDesktop::ended() {
     if (!m_program.waitForFinished(kToolMs)) {
-        m_problem = u"the program does not end"_s;
+        m_problem = u"the program does not end, and shows: "_s +
+                    QString::fromUtf8(QJsonDocument(look().all).toJson(QJsonDocument::Compact)).left(900);
         return false;
     }
     m_door.abort();

@@ -41,6 +41,7 @@ ValuePane::ValuePane(QWidget* parent)
     column->setSpacing(0);
     m_edit = new QPlainTextEdit(this);
     m_edit->setReadOnly(true);
+    m_edit->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard); // It shows a cursor.
     m_edit->setFrameShape(QFrame::NoFrame);
     m_edit->setUndoRedoEnabled(false);
     m_edit->setAccessibleName(tr("Value as text"));

@@ -96,7 +96,8 @@ void chooseTemplate(const TemplateShelf& shelf, QWidget* near, const std::functi
         dialog->dismiss();
         opened(form);
     });
-    const auto follow = [remove, open](const QListWidgetItem* current) {
+    const auto follow = [list, remove, open](const QListWidgetItem* current) {
+        list->setFocusPolicy(current != nullptr ? Qt::StrongFocus : Qt::NoFocus);
         remove->setEnabled(current != nullptr);
         open->setEnabled(current != nullptr);
     };
