@@ -32,8 +32,8 @@ private:
     }
     std::optional<int> takeNumber(int base = 10, std::size_t digitsMax = 9) {
         int number = 0;
-        const auto read =
-            std::from_chars(m_rest.data(), m_rest.data() + std::min(digitsMax, m_rest.size()), number, base);
+        const auto digits = m_rest.substr(0, digitsMax);
+        const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), number, base);
         if (read.ec != std::errc() || number < 0)
             return std::nullopt;
         m_rest.remove_prefix(static_cast<std::size_t>(read.ptr - m_rest.data()));

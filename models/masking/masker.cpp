@@ -69,7 +69,7 @@ void Masker::Private::maskHeaders(const client::Record& original, client::Record
                 const auto made = serdes::isUtf8(content) && !content.contains('\0')
                                       ? substitutes.text(*node->method, content)
                                       : substitutes.bytes(*node->method, content, true);
-                masked.headers[i].value = QByteArray(made.data(), std::ssize(made));
+                masked.headers[i].value = QByteArrayView(made).toByteArray();
             }
         } else if (const auto cleaned = substitutes.withoutOriginals(content); cleaned && !namesOrigin(name)) {
             repeating.prepend(fieldOf({QStringLiteral("headers"), QString::fromUtf8(original.headers[i].name)}));

@@ -33,8 +33,9 @@ std::optional<PathStep> readBracket(const QString& text, qsizetype& at) {
         if (!step.any && !step.isIndex())
             return std::nullopt;
     }
-    if (at >= text.size() || text[at++] != u']')
+    if (at >= text.size() || text[at] != u']')
         return std::nullopt;
+    ++at;
     return step;
 }
 

@@ -33,7 +33,7 @@ Result<QByteArray> secretOf(store::Database& database, const QStringList& cluste
         }
         return QByteArray();
     };
-    const QByteArray secret = TRY(database.run<QByteArray>(read).result());
+    QByteArray secret = TRY(database.run<QByteArray>(read).result());
     if (secret.size() != kSecretBytes)
         return fail(ErrorCode::Corrupt, {}, Text::tr("the key of the pseudonyms is damaged"));
     return secret;

@@ -103,7 +103,8 @@ TopicTableModel::TopicTableModel(ClusterSession* session, QObject* parent)
           {{QStringLiteral("name"), tr("Name")},
            {QStringLiteral("partitions"), tr("Partitions"), true},
            {QStringLiteral("replicas"), tr("Replicas"), true},
-           {QStringLiteral("messages"), tr("Messages"), true, tr("Estimated from offsets; too high after compaction")},
+           {QStringLiteral("messages"), tr("Messages"), true,
+            tr("Estimated from offsets; too high after compaction and with transactions")},
            {QStringLiteral("bytes"), tr("Size"), true, tr("Not counting replicas")},
            {QStringLiteral("rate"), tr("Messages in"), true},
            {QStringLiteral("byteRate"), tr("Bytes in"), true},
@@ -179,17 +180,17 @@ QVariant TopicTableModel::cellOf(const Topic& row, int column, int role) {
 }
 
 PartitionTableModel::PartitionTableModel(ClusterSession* session, QObject* parent)
-    : SnapshotTableModel(
-          {{QStringLiteral("partition"), tr("Partition"), true},
-           {QStringLiteral("leader"), tr("Leader")},
-           {QStringLiteral("replicas"), tr("Replicas")},
-           {QStringLiteral("inSync"), tr("In sync")},
-           {QStringLiteral("first"), tr("First offset"), true},
-           {QStringLiteral("next"), tr("Next offset"), true},
-           {QStringLiteral("messages"), tr("Messages"), true, tr("Estimated from offsets; too high after compaction")},
-           {QStringLiteral("bytes"), tr("Size"), true},
-           {QStringLiteral("state"), tr("State")}},
-          parent)
+    : SnapshotTableModel({{QStringLiteral("partition"), tr("Partition"), true},
+                          {QStringLiteral("leader"), tr("Leader")},
+                          {QStringLiteral("replicas"), tr("Replicas")},
+                          {QStringLiteral("inSync"), tr("In sync")},
+                          {QStringLiteral("first"), tr("First offset"), true},
+                          {QStringLiteral("next"), tr("Next offset"), true},
+                          {QStringLiteral("messages"), tr("Messages"), true,
+                           tr("Estimated from offsets; too high after compaction and with transactions")},
+                          {QStringLiteral("bytes"), tr("Size"), true},
+                          {QStringLiteral("state"), tr("State")}},
+                         parent)
     , m_session(session) {
     setCellFunction(cellOf);
     if (session != nullptr)

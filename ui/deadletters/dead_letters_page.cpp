@@ -40,12 +40,16 @@ struct Found {
     QList<SentBack> sent;
 };
 
-QList<SentBack> sentOf(const std::shared_ptr<models::store::Database>& database,
-                       const models::client::ClientConfig& config, const QString& topic) {
+models::Result<QList<SentBack>> sentOf(const std::shared_ptr<models::store::Database>& database,
+                                       const models::client::ClientConfig& config, const QString& topic) {
     if (!database)
-        return {};
+        return QList<SentBack>();
     models::replay::ReplayStore store(database);
-    return models::replay::sentBackFrom(store, config, topic).value_or(QList<SentBack>());
+    return models::replay::sentBackFrom(store, config, topic);
+}
+
+QString registryUrlOf(const models::session::ClusterSession& session) {
+    return session.config().client.properties.value(u"schema.registry.url"_s);
 }
 
 } // namespace
@@ -78,8 +82,8 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
                                   QStringLiteral("exception"));
     m_groupView->setNarrow({{QStringLiteral("exception"), 180},
                             {QStringLiteral("topic"), 110},
-                            {QStringLiteral("first"), 150},
-                            {QStringLiteral("last"), 150}},
+                            {QStringLiteral("first"), 170},
+                            {QStringLiteral("last"), 170}},
                            {QStringLiteral("first"), QStringLiteral("consumer")});
     groups->fill(m_groupView);
     split->addWidget(groups);
@@ -151,13 +155,17 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     });
     connect(m_letterView, &widgets::TableView::rowActivated, this, [this] { m_open->trigger(); });
     connect(session, &models::session::ClusterSession::stateChanged, this, [this] {
-        if (isVisible() && m_read != m_place.name && !m_reading)
-            read();
+        if (m_session->state() == SessionState::Connected)
+            catchUp();
         refresh();
     });
     connect(session, &models::session::ClusterSession::topicsChanged, this, [this] {
-        if (isVisible() && !m_stack->showsContent() && !m_reading)
+        if (isVisible() && !m_reading && !m_read.isEmpty() && m_registryUrl != registryUrlOf(*m_session)) {
+            forget(); // A local cluster's registry starts after its brokers.
+            read();
+        } else if (isVisible() && !m_stack->showsContent() && !m_reading) {
             refresh();
+        }
     });
     if (m_tools.masks != nullptr)
         connect(m_tools.masks, &models::masking::ClusterMasks::changed, this, [this] {
@@ -264,6 +272,7 @@ void DeadLettersPage::read() {
     }
     const QString topic = m_place.name;
     m_source = sourceNow();
+    m_registryUrl = registryUrlOf(*m_session);
     // Every topic has this sub-tab, so a click on it must not read a large ordinary topic from its start.
     const auto depth = m_readsAll || models::deadletters::isNamedForFailures(topic) ? Depth::Whole : Depth::NewestFirst;
     m_stack->state()->showLoading(tr("Reading %1").arg(topic));
@@ -272,7 +281,7 @@ void DeadLettersPage::read() {
         tr("Read the dead letters in %1").arg(topic),
         [self, number, topic, depth, source = m_source, config = m_session->config().client,
          database = m_tools.database](models::JobControl& control) -> models::Result<Found> {
-            const auto sent = sentOf(database, config, topic);
+            const auto sent = TRY(sentOf(database, config, topic));
             const auto tell = [self, number, sent](const Letters& letters) {
                 QMetaObject::invokeMethod(
                     QCoreApplication::instance(),
@@ -306,9 +315,9 @@ void DeadLettersPage::readMarks() {
         [database = m_tools.database, config = m_session->config().client, topic = m_place.name] {
             return sentOf(database, config, topic);
         },
-        [this, number = m_run](const QList<SentBack>& sent) {
-            if (number == m_run)
-                setLetters(Letters(m_letters), sent);
+        [this, number = m_run](const models::Result<QList<SentBack>>& sent) {
+            if (number == m_run && sent) // After a failure, the marks that are known stay.
+                setLetters(Letters(m_letters), *sent);
         });
 }
 
@@ -462,12 +471,14 @@ void DeadLettersPage::showNoLetters(const QStringList& related) {
     if (!related.isEmpty())
         text += u' ' + tr("Judging by the names, its failed messages go to %1.")
                            .arg(QLocale().createSeparatedList(related.mid(0, 6)));
-    state->showEmpty(
-        (m_letters.sampled ? tr("No recent dead letters in %1") : tr("No dead letters in %1")).arg(m_place.name), text,
-        !related.isEmpty()  ? m_related
-        : m_letters.sampled ? m_readAll
-                            : nullptr,
-        u"message"_s);
+    const QString title = !related.isEmpty()  ? tr("Look for the dead letters of %1 in another topic")
+                          : m_letters.sampled ? tr("No recent dead letters in %1")
+                                              : tr("No dead letters in %1");
+    state->showEmpty(title.arg(m_place.name), text,
+                     !related.isEmpty()  ? m_related
+                     : m_letters.sampled ? m_readAll
+                                         : nullptr,
+                     u"message"_s);
     if (!related.isEmpty() && m_letters.sampled)
         state->setOther(m_readAll);
 }

@@ -100,6 +100,7 @@ private:
     std::optional<models::Error> m_error;
     QString m_read;                             ///< the topic that the letters are of
     models::deadletters::LetterSource m_source; ///< How the listed letters were read.
+    QString m_registryUrl;                      ///< The one that the session had when the topic was read.
     QString m_detailsOf;                        ///< The key of the letter that m_details shows or waits for.
     QString m_wantedLetter;                     ///< It is selected as soon as it has been read.
     bool m_readsAll = false;

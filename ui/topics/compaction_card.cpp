@@ -85,7 +85,7 @@ shell::Location columnsPlace(const shell::Location& place) {
 }
 
 QString bytesText(double bytes) {
-    return format::bytes(static_cast<qint64>(bytes + 0.5));
+    return format::bytes(qRound64(bytes));
 }
 
 } // namespace
@@ -365,8 +365,8 @@ void CompactionCard::showForecast() {
         forecast.eventualBytes - forecast.removableBytes >= 1
             ? tr("of %1; %2 once segments roll").arg(bytesText(forecast.bytes), bytesText(forecast.eventualBytes))
             : tr("of %1").arg(bytesText(forecast.bytes)));
-    m_keys.value->setText(format::count(static_cast<qint64>(forecast.repeatedKeys + 0.5)));
-    m_keys.note->setText(tr("of %1").arg(format::count(static_cast<qint64>(forecast.keys + 0.5))));
+    m_keys.value->setText(format::count(qRound64(forecast.repeatedKeys)));
+    m_keys.note->setText(tr("of %1").arg(format::count(qRound64(forecast.keys))));
     m_tombstones.value->setText(format::count(forecast.tombstones));
     m_tombstones.note->setText(forecast.tombstones > 0 ? tr("%1 expired").arg(format::count(forecast.expiredTombstones))
                                                        : QString());
