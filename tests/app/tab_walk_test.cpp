@@ -65,6 +65,7 @@ private:
         }
         m_rig.main().go({m_clusters[0], u"messages"_s, m_topics[0], {}});
         adopt({m_clusters[0], u"messages"_s, m_topics[0]});
+        check();
     }
 
     void step() {
@@ -326,7 +327,7 @@ private:
                  .source = tab().source,
                  .sourceTopic = topic};
         m_rig.choose(u"From topic"_s, topic);
-        REQUIRE(!m_rig.action(u"copy.apply"_s)->isEnabled() && !m_rig.text().contains(u"arrived,"));
+        REQUIRE(!m_rig.action(u"copy.apply"_s)->isEnabled() && m_rig.all<QLabel>(u"Result"_s).isEmpty());
     }
     void applyCopy() {
         const Values expected = m_world.copied(tab());
