@@ -157,8 +157,8 @@ private slots:
               "{'type':'array','items':[{'type':'integer'},{'type':'string'}],'additionalItems':false}",
               "{'type':'object','additionalProperties':{'type':'integer'},'minProperties':2}",
               "{'allOf':[{'$ref':'address.json'},{'properties':{'n':{'type':'integer'}},'required':['n']}]}",
-              "{'oneOf':[{'properties':{'k':{'const':'a'}},'required':['k']},{'properties':{'k':{'const':'b'}},'"
-              "required':['k']}]}"})
+              ("{'oneOf':[{'properties':{'k':{'const':'a'}},'required':['k']},"
+               "{'properties':{'k':{'const':'b'}},'required':['k']}]}")})
             QTest::newRow(text) << QByteArray(text);
     }
     void jsonSchemaConstraintsAreMet() {
