@@ -43,6 +43,7 @@ public:
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] QString tabTitle() const override { return tr("Overview"); }
     [[nodiscard]] QStringList status() const override;
     [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QWidget* firstFocus() override;

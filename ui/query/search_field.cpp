@@ -48,8 +48,8 @@ SearchField::SearchField(QWidget* parent)
 void SearchField::setKind(PatternKind kind) {
     m_kind = kind;
     setPlaceholderText(kind == PatternKind::Text    ? tr("Search messages")
-                       : kind == PatternKind::Regex ? tr("(?i)order-\\d+")
-                                                    : tr("value.amount > 990"));
+                       : kind == PatternKind::Regex ? tr("For example: (?i)order-\\d+")
+                                                    : tr("For example: value.amount > 990"));
     judge();
 }
 

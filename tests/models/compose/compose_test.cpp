@@ -215,7 +215,8 @@ private slots:
         const SendMessages change{draft};
         QVERIFY(!change.commands().first().join(u' ').contains(u"secret"));
         QVERIFY(!QJsonDocument(change.toJson()).toJson().contains("secret"));
-        const QString command = sendCommand(draft, m_avro, {.commandOptions = {u"-c"_s, u"dev"_s}}).value();
+        const QString command =
+            sendCommand(draft, m_avro, {.key = {}, .name = {}, .commandOptions = {u"-c"_s, u"dev"_s}}).value();
         QVERIFY2(command.startsWith(u"samsa send -c dev --topic orders --seed 1 ") && command.count(u"secret"_s) == 3 &&
                      !command.contains(u'\n'),
                  qPrintable(command));
