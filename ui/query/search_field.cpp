@@ -48,8 +48,8 @@ SearchField::SearchField(QWidget* parent)
 void SearchField::setKind(PatternKind kind) {
     m_kind = kind;
     setPlaceholderText(kind == PatternKind::Text    ? tr("Search messages")
-                       : kind == PatternKind::Regex ? tr("For example: (?i)order-\\d+")
-                                                    : tr("For example: value.amount > 990"));
+                       : kind == PatternKind::Regex ? tr("Example: (?i)order-\\d+")
+                                                    : tr("Example: value.total > 99"));
     judge();
 }
 
