@@ -3,6 +3,7 @@
 #include <QTimeZone>
 #include <atomic>
 #include <mutex>
+#include <utility>
 
 namespace models::zone {
 namespace {
@@ -63,7 +64,13 @@ QDateTime at(QDate date, QTime time) {
 }
 
 QDate today() {
-    return at(QDateTime::currentMSecsSinceEpoch()).date();
+    // Lists ask for every cell, and each conversion to local time checks the system's time zone file.
+    thread_local std::pair<qint64, int> asked{-1, -1};
+    thread_local QDate date;
+    const std::pair now(QDateTime::currentSecsSinceEpoch(), generation());
+    if (std::exchange(asked, now) != now)
+        date = at(now.first * 1000).date();
+    return date;
 }
 
 } // namespace models::zone

@@ -149,11 +149,20 @@ void MessageView::setTop(int row, int pixel) {
             pixel = rowHeight() - spare;
         }
     }
+    const qint64 before = qint64(m_top) * rowHeight() + m_pixel;
     m_top = qMax(0, row);
     m_pixel = row < 0 ? 0 : pixel;
+    // A short step moves the pixels that are there. The head and the focus ring's lower corners stay in place.
+    const QRect body = viewport()->rect().adjusted(0, headHeight(), 0, -2 * theme::kControlRadius);
+    if (const qint64 step = before - (qint64(m_top) * rowHeight() + m_pixel);
+        step != 0 && qAbs(step) < body.height() / 2) {
+        viewport()->scroll(0, static_cast<int>(step), body);
+        viewport()->update(0, body.bottom(), viewport()->width(), viewport()->height() - body.bottom());
+    } else {
+        viewport()->update();
+    }
     notifyVisible();
     syncBar();
-    viewport()->update();
 }
 
 void MessageView::scrollBy(int pixels) {
@@ -212,6 +221,7 @@ bool MessageView::showsEnd() const {
 void MessageView::goToEnd() { setTop(m_window->rowCount()); }
 
 void MessageView::onReset() {
+    viewport()->update();
     m_texts.clear();
     if (m_window->rowCount() == 0)
         m_measures.clear();
