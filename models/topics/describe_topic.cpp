@@ -87,7 +87,7 @@ Result<operations::Answer> describeTopic(const operations::Arguments& arguments,
     }
     const QString policy = entries ? topicSetting(context, name, u"cleanup.policy"_s).value_or(QString()) : QString();
     auto* admin = TRY(context.backend<wire::AdminClient>());
-    const auto silent = listedButSilent(*admin, TRY(changes::metadataOf(context)));
+    const auto silent = silentBrokers(*admin, TRY(changes::metadataOf(context)));
     operations::Answer answer{{summarySection(topic, contents, policy),
                                partitionsSection(topic, contents, policy, silent), settings,
                                readersSection(context, name)}};

@@ -92,7 +92,7 @@ Result<operations::Answer> listTopics(const operations::Arguments& arguments, op
                         : section.certainty.isExact() ? Text::tr("There are no topics.")
                                                       : Text::tr("This login sees no topics.");
     auto* admin = TRY(context.backend<wire::AdminClient>());
-    const auto silent = listedButSilent(*admin, metadata);
+    const auto silent = silentBrokers(*admin, metadata);
     TopicList topics;
     QStringList notes;
     for (const int id : silent)
