@@ -28,7 +28,7 @@ add_custom_target(product ALL DEPENDS ${SAMSA_PROGRAMS} ${made} "${pages}/man/sa
 # --- where it goes ---
 # In the build folder too: to make room for another path, CMake would add empty entries, and those mean "load libraries from the
 # current directory".
-set_target_properties(${SAMSA_PROGRAMS} PROPERTIES INSTALL_RPATH "$ORIGIN" BUILD_WITH_INSTALL_RPATH ON)
+set_target_properties(${SAMSA_PROGRAMS} samsa-keychain PROPERTIES INSTALL_RPATH "$ORIGIN" BUILD_WITH_INSTALL_RPATH ON)
 file(MAKE_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 configure_file("${RDKAFKA_LIBDIR}/librdkafka.so.1" "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/librdkafka.so.1" COPYONLY)
 install(TARGETS ${SAMSA_PROGRAMS} RUNTIME DESTINATION ${SAMSA_PROGRAM_DIR})
