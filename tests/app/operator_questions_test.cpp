@@ -189,7 +189,7 @@ private slots:
         task([&](User& user) {
             UNTIL(cluster().topics());
             create(u"fresh"_s);
-            user.row("What happened", uR"(topic created\|fresh)"_s); // also where somebody else did it
+            user.row("What happened", uR"(topic created\|fresh)"_s); // also when another client did it
             user.open(u"Activity"_s, u"Audit log"_s);
             user.pick("Time", u"Last hour"_s);
             user.row("Changes", uR"(Create topic\|fresh\|.*kafka-topics.sh)"_s);
@@ -197,7 +197,7 @@ private slots:
         });
     }
 
-    /// No task of its own: what the pages tell somebody who may only read one topic.
+    /// This is not one of the tasks. It checks what the pages tell a user who may only read one topic.
     void aRestrictedLogin() {
         task([&](User& user) {
             using namespace client;

@@ -1,6 +1,6 @@
 #pragma once
 // Rows of messages, painted when they are seen. The scroll bar does not scroll pixels of a whole topic: its thumb is a
-// fraction of the offsets, and moving it far reads anew around there. What arrives never moves the row under the
+// fraction of the offsets, and moving it far loads rows from there. What arrives never moves the row under the
 // reader.
 //
 // Rows are selected as in a table: a click or an arrow takes one, with Shift up to there, with Ctrl one more; Ctrl+A

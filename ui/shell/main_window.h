@@ -1,6 +1,6 @@
 #pragma once
 // The window: tabs, sidebar, header, status bar, menu and palette. It knows pages by their registry and clusters by the
-// values of the sidebar, and nothing about Kafka. As a PageContext it stands in for the current tab.
+// values of the sidebar, and nothing about Kafka. As a PageContext it acts for the current tab.
 
 #include "ui/shell/band.h"
 #include "ui/shell/overlays.h"
