@@ -186,9 +186,10 @@ Delivery produce(rd_kafka_t* producer, std::span<const Entry> entries) {
     return delivery;
 }
 
+/// librdkafka reports __DESTROY for a record that it had just queued for a partition which a broker then denied.
 bool isUnknownTopic(rd_kafka_resp_err_t error) {
     return error == RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC || error == RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION ||
-           error == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART;
+           error == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART || error == RD_KAFKA_RESP_ERR__DESTROY;
 }
 
 } // namespace
