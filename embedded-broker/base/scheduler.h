@@ -2,6 +2,7 @@
 // One loop thread per broker owns all of its state. Time and work on other threads enter through these seams.
 // Real ones are in net/ (epoll); the simulator has its own, stepped by one seed.
 
+#include "embedded-broker/base/data_clock.h"
 #include "embedded-broker/base/ids.h"
 #include "embedded-broker/base/time.h"
 
@@ -25,6 +26,13 @@ public:
     virtual void cancel(TimerId timer) = 0;               ///< 0 and fired timers are fine
     virtual void post(Task task) = 0;                     ///< in a later turn, in order
     virtual void postFromAnyThread(Task task) = 0;
+
+    /// Retention, compaction and expiry ask this how old a timestamp is.
+    [[nodiscard]] const DataClock& dataClock() const { return m_dataClock; }
+    void setDataClock(DataClock clock) { m_dataClock = std::move(clock); }
+
+private:
+    DataClock m_dataClock;
 };
 
 /// Work that blocks, off the loop. Jobs of one key run one after another in the order submitted; jobs of different keys

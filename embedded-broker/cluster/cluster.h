@@ -135,6 +135,7 @@ struct ClusterSpec {
     std::uint16_t registryPort = 0;         ///< 0: as it was, or one of the cluster's own
     std::optional<int> logDirectories = {}; ///< per broker, [1, kLogDirectoriesMax]; of a new cluster 1
     std::optional<int> racks = {};          ///< brokers take turns among them, [0, kBrokersMax]; of a new cluster none
+    std::string from = {}; ///< "NAME@TAG": the new cluster is a fork of that snapshot, and has its shape.
 };
 
 struct ClusterUser {
@@ -169,6 +170,7 @@ enum class Action {
     StartRegistry, ///< gives the cluster a schema registry for good; answers when it serves
     StopRegistry,  ///< and takes it away; the schemas stay in the cluster
     Subscribe,     ///< from now on events arrive on this connection
+    OpenLab,       ///< After the answer, this connection carries the lab's calls (lab_client.h).
 };
 
 struct Request {

@@ -2,6 +2,7 @@
 // cluster.json: what a named cluster is, kept while it is down. And the places of everything that belongs to it.
 // Pure apart from load and save.
 
+#include "embedded-broker/base/data_clock.h"
 #include "embedded-broker/cluster/cluster.h"
 
 namespace broker::cluster {
@@ -40,6 +41,7 @@ struct ClusterFile {
     std::uint16_t registryPort = 0; ///< of its schema registry; 0 = it has none
     int logDirectories = 1;         ///< per node
     int racks = 0;                  ///< 0 = nodes have no broker.rack
+    DataClock clock;                ///< How far the lab has aged the data.
 };
 
 /// Controller ports stand this far above the client ports; a block of twice as many belongs to a cluster.

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 #include <string_view>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 
 extern char** environ;
@@ -97,6 +98,8 @@ struct Spawn {
     int log;
     int ready;
     int readyAs; ///< the number that `ready` has in the child
+    int control; ///< -1 if there is none.
+    int controlAs;
 };
 
 /// vfork: the child borrows our memory until it becomes the other program, so it makes system calls and nothing else.
@@ -116,6 +119,8 @@ struct Spawn {
     ::dup2(what.log, STDOUT_FILENO);
     ::dup2(what.log, STDERR_FILENO);
     ::dup2(what.ready, what.readyAs);
+    if (what.control >= 0)
+        ::dup2(what.control, what.controlAs);
     ::signal(SIGPIPE, SIG_DFL);
     ::signal(SIGHUP, SIG_DFL);
     ::sigprocmask(SIG_SETMASK, &none, nullptr);
@@ -153,6 +158,8 @@ Result<Command> nodeCommand(const ClusterFile& file, const NodePlan& node, const
     Command command;
     if (file.engine == Engine::Samsa) {
         command.argv = {programPath("SAMSA_BROKER", "samsa-broker"), "--cluster-id", file.clusterId, "--ready-fd", "3"};
+        command.argv.insert(command.argv.end(), {"--control-fd", "4"});
+        command.controlFd = 4;
         if (file.secure)
             command.argv.insert(command.argv.end(), {"--scram-users", SecretPaths{paths.directory}.scramUsers()});
         if (node.replaceDisk)
@@ -222,15 +229,29 @@ Result<Child> startChild(const Command& command, const std::string& logFile, con
         return std::unexpected(systemError("pipe", "ready", errno));
     ::fcntl(ours.get(), F_SETFL, O_NONBLOCK);
 
+    UniqueFd control;
+    UniqueFd theirControl;
+    if (command.controlFd >= 0) {
+        std::array<int, 2> pair{};
+        if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair.data()) != 0)
+            return std::unexpected(systemError("socketpair", "control", errno));
+        control.reset(pair[0]);
+        theirControl.reset(::fcntl(UniqueFd(pair[1]).get(), F_DUPFD_CLOEXEC, 16));
+        if (!theirControl)
+            return std::unexpected(systemError("socketpair", "control", errno));
+    }
+
     volatile int childErrno = 0;
-    const pid_t pid = spawn({argv.data(), environment.data(), directory.c_str(), nothing.get(), log.get(), theirs.get(), command.readyFd}, &childErrno);
+    const pid_t pid = spawn({argv.data(), environment.data(), directory.c_str(), nothing.get(), log.get(), theirs.get(),
+                             command.readyFd, theirControl.get(), command.controlFd},
+                            &childErrno);
     if (pid < 0)
         return std::unexpected(systemError("start", command.argv[0], errno));
     if (childErrno != 0) {
         ::waitpid(pid, nullptr, 0);
         return std::unexpected(systemError("start", command.argv[0], childErrno));
     }
-    return Child{pid, std::move(ours)};
+    return Child{pid, std::move(ours), std::move(control)};
 }
 
 } // namespace broker::cluster

@@ -12,6 +12,7 @@ struct Command {
     std::vector<std::string> argv;             ///< argv[0] is an absolute path
     std::vector<std::string> extraEnvironment; ///< "NAME=VALUE", over ours
     int readyFd = 3;                           ///< in the child: where it writes when it serves
+    int controlFd = -1;                        ///< In the child: a socket to the supervisor, if it gets one.
 };
 
 /// The command of one node, writing what the engine needs beside its properties first. NotFound: samsa-broker, java or
@@ -33,6 +34,7 @@ std::string programPath(const char* variable, const char* name);
 struct Child {
     pid_t pid = 0;
     UniqueFd ready; ///< our end; not blocking
+    UniqueFd control; ///< Our end of Command::controlFd.
 };
 
 /// Starts it in a process group of its own, standard output and error appended to `logFile`, to be killed by the kernel

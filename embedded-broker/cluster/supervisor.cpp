@@ -4,6 +4,7 @@
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/cluster/clocks.h"
 #include "embedded-broker/cluster/disks.h"
+#include "embedded-broker/cluster/lab_hub.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -27,6 +28,11 @@ Supervisor::Supervisor(ClusterPaths paths, ClusterFile file, UniqueFd lock, int 
         m_nodes.push_back(std::make_unique<Node>());
         m_nodes.back()->plan = plan;
     }
+    m_lab = std::make_unique<LabHub>(
+        LabHost{m_paths, m_file, [this] { return status(); }, std::bind_front(&Supervisor::act, this)});
+    addFaults(*m_lab);
+    addInspectors(*m_lab);
+    addClock(*m_lab);
     if (firstConnection >= 0) {
         // Whoever started us is answerable for us until a Start says otherwise: if it dies before, nothing is left.
         Client first;
@@ -57,6 +63,7 @@ int Supervisor::run() {
     watch(m_signals.get(), EPOLLIN);
     watch(m_timer.get(), EPOLLIN);
     watch(m_listener.get(), EPOLLIN);
+    watch(m_lab->descriptor(), EPOLLIN);
     for (auto& [fd, client] : m_clients) {
         ::fcntl(fd, F_SETFL, O_NONBLOCK);
         watch(fd, EPOLLIN);
@@ -83,6 +90,8 @@ int Supervisor::run() {
                 checkDeadlines();
             } else if (fd == m_listener.get()) {
                 accept();
+            } else if (fd == m_lab->descriptor()) {
+                m_lab->handleEvents();
             } else if (m_clients.contains(fd)) {
                 if (events[i].events & EPOLLOUT)
                     writeClient(m_clients.at(fd));
@@ -104,11 +113,14 @@ int Supervisor::run() {
             if (it == m_clients.end())
                 continue;
             const bool lease = it->second.lease;
+            if (it->second.lab)
+                m_lab->addClient(std::move(it->second.fd));
             m_clients.erase(it);
             std::erase_if(m_waiting, [fd](const Waiting& waiting) { return waiting.client == fd; });
             if (lease)
                 leaseEnded();
         }
+        m_lab->endTurn();
         armTimer();
         if (m_stopping && m_registry.pid == 0 &&
             std::ranges::none_of(m_nodes, [](const auto& one) { return one->pid != 0; })) {
@@ -155,6 +167,7 @@ void Supervisor::armTimer() {
         consider(one->deadline);
     consider(m_registry.deadline);
     consider(m_registry.again);
+    consider(m_lab->nextDeadline());
     itimerspec when{};
     when.it_value.tv_sec = std::chrono::duration_cast<seconds>(next.sinceStart).count();
     when.it_value.tv_nsec = (next.sinceStart % seconds(1)).count();
@@ -258,6 +271,11 @@ void Supervisor::dropClient(int fd) {
 }
 
 void Supervisor::answer(int clientFd, const Reply& reply) {
+    if (auto own = m_labRequests.extract(clientFd)) {
+        m_lab->after({}, std::bind_front(std::move(own.mapped()),
+                                         reply.result ? Result<void>() : std::unexpected(reply.result.error())));
+        return;
+    }
     const auto it = m_clients.find(clientFd);
     if (it == m_clients.end())
         return;
@@ -268,6 +286,7 @@ void Supervisor::answer(int clientFd, const Reply& reply) {
 void Supervisor::publish(Event event) {
     event.atMs = wallMs();
     event.status = status();
+    m_lab->announce(event);
     const std::string line = encodeEvent(event);
     for (auto& [fd, client] : m_clients) {
         if (!client.subscribed || (event.kind == EventKind::NodeNotice && !client.notices) ||
@@ -298,6 +317,12 @@ Supervisor::Node* Supervisor::node(NodeId id) {
     return it == m_nodes.end() ? nullptr : it->get();
 }
 
+void Supervisor::act(const Request& request, std::function<void(Result<void>)> done) {
+    m_labRequests.emplace(--m_lastLabRequest, std::move(done));
+    begin(m_lastLabRequest, {.request = request});
+    m_lab->after({}, [this] { settleAll(); }); // There may be nothing to wait for.
+}
+
 void Supervisor::handle(int clientFd, const IncomingRequest& request) {
     Client& client = m_clients.at(clientFd);
     switch (request.request.action) {
@@ -308,6 +333,11 @@ void Supervisor::handle(int clientFd, const IncomingRequest& request) {
         [[fallthrough]];
     case Action::Status:
         answer(clientFd, {request.id, status()});
+        return;
+    case Action::OpenLab:
+        answer(clientFd, {request.id, status()});
+        client.lab = true;
+        dropClient(clientFd);
         return;
     case Action::KeepRunning:
         m_keep = true;

@@ -13,6 +13,8 @@
 
 namespace broker::cluster {
 
+class LabHub;
+
 class Supervisor {
 public:
     /// `lock` is the held supervisor.lock. `firstConnection` (or -1) is the socket of the client that started us.
@@ -63,6 +65,7 @@ private:
         bool subscribed = false;
         bool notices = false;
         bool registry = false;
+        bool lab = false; ///< The lab takes the connection over at the end of this turn.
     };
     /// A request that is answered when its node, or every node, has got there.
     struct Waiting {
@@ -80,6 +83,7 @@ private:
     void writeClient(Client& client);
     void dropClient(int fd);
     void answer(int clientFd, const Reply& reply);
+    void act(const Request& request, std::function<void(Result<void>)> done);
     void handle(int clientFd, const IncomingRequest& request);
     void begin(int clientFd, const IncomingRequest& request);
     Result<bool> settled(const Waiting& waiting);
@@ -126,6 +130,10 @@ private:
     std::vector<std::unique_ptr<Node>> m_nodes;
     RegistryChild m_registry;
     std::vector<Waiting> m_waiting;
+    std::unique_ptr<LabHub> m_lab;
+    /// The lab's requests that are waiting for an answer. They have negative numbers in place of a descriptor.
+    std::map<int, std::function<void(Result<void>)>> m_labRequests;
+    int m_lastLabRequest = -1;
     bool m_keep = false;      ///< outlives its clients
     bool m_everServed = false;
     bool m_stopping = false;

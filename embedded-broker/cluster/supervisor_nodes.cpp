@@ -3,6 +3,7 @@
 #include "embedded-broker/base/stop_signal.h"
 #include "embedded-broker/cluster/clocks.h"
 #include "embedded-broker/cluster/disks.h"
+#include "embedded-broker/cluster/lab_hub.h"
 #include "embedded-broker/cluster/listeners.h"
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/supervisor.h"
@@ -106,6 +107,8 @@ Result<void> Supervisor::launch(Node& one) {
     one.readyText.clear();
     one.served = false;
     watch(one.ready.get(), EPOLLIN);
+    if (child.control)
+        m_lab->addNode(one.plan.id, std::move(child.control));
     return {};
 }
 

@@ -31,7 +31,7 @@ constexpr Names<EventKind, 10> kEvents{{{EventKind::NodeStarting, "nodeStarting"
                                         {EventKind::ClusterStopping, "clusterStopping"},
                                         {EventKind::NodeNotice, "nodeNotice"},
                                         {EventKind::RegistryChanged, "registryChanged"}}};
-constexpr Names<Action, 15> kActions{{{Action::Status, "status"},
+constexpr Names<Action, 16> kActions{{{Action::Status, "status"},
                                       {Action::Start, "start"},
                                       {Action::Stop, "stop"},
                                       {Action::KillNode, "kill"},
@@ -45,7 +45,8 @@ constexpr Names<Action, 15> kActions{{{Action::Status, "status"},
                                       {Action::KeepRunning, "keepRunning"},
                                       {Action::StartRegistry, "startRegistry"},
                                       {Action::StopRegistry, "stopRegistry"},
-                                      {Action::Subscribe, "subscribe"}}};
+                                      {Action::Subscribe, "subscribe"},
+                                      {Action::OpenLab, "openLab"}}};
 
 template <class E, std::size_t N>
 std::string_view nameOf(const Names<E, N>& names, E value) {

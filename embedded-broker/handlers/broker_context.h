@@ -46,6 +46,10 @@ class Authorizer;
 
 namespace broker::handlers {
 
+class ClientFaults;
+class ClientObserver;
+class Sessions;
+
 /// How a broker reaches the active controller, wherever it is.
 class ControllerGate {
 public:
@@ -164,6 +168,12 @@ struct BrokerContext {
     std::function<void(std::uint64_t connection, NodeId node)> identifyPeer = nullptr;
     /// This broker's settings, for DescribeConfigs.
     std::function<std::vector<SettingView>()> describeBroker = nullptr;
+
+    Sessions* sessions = nullptr;
+    ClientFaults* faults = nullptr;     ///< Null unless a fault of the lab concerns clients.
+    ClientObserver* observer = nullptr; ///< Null unless the lab is watching.
+    /// Set by the lab: behave as Apache Kafka does where this engine is usually kinder to clients.
+    bool likeKafka = false;
 };
 
 } // namespace broker::handlers

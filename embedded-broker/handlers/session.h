@@ -4,6 +4,7 @@
 // So does an exceeded quota. Loop thread only; owned by the node.
 
 #include "embedded-broker/handlers/broker_context.h"
+#include "embedded-broker/handlers/client_observer.h"
 #include "embedded-broker/handlers/handler.h"
 #include "embedded-broker/handlers/session_auth.h"
 
@@ -38,6 +39,8 @@ public:
     /// Called with the number of a connection (Origin::connection) after it closed: fetch sessions and the like end with it.
     void onClosed(std::function<void(std::uint64_t)> watcher) { m_watchers.push_back(std::move(watcher)); }
     [[nodiscard]] std::size_t count() const { return m_sessions.size(); }
+    /// The connections of clients to the broker's listeners.
+    [[nodiscard]] std::vector<ClientConnection> clients() const;
     void closeAll();
 
 private:

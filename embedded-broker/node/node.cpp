@@ -50,6 +50,8 @@ Result<void> Node::Impl::start() {
     applyQuotaSettings(m_config, m_topicConfigs, *m_context);
     if (m_config.isController)
         TRY(buildController());
+    if (m_seams.attach)
+        m_seams.attach(m_context.get());
     m_socketServer->serve(*m_context, *m_sessions, [this] { return m_follower->started(); });
     m_metadataEndAtStart = m_raftLog->endOffset();
     TRY(m_raft->start());
@@ -240,6 +242,7 @@ void Node::Impl::leaveQuorum() {
 }
 
 void Node::Impl::closeAll() {
+    detach();
     m_seams.scheduler.post([this, alive = m_alive] {
         if (!*alive)
             return;

@@ -16,6 +16,10 @@
 #include <functional>
 #include <memory>
 
+namespace broker::handlers {
+struct BrokerContext;
+}
+
 namespace broker::node {
 
 struct NodeSeams {
@@ -26,6 +30,8 @@ struct NodeSeams {
     Random& random;
     MakeTlsNetwork makeTls = nullptr; ///< null: listeners with TLS are refused
     DiskPool* checkPool = nullptr;    ///< for what takes processor time and no disk; null: `pool`
+    /// For the lab. Called with the node's parts before it serves, and with null before they are destroyed.
+    std::function<void(handlers::BrokerContext*)> attach = nullptr;
 };
 
 enum class StopScope : std::uint8_t {

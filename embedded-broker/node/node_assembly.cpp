@@ -82,6 +82,7 @@ Result<void> Node::Impl::buildQuorum() {
     };
     m_context->describeBroker = [this] { return describeBroker(m_config, *m_context->image); };
     m_sessions = std::make_unique<handlers::Sessions>(*m_context, m_config.durationMs("connections.max.idle.ms"));
+    m_context->sessions = m_sessions.get();
     if (m_config.isBroker)
         m_sessions->hold();
     m_sessions->onClosed([this](std::uint64_t connection) { connectionClosed(connection); });

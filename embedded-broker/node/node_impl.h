@@ -37,6 +37,7 @@ public:
 
     ~Impl() {
         *m_alive = false;
+        detach();
         if (m_context)
             m_context->order.close();
     }
@@ -87,6 +88,10 @@ private:
     // --- stopping
     // --------------------------------------------------------------------------------------------------------
     void leaveQuorum();
+    void detach() {
+        if (const auto attach = std::exchange(m_seams.attach, nullptr))
+            attach(nullptr);
+    }
     /// In a turn of its own: everything on this call stack belongs to what is closed here.
     void closeAll();
     /// Nothing more may be acknowledged: the process ends, and recovers from its disk when it is started again.

@@ -1,7 +1,7 @@
 // samsa-broker: the process of one node.
 //
 //   samsa-broker [--cluster-id ID [--scram-users FILE] [--formatted | --replace-disk]] [--ready-fd N]
-//                [--die-with-parent] [--changed-settings NAMES] FILE.properties
+//                [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties
 //   samsa-broker --upgrade-features FILE.properties
 //   samsa-broker --enforce-settings NAMES FILE.properties
 //
@@ -16,12 +16,15 @@
 // NAMES is a file that lists settings whose dynamic values shall give way to the properties file. With
 // --changed-settings the node sees to that before it reports "ready", and removes the file. --enforce-settings does it
 // for a node that is already running.
+//
+// --control-fd is an inherited socket through which the supervisor controls the lab (control/README.md).
 
 #include "embedded-broker/base/descriptor_budget.h"
 #include "embedded-broker/base/disk.h"
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/base/no_dump.h"
 #include "embedded-broker/base/stop_signal.h"
+#include "embedded-broker/lab/lab.h"
 #include "embedded-broker/net/disk_pool.h"
 #include "embedded-broker/net/event_loop.h"
 #include "embedded-broker/net/tcp_network.h"
@@ -65,6 +68,7 @@ struct Options {
     std::string changedSettingsFile;
     std::string enforcedSettingsFile;
     int readyDescriptor = -1;
+    int controlDescriptor = -1;
     bool dieWithParent = false;
     bool upgradeFeatures = false;
     bool checkOnly = false;     ///< whether a node could start with the file
@@ -75,7 +79,7 @@ struct Options {
 
 constexpr const char* kUsage =
     "usage: samsa-broker [--cluster-id ID [--scram-users FILE] [--formatted | "
-    "--replace-disk]] [--ready-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties\n"
+    "--replace-disk]] [--ready-fd N] [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties\n"
     "       samsa-broker --enforce-settings NAMES FILE.properties\n"
     "       samsa-broker --upgrade-features FILE.properties\n"
     "       samsa-broker --check FILE.properties\n"
@@ -94,12 +98,13 @@ Result<Options> parseArguments(int argc, char** argv) {
             options.changedSettingsFile = argv[++i];
         } else if (argument == "--enforce-settings" && hasValue) {
             options.enforcedSettingsFile = argv[++i];
-        } else if (argument == "--ready-fd" && hasValue) {
+        } else if ((argument == "--ready-fd" || argument == "--control-fd") && hasValue) {
             const std::string_view value = argv[++i];
-            const auto parsed = std::from_chars(value.data(), value.data() + value.size(), options.readyDescriptor);
-            if (parsed.ec != std::errc{} || parsed.ptr != value.data() + value.size() || options.readyDescriptor < 0)
+            int& descriptor = argument == "--ready-fd" ? options.readyDescriptor : options.controlDescriptor;
+            const auto parsed = std::from_chars(value.data(), value.data() + value.size(), descriptor);
+            if (parsed.ec != std::errc{} || parsed.ptr != value.data() + value.size() || descriptor < 0)
                 return fail(ErrorCode::InvalidArgument,
-                            fmt::format("--ready-fd needs a file descriptor number, not \"{}\".", value));
+                            fmt::format("{} needs a file descriptor number, not \"{}\".", argument, value));
         } else if (argument == "--die-with-parent") {
             options.dieWithParent = true;
         } else if (argument == "--check") {
@@ -257,10 +262,16 @@ Result<void> run(const Options& options) {
     TRY(node::formatIfNeeded(*disk, *random, loop.wallNow(), *config, options.clusterId, scramUsers,
                              options.unformatted));
     net::TcpNetwork network(loop);
+    std::optional<lab::Lab> lab;
+    if (options.controlDescriptor >= 0)
+        lab.emplace(loop, options.controlDescriptor, *disk, config->nodeId);
     net::ThreadDiskPool pool(loop);
     net::ThreadDiskPool checkPool(loop, 2, "check"); // records are looked at while the others wait for the disk
-    node::Node node(*config, {loop, pool, *disk, network, *random,
-                              [&loop](const TlsOptions& tls) { return net::TlsNetwork::make(loop, tls); }, &checkPool});
+    const MakeTlsNetwork makeTls = [&loop](const TlsOptions& tls) { return net::TlsNetwork::make(loop, tls); };
+    node::Node node(*config, lab ? node::NodeSeams{loop, pool, lab->disk(), lab->links().wrap(network), *random,
+                                                   lab->links().wrap(makeTls), &checkPool,
+                                                   std::bind_front(&lab::Lab::attach, &*lab)}
+                                 : node::NodeSeams{loop, pool, *disk, network, *random, makeTls, &checkPool});
     Result<void> outcome;
     std::jthread enforcing;
     node.onReady([&] {

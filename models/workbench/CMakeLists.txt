@@ -4,7 +4,7 @@ samsa_qt_library(models_workbench
           session_lock.cpp
           session_lock.h session_target.cpp user_profile.cpp workbench.cpp
   LINKS models_access models_alerts_secrets models_audit models_base models_changes models_client models_compaction
-        models_connections models_groups models_localcluster models_maintenance models_masking models_compose
+        models_connections models_groups models_lab models_localcluster models_maintenance models_masking models_compose
         models_messages models_metrics
         models_operations models_registry models_replay models_search models_secrets models_session models_store
         models_topics models_wire Qt6::Core)

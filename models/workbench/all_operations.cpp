@@ -46,6 +46,9 @@ void registerOperations(operations::Registry& registry);
 namespace models::localcluster {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::lab {
+void registerOperations(operations::Registry& registry);
+}
 
 namespace models::workbench {
 
@@ -65,6 +68,7 @@ const operations::Registry& allOperations() {
         alerts::registerOperations(made);
         connections::registerOperations(made);
         localcluster::registerOperations(made);
+        lab::registerOperations(made);
         audit::registerOperations(made);
         changes::registerOperations(made);
         return made;

@@ -43,14 +43,14 @@ QString libraryOf(const QString& path) {
 /// Steps of the broker, lowest first; names on one step do not include each other.
 const QList<QStringList>& brokerSteps() {
     static const QList<QStringList> steps{{u"base"_qs},
-                                          {u"protocol"_qs, u"net"_qs, u"security"_qs, u"settings"_qs},
-                                          {u"storage"_qs},
+                                          {u"protocol"_qs, u"net"_qs, u"security"_qs, u"settings"_qs, u"control"_s},
+                                          {u"storage"_qs, u"faults"_s, u"inspect"_s},
                                           {u"raft"_qs},
                                           {u"metadata"_qs},
                                           {u"replication"_qs},
                                           {u"groups"_qs, u"transactions"_qs},
                                           {u"handlers"_qs},
-                                          {u"node"_qs},
+                                          {u"node"_qs, u"lab"_s},
                                           {u"cluster"_qs},
                                           {u"tools"_qs}};
     return steps;
@@ -65,10 +65,11 @@ int brokerStep(const QString& name) {
 
 /// The folders of models/ and app/, lowest first. Names that are joined by "|" do not include each other.
 const QMap<QString, QString> kFolderOrder{
-    {u"models"_s, u"base < network < http < tokens < client < operations < store < metrics < wire < session < serdes < "
-                  "audit < changes < registry < secrets < alerts < localcluster < topics < compaction < maintenance < "
-                  "access < groups < connections < masking < messages < search < deadletters < replay < compose < "
-                  "workbench"_s},
+    {u"models"_s,
+     u"base < network < http < tokens < client < operations < store < metrics < wire < session < serdes < "
+     "audit < changes < registry < secrets < alerts < localcluster < lab < topics < compaction < maintenance < "
+     "access < groups < connections < masking < messages < search < deadletters < replay < compose < "
+     "workbench"_s},
     {u"app"_s, u"common < cli < demo|registry|search|replay|watch|mcp|install < commands < desktop"_s}};
 
 /// For two folders under the same top-level folder. Files directly in app/ are programs, and may include all of it.
@@ -105,7 +106,7 @@ QString refusal(const QString& from, const QString& to) {
             return u"a folder that the table does not know"_qs;
         return b < a
                    ? QString()
-                   : u"only folders to the left: base < protocol|net|security|settings < storage < raft < metadata < replication < groups|transactions < handlers < node < cluster"_qs;
+                   : u"only folders to the left: base < protocol|net|security|settings|control < storage|faults|inspect < raft < metadata < replication < groups|transactions < handlers < node|lab < cluster"_qs;
     }
     if (fromTop == u"models") {
         if (toTop == u"embedded-broker") {
@@ -115,10 +116,11 @@ QString refusal(const QString& from, const QString& to) {
                 {u"models/wire"_qs, {u"embedded-broker/protocol"_qs, u"embedded-broker/security"_qs}},
                 {u"models/serdes"_qs, {u"embedded-broker/protocol"_qs}},
                 {u"models/topics"_qs, {u"embedded-broker/settings"_qs}},
-                {u"models/localcluster"_qs, {u"embedded-broker/cluster"_qs}}};
+                {u"models/localcluster"_qs, {u"embedded-broker/cluster"_qs, u"embedded-broker/inspect"_s}},
+                {u"models/lab"_s, {u"embedded-broker/cluster"_s, u"embedded-broker/faults"_s}}};
             return doors.value(from).contains(to)
                        ? QString()
-                       : u"of the broker, models/ may use base; wire: protocol, security; serdes: protocol; topics: settings; localcluster: cluster"_qs;
+                       : u"of the broker, models/ may use base; wire: protocol, security; serdes: protocol; topics: settings; localcluster: cluster, inspect; lab: cluster, faults"_qs;
         }
         return u"models/ never includes ui/ or app/"_qs;
     }

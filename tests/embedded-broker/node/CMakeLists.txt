@@ -44,7 +44,7 @@ if(TARGET samsa-broker)
     ${PROJECT_SOURCE_DIR}/embedded-broker/tools/enforce_settings.cpp
     ${PROJECT_SOURCE_DIR}/embedded-broker/tools/upgrade_features.cpp power_cut_broker_disk.cpp
     ${PROJECT_SOURCE_DIR}/tests/support/power_cut_disk.cpp)
-  target_link_libraries(samsa-broker-power-cut PRIVATE project_warnings broker_node broker_net fmt::fmt)
+  target_link_libraries(samsa-broker-power-cut PRIVATE project_warnings broker_lab broker_node broker_net fmt::fmt)
 endif()
 
 # The real broker on a disk that misbehaves on command, and the rounds that command it.
@@ -55,7 +55,7 @@ if(TARGET samsa-broker)
   add_executable(samsa-broker-faulty-disk ${PROJECT_SOURCE_DIR}/embedded-broker/tools/samsa_broker.cpp
     ${PROJECT_SOURCE_DIR}/embedded-broker/tools/enforce_settings.cpp
     ${PROJECT_SOURCE_DIR}/embedded-broker/tools/upgrade_features.cpp faulty_broker_disk.cpp ../../support/faulty_disk.cpp ../../support/page_cache.cpp)
-  target_link_libraries(samsa-broker-faulty-disk PRIVATE project_warnings broker_node broker_net fmt::fmt)
+  target_link_libraries(samsa-broker-faulty-disk PRIVATE project_warnings broker_lab broker_node broker_net fmt::fmt)
   add_dependencies(disk_rounds samsa-broker-faulty-disk)
   # Each fault once: the seeds of fifteen rounds come to all of them.
   add_test(NAME disk_rounds COMMAND disk_rounds --broker $<TARGET_FILE:samsa-broker-faulty-disk> --rounds 15 --port 23800

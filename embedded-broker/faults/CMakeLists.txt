@@ -1,0 +1,1 @@
+samsa_library(broker_faults SOURCES rule.cpp LINKS broker_base broker_protocol)

@@ -1,0 +1,1 @@
+samsa_library(broker_inspect SOURCES process_lookup.cpp LINKS broker_base broker_control broker_protocol)

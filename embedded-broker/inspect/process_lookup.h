@@ -1,0 +1,19 @@
+#pragma once
+// Finds the process at the other end of a TCP connection in the kernel's tables. This takes milliseconds, so a broker
+// does it off its loop.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace broker::inspect {
+
+struct Process {
+    std::int32_t pid = 0;
+    std::string program; ///< "java", "python3"
+};
+
+/// `peerAddress` is "127.0.0.1:51234". Returns nothing for another machine, container or user, or a closed connection.
+std::optional<Process> processOf(const std::string& peerAddress);
+
+} // namespace broker::inspect

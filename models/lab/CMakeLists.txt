@@ -1,0 +1,5 @@
+samsa_qt_library(models_lab
+  OPERATIONS lab_action.cpp lab_queries.cpp
+  SOURCES lab_access.cpp
+  LINKS models_base models_operations Qt6::Core
+  PRIVATE_LINKS broker_cluster broker_faults models_localcluster)
