@@ -13,6 +13,7 @@
 #include <netdb.h>
 #include <netinet/tcp.h>
 #include <openssl/ssl.h>
+#include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 #include <vector>
@@ -135,6 +136,11 @@ void KafkaLink::write(const broker::Payload& frame) {
             throw ScenarioError("the connection was closed while sending");
         at += static_cast<std::size_t>(sent);
     }
+}
+
+bool KafkaLink::waitForInput(int timeoutMs) const {
+    pollfd wanted{.fd = m_socket, .events = POLLIN, .revents = 0};
+    return (m_tls != nullptr && SSL_pending(m_tls) > 0) || ::poll(&wanted, 1, timeoutMs) > 0;
 }
 
 broker::Slice KafkaLink::readFrame() {

@@ -59,9 +59,13 @@ public:
         return receive<Response>(send(request, version), version);
     }
 
-private:
+    // For callers that write their own headers.
     void write(const broker::Payload& frame);
     broker::Slice readFrame();
+    /// Whether a response or the end of the connection has begun to arrive within that time.
+    [[nodiscard]] bool waitForInput(int timeoutMs) const;
+
+private:
     void startTls(const std::string& host, const Login& login);
     void logIn(const Login& login);
     void readAll(std::byte* into, std::size_t size);
