@@ -119,12 +119,16 @@ void GroupCoordinator::topicsDeleted(const std::vector<std::string>& topics) {
             slot.deletedMeanwhile.insert(topics.begin(), topics.end());
 }
 
+void GroupCoordinator::expire(const std::shared_ptr<void>& held) {
+    for (auto& [partition, slot] : m_slots)
+        if (slot.loaded)
+            slot.shard->expire(held);
+}
+
 void GroupCoordinator::scheduleExpiry() {
     m_expiryTimer = m_scheduler.after(milliseconds(m_config.retentionCheckIntervalMs), [this] {
         m_expiryTimer = 0;
-        for (auto& [partition, slot] : m_slots)
-            if (slot.loaded)
-                slot.shard->expire();
+        expire();
         if (!m_slots.empty()) // a broker that leads nothing has nothing to expire and stays asleep
             scheduleExpiry();
     });

@@ -38,6 +38,8 @@ public:
     void setCluster(std::unique_ptr<ClusterView> cluster) { m_cluster = std::move(cluster); }
     [[nodiscard]] const GroupConfig& config() const { return m_config; }
     void shutdown();
+    /// Removes expired offsets and groups now. It keeps copies of `held` until the removals are written.
+    void expire(const std::shared_ptr<void>& held = {});
 
     void join(JoinRequest request, JoinReply reply);
     void sync(SyncRequest request, SyncReply reply);

@@ -117,7 +117,7 @@ public:
     /// offset was committed for, or zero if that is not known.
     void topicsDeleted(const std::function<bool(const std::string& topic, const Uuid& id)>& deleted);
     /// Removes what outlived offsets.retention.minutes.
-    void expire();
+    void expire(const std::shared_ptr<void>& held);
 
 private:
     struct Entry {

@@ -301,13 +301,15 @@ std::vector<TopicPartition> GroupShard::expiredOffsets(const Entry& entry) const
     if (!empty && !(group.usesConsumerProtocol() && group.isIn(GroupState::Stable)))
         return {};
     const WallMs now = m_scheduler.wallNow();
+    const auto& clock = m_scheduler.dataClock();
     std::vector<TopicPartition> expired;
     for (const auto& [tp, committed] : entry.offsets) {
         // Offsets live while the group does; of a simple consumer each has its own time.
         const WallMs since = empty && group.protocolType() ? std::max(group.stateSince(), committed.commitTimestamp)
                                                            : committed.commitTimestamp;
-        if (committed.expireTimestamp >= 0 ? now >= committed.expireTimestamp
-                                           : now - since >= m_config.offsetsRetentionMs)
+        const auto agedByMs = committed.commitTimestamp - clock.aged(committed.commitTimestamp);
+        if (committed.expireTimestamp >= 0 ? now + agedByMs >= committed.expireTimestamp
+                                           : now - clock.aged(since) >= m_config.offsetsRetentionMs)
             expired.push_back(tp);
     }
     if (expired.empty())
@@ -322,7 +324,7 @@ std::vector<TopicPartition> GroupShard::expiredOffsets(const Entry& entry) const
     return expired;
 }
 
-void GroupShard::expire() {
+void GroupShard::expire(const std::shared_ptr<void>& held) {
     std::vector<GroupRecord> records;
     std::vector<std::string> empty;
     for (const auto& [id, group] : m_store.groups())
@@ -341,7 +343,7 @@ void GroupShard::expire() {
             empty.push_back(id);
         }
     }
-    writeAll(std::move(records), [this, alive = m_alive, empty](GroupError error) {
+    writeAll(std::move(records), [this, alive = m_alive, empty, held](GroupError error) {
         if (error != GroupError::None || !*alive)
             return;
         for (const auto& id : empty)
@@ -350,7 +352,7 @@ void GroupShard::expire() {
     });
     for (const auto& id : empty)
         if (m_store.find(id))
-            m_consumers.deleteGroup(id, [](GroupError) {});
+            m_consumers.deleteGroup(id, [held](GroupError) {});
 }
 
 // ---------------------------------------------------------------------------------------------------------------------

@@ -81,8 +81,15 @@ bool BatchFilter::keeps(const RecordBatchView& batch, const RecordView& record) 
         return false;
     if (record.value)
         return true;
+    return !isPastHorizon(batch);
+}
+
+bool BatchFilter::isPastHorizon(const RecordBatchView& batch) const {
     const auto horizon = batch.deleteHorizon();
-    return !horizon || m_rules.now < *horizon;
+    if (!horizon)
+        return false;
+    const WallMs setAt = *horizon - m_rules.deleteRetentionMs; // Only the clock's later jumps bring it nearer.
+    return *horizon - (setAt - m_rules.clock.aged(setAt)) <= m_rules.now;
 }
 
 Result<BatchFilter::Outcome> BatchFilter::apply(const RecordBatchView& batch, const LastProducerRecords& last,
@@ -90,7 +97,7 @@ Result<BatchFilter::Outcome> BatchFilter::apply(const RecordBatchView& batch, co
     const bool control = batch.isControl();
     const auto horizon = batch.deleteHorizon();
     const bool discardable = control ? m_transactions.onControl(batch, &keptAborted) : m_transactions.onBatch(batch);
-    const bool discard = discardable && (!control || (horizon && *horizon <= m_rules.now));
+    const bool discard = discardable && (!control || isPastHorizon(batch));
 
     bool staysEmpty = batch.nextOffset() == m_rules.upperBound;
     if (batch.hasProducerId()) {

@@ -1,6 +1,7 @@
 #pragma once
 // What compaction leaves of one batch: KIP-534's rules, as Kafka's cleaner applies them. Pure: no files, no clock.
 
+#include "embedded-broker/base/data_clock.h"
 #include "embedded-broker/base/error.h"
 #include "embedded-broker/protocol/record_batch.h"
 #include "embedded-broker/storage/key_offsets.h"
@@ -49,6 +50,7 @@ public:
         Offset upperBound = 0;              ///< end of what is cleaned: the batch that reaches it stays
         WallMs now = 0;
         std::int64_t deleteRetentionMs = 0; ///< delete.retention.ms
+        DataClock clock = {};
     };
     enum class Fate : std::uint8_t { Kept, Rewritten, Dropped };
     struct Outcome {
@@ -58,12 +60,15 @@ public:
     };
 
     BatchFilter(const KeyOffsets& newest, CleanedTransactions& transactions, Rules rules)
-        : m_newest(newest), m_transactions(transactions), m_rules(rules) {}
+        : m_newest(newest)
+        , m_transactions(transactions)
+        , m_rules(std::move(rules)) {}
     /// Corrupt when the batch's records are not what its header says.
     Result<Outcome> apply(const protocol::RecordBatchView& batch, const LastProducerRecords& last,
                           std::vector<AbortedTransaction>& keptAborted);
 
 private:
+    [[nodiscard]] bool isPastHorizon(const protocol::RecordBatchView& batch) const;
     [[nodiscard]] bool keeps(const protocol::RecordBatchView& batch, const protocol::RecordView& record) const;
 
     const KeyOffsets& m_newest;

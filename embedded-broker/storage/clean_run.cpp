@@ -226,7 +226,8 @@ Result<CleanRun::Step> CleanRun::cleanSome(std::uint64_t bytesMax) {
 
 Result<CleanRun::Step> CleanRun::cleanSteps(std::uint64_t bytesMax) {
     Step step;
-    BatchFilter filter(m_map, m_transactions, {m_input.upperBound, m_input.now, m_input.config.deleteRetentionMs});
+    BatchFilter filter(m_map, m_transactions,
+                       {m_input.upperBound, m_input.now, m_input.config.deleteRetentionMs, m_input.clock});
     if (!m_output) {
         TRY(openOutput());
     }

@@ -31,6 +31,7 @@ struct CleanInput {
     Offset firstDirty = 0;
     Offset upperBound = 0;          ///< where the first segment starts that must not be touched
     WallMs now = 0;
+    DataClock clock;
     LogConfig config;
     std::vector<AbortedTransaction> aborted;
     std::uint64_t mapBytesMax = 128ULL << 20;

@@ -11,6 +11,7 @@
 namespace broker::storage {
 namespace {
 
+constexpr Duration kWaitersPause = milliseconds(50);
 constexpr std::int64_t kNoProducerExpiry = std::numeric_limits<std::int64_t>::max();
 
 /// Of the first batch: what segment.ms counts from, too.
@@ -26,6 +27,7 @@ Result<WallMs> firstTimestamp(LogCore& core, Segment& segment) {
 } // namespace
 
 Result<CleanState> cleanState(LogCore& core, WallMs now) {
+    const auto& clock = core.context.scheduler.dataClock();
     CleanState state;
     state.firstDirty = core.cleanOffset.value_or(core.logStart);
     if (state.firstDirty < core.logStart || state.firstDirty > core.logEnd) {
@@ -42,7 +44,7 @@ Result<CleanState> cleanState(LogCore& core, WallMs now) {
     if (core.config.minCompactionLagMs > 0) {
         for (auto at = dirty; at != active && at->first < bound; ++at) {
             TRY(core.loadIndex(*at->second));
-            if (at->second->maxTimestamp > now - core.config.minCompactionLagMs) {
+            if (clock.aged(at->second->maxTimestamp) > now - core.config.minCompactionLagMs) {
                 bound = at->first;
                 break;
             }
@@ -62,7 +64,7 @@ Result<CleanState> cleanState(LogCore& core, WallMs now) {
         const auto until = now - std::max<std::int64_t>(core.config.maxCompactionLagMs, 0);
         for (auto at = dirty; at != active && !state.overdue; ++at) {
             const auto first = TRY(firstTimestamp(core, *at->second));
-            state.overdue = first > 0 && first < until;
+            state.overdue = first > 0 && clock.aged(first) < until;
         }
     }
     return state;
@@ -96,6 +98,7 @@ void Cleaner::setOptions(const CleanerOptions& options) {
 
 void Cleaner::stop() {
     m_stopped = true;
+    m_waiters.clear();
     m_scheduler.cancel(std::exchange(m_timer, 0));
     if (!m_work)
         return;
@@ -133,13 +136,14 @@ void Cleaner::look() {
     const auto now = m_scheduler.wallNow();
     std::shared_ptr<LogCore> dirtiest;
     CleanState best;
+    bool waitsForSync = false;
     for (const auto& core : m_logs()) {
         if (!core->config.compact || core->metadataLog() || core->retired || core->full || core->context.failed ||
             core->uncleanable || core->swap || core->moves > 0)
             continue;
         if (core->config.deleteOld)
             applyRetention(*core, now, kNoProducerExpiry);
-        const auto state = cleanState(*core, now);
+        auto state = cleanState(*core, now);
         if (!state && state.error().code == ErrorCode::NoSpace)
             continue;
         if (!state) {
@@ -150,11 +154,13 @@ void Cleaner::look() {
         }
         if (state->checkpointWrong)
             setCleanOffset(*core, state->firstDirty);
-        const bool due = (state->overdue && state->dirtyBytes > 0) || state->dirtyRatio() > core->config.minCleanableDirtyRatio;
+        const bool due = isRequested(*core, *state) || (state->overdue && state->dirtyBytes > 0) ||
+                         state->dirtyRatio() > core->config.minCleanableDirtyRatio;
         if (due && (!dirtiest || state->dirtyRatio() > best.dirtyRatio())) {
             // A start takes gaps in offsets for a torn log, unless all of it is known to be on disk.
             if (core->progress.checkpointable() < state->firstUncleanable) {
                 m_flusher.wantSync(*core, true);
+                waitsForSync = true;
                 continue;
             }
             dirtiest = core;
@@ -162,9 +168,39 @@ void Cleaner::look() {
         }
     }
     if (dirtiest)
-        begin(dirtiest, best, now);
-    else
-        arm(m_options.backoff);
+        return begin(dirtiest, best, now);
+    if (!waitsForSync)
+        answerWaiters({});
+    arm(m_waiters.empty() ? m_options.backoff : kWaitersPause);
+}
+
+void Cleaner::runNow(const std::vector<std::shared_ptr<LogCore>>& requested, Done done) {
+    if (m_stopped)
+        return done(requested.empty() ? Result<void>()
+                                      : fail(ErrorCode::Unsupported, "compaction is turned off by log.cleaner.enable"));
+    for (const auto& core : requested)
+        m_requests[core->tp] = {.until = core->active().base};
+    m_waiters.push_back(std::move(done));
+    poke();
+}
+
+/// A log without dirty bytes is cleaned from its start, because its tombstones may have expired since the last run.
+bool Cleaner::isRequested(const LogCore& core, CleanState& state) const {
+    const auto found = m_requests.find(core.tp);
+    if (found == m_requests.end())
+        return false;
+    const auto& [until, lastFirstDirty] = found->second;
+    if (lastFirstDirty) // A run ends early when its map of keys is full.
+        return state.firstDirty > *lastFirstDirty && state.firstDirty < std::min(until, state.firstUncleanable);
+    if (state.dirtyBytes == 0)
+        state.firstDirty = core.logStart;
+    return state.firstDirty < state.firstUncleanable;
+}
+
+void Cleaner::answerWaiters(const Result<void>& result) {
+    m_requests.clear();
+    for (const auto& done : std::exchange(m_waiters, {}))
+        done(result);
 }
 
 // --- one log --------------------------------------------------------------------------------------------------------
@@ -177,6 +213,7 @@ void Cleaner::begin(const std::shared_ptr<LogCore>& core, const CleanState& stat
     input.firstDirty = state.firstDirty;
     input.upperBound = state.firstUncleanable;
     input.now = now;
+    input.clock = m_scheduler.dataClock();
     input.config = core->config;
     input.aborted = core->producers.aborted();
     input.mapBytesMax = m_options.mapBytesMax;
@@ -286,7 +323,10 @@ void Cleaner::finished(const std::shared_ptr<Work>& work) {
     auto& core = *work->core;
     log::info("storage", "{}: compacted to {}, from {} bytes to {}", core.directory, work->run->cleanEnd(),
               work->bytesBefore, work->bytesAfter);
-    setCleanOffset(core, work->run->cleanEnd());
+    if (const auto request = m_requests.find(core.tp); request != m_requests.end())
+        request->second.lastFirstDirty = work->run->input().firstDirty;
+    // A requested run may have started below the clean offset.
+    setCleanOffset(core, std::max(work->run->cleanEnd(), core.cleanOffset.value_or(0)));
     m_work.reset();
     poke();
 }
@@ -302,7 +342,9 @@ void Cleaner::giveUp(const std::shared_ptr<Work>& work, const Error& why) {
     m_work.reset();
     if (!core.retired) // else its directory has gone, and another partition's may have its name
         m_flusher.runInPool(keyOf(PoolKey::Cleaner), [work] { work->run->discardGroup(); }, [] {});
-    arm(m_options.backoff);
+    if (why.code != ErrorCode::Cancelled && why.code != ErrorCode::NotFound)
+        answerWaiters(std::unexpected(why));
+    arm(m_waiters.empty() ? m_options.backoff : kWaitersPause);
 }
 
 void Cleaner::setCleanOffset(LogCore& core, Offset offset) {

@@ -47,6 +47,10 @@ public:
     void setOptions(const CleanerOptions& options);
     /// Looks for work in the next turn: a setting changed, a sync is through.
     void poke();
+    using Done = std::function<void(Result<void>)>;
+    /// Cleans the closed segments of `requested` whatever their dirty ratio, and all else that is due. `done` is called
+    /// when nothing is left, and never after stop().
+    void runNow(const std::vector<std::shared_ptr<LogCore>>& requested, Done done);
     /// Nothing new is begun; what runs stops at its next batch. Before Flusher::drain().
     void stop();
     [[nodiscard]] bool busy() const { return m_work != nullptr; }
@@ -63,6 +67,12 @@ private:
         std::uint64_t bytesBefore = 0;
         std::uint64_t bytesAfter = 0;
     };
+    struct Request {
+        Offset until = 0;
+        std::optional<Offset> lastFirstDirty = {}; ///< Where the last run for this request started.
+    };
+    bool isRequested(const LogCore& core, CleanState& state) const;
+    void answerWaiters(const Result<void>& result);
     void arm(Duration delay);
     void look();
     void begin(const std::shared_ptr<LogCore>& core, const CleanState& state, WallMs now);
@@ -86,6 +96,8 @@ private:
     Logs m_logs;
     std::array<std::uint64_t, 2> m_hashKey;
     std::shared_ptr<Work> m_work;
+    std::map<TopicPartition, Request> m_requests;
+    std::vector<Done> m_waiters;
     TimerId m_timer = 0;
     bool m_poked = false;
     bool m_stopped = true;

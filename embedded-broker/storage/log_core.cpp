@@ -140,7 +140,9 @@ bool LogCore::mustRoll(std::uint64_t bytes, Offset last, WallMs maxTimestamp, Wa
         last - segment.base > std::numeric_limits<std::int32_t>::max())
         return true;
     const bool byRecords = segment.firstTimestamp.value_or(-1) >= 0 && maxTimestamp >= 0;
-    const auto waited = byRecords ? maxTimestamp - *segment.firstTimestamp : now - segment.createdMs;
+    const auto& clock = context.scheduler.dataClock();
+    const auto waited = byRecords ? clock.aged(maxTimestamp) - clock.aged(*segment.firstTimestamp)
+                                  : now - clock.aged(segment.createdMs);
     // With a limit on how long a record stays uncompacted, the segment that holds it must close in time.
     const auto segmentMs = config.compact && config.maxCompactionLagMs > 0 ? std::min(config.segmentMs, config.maxCompactionLagMs) : config.segmentMs;
     if (waited > segmentMs - jitterOf(*this, segment, segmentMs))

@@ -146,6 +146,17 @@ public:
     void setProducerExpiration(std::int64_t ms);
     /// Compacts what is due now (also on its own timer).
     void compact();
+    /// Closes the active segments that will be too old once the data has aged by `ms`. Otherwise one new record would
+    /// keep all the old ones beside it.
+    void rollForAging(std::int64_t ms);
+    /// Closes the active segments of a topic, so that they can be compacted.
+    void roll(const std::string& topic);
+    /// Whether every closed segment is committed and durable, as retention and compaction need.
+    [[nodiscard]] bool closedSegmentsAreSettled() const;
+    /// Compacts what is due, and `topic` whatever its dirty ratio; it may be empty. `done` is not called after
+    /// shutdown().
+    void compactNow(const std::string& topic, std::function<void(Result<void>)> done);
+    [[nodiscard]] std::uint64_t bytesOf(const std::string& topic) const;
     /// Writes the three offset checkpoints of each directory (also on its own timer).
     void writeCheckpoints();
     /// Blocking; the last call. Writes and syncs everything, indexes and producer snapshots, empties the journal, writes the

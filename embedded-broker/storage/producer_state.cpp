@@ -229,9 +229,9 @@ std::vector<AbortedTransaction> ProducerStates::abortedIn(Offset from, Offset to
     return touching;
 }
 
-void ProducerStates::expire(WallMs olderThan) {
+void ProducerStates::expire(WallMs olderThan, const DataClock& clock) {
     std::erase_if(m_producers, [&](const auto& item) {
-        return item.second.currentTxnFirstOffset < 0 && item.second.lastTimestamp < olderThan;
+        return item.second.currentTxnFirstOffset < 0 && clock.aged(item.second.lastTimestamp) < olderThan;
     });
 }
 

@@ -2,6 +2,7 @@
 // What a log knows of its producers: the last five batches of each (idempotence), open transactions, and what of it goes into
 // snapshots. Changes only through apply(), live and at recovery alike. Loop thread.
 
+#include "embedded-broker/base/data_clock.h"
 #include "embedded-broker/base/error.h"
 #include "embedded-broker/storage/batch_header.h"
 #include "embedded-broker/storage/log.h"
@@ -76,7 +77,7 @@ public:
     /// What a cleaned part [from, to) of the log still has.
     void replaceAborted(Offset from, Offset to, std::vector<AbortedTransaction> kept);
 
-    void expire(WallMs olderThan);
+    void expire(WallMs olderThan, const DataClock& clock = {});
     void clear();
     [[nodiscard]] bool empty() const { return m_producers.empty(); }
     [[nodiscard]] const std::unordered_map<ProducerId, ProducerEntry>& all() const { return m_producers; }

@@ -16,7 +16,8 @@ Offset endOf(const LogCore& core, std::map<Offset, std::unique_ptr<Segment>>::co
 void applyRetention(LogCore& core, WallMs now, std::int64_t producerExpirationMs) {
     if (core.metadataLog() || core.retired || core.full || core.context.failed)
         return;
-    core.producers.expire(now - producerExpirationMs);
+    const auto& clock = core.context.scheduler.dataClock();
+    core.producers.expire(now - producerExpirationMs, clock);
     if (!core.config.deleteOld)
         return;
     const auto safe = std::min(core.highWatermark, core.progress.durable());
@@ -36,7 +37,8 @@ void applyRetention(LogCore& core, WallMs now, std::int64_t producerExpirationMs
         if (!tooMuch && core.config.retentionMs >= 0) {
             if (!core.loadIndex(segment))
                 break;
-            tooOld = now - (segment.maxTimestamp >= 0 ? segment.maxTimestamp : segment.createdMs) > core.config.retentionMs;
+            tooOld = now - clock.aged(segment.maxTimestamp >= 0 ? segment.maxTimestamp : segment.createdMs) >
+                     core.config.retentionMs;
         }
         if (!tooMuch && !tooOld)
             break;

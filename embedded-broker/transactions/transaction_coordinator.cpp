@@ -92,12 +92,16 @@ void TransactionCoordinator::shutdown() {
     m_seams.scheduler.cancel(std::exchange(m_expiryTimer, 0));
 }
 
+void TransactionCoordinator::expire(const std::shared_ptr<void>& held) {
+    for (auto& [partition, slot] : m_slots)
+        if (slot.loaded)
+            slot.shard->expire(held);
+}
+
 void TransactionCoordinator::scheduleExpiry() {
     m_expiryTimer = m_seams.scheduler.after(milliseconds(m_config.expirationCheckMs), [this] {
         m_expiryTimer = 0;
-        for (auto& [partition, slot] : m_slots)
-            if (slot.loaded)
-                slot.shard->expire();
+        expire();
         if (!m_slots.empty())
             scheduleExpiry();
     });

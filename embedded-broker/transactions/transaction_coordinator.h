@@ -36,6 +36,8 @@ public:
     /// The metadata changed, or a peer is back: markers that could not be written may go now.
     void recheck() { m_markers.recheck(); }
     void shutdown();
+    /// Forgets expired transactional IDs now. It keeps copies of `held` until that is written.
+    void expire(const std::shared_ptr<void>& held = {});
 
     void initProducer(const std::string& id, std::int32_t timeoutMs, std::optional<Producer> expected, ProducerReply reply);
     void addPartitions(const std::string& id, const Producer& producer, std::set<TopicPartition> partitions, std::int16_t version, ErrorReply reply);

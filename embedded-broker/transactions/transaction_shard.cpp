@@ -326,23 +326,24 @@ void TransactionShard::timedOut(const std::string& id) {
     abort(id, [](TransactionError) {});
 }
 
-void TransactionShard::expire() {
+void TransactionShard::expire(const std::shared_ptr<void>& held) {
     const WallMs now = m_seams.scheduler.wallNow();
     std::vector<std::string> old;
     for (const auto& [id, entry] : m_entries)
         if (!entry->pending && entry->waiting.empty() && !entry->now.ending() && entry->now.state != State::Ongoing &&
-            entry->now.updatedAt + m_config.expirationMs <= now)
+            m_seams.scheduler.dataClock().aged(entry->now.updatedAt) + m_config.expirationMs <= now)
             old.push_back(id);
     for (const auto& id : old) {
         find(id)->pending = true;
-        m_seams.log.append(m_partition, transactionTombstone(id), [this, alive = m_alive, id](TransactionError error) {
-            if (!*alive)
-                return;
-            if (error == TransactionError::None)
-                m_entries.erase(id);
-            else
-                find(id)->pending = false;
-        });
+        m_seams.log.append(m_partition, transactionTombstone(id),
+                           [this, alive = m_alive, id, held](TransactionError error) {
+                               if (!*alive)
+                                   return;
+                               if (error == TransactionError::None)
+                                   m_entries.erase(id);
+                               else
+                                   find(id)->pending = false;
+                           });
     }
 }
 

@@ -73,7 +73,7 @@ public:
     [[nodiscard]] const Transaction* describe(const std::string& id) const;
     [[nodiscard]] std::vector<TransactionListing> list() const;
     /// Forgets ids that nobody used for transactional.id.expiration.ms.
-    void expire();
+    void expire(const std::shared_ptr<void>& held);
 
 private:
     struct Waiting {
