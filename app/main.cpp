@@ -1,5 +1,6 @@
 // samsa: hands over to the program that does the job. They are programs of their own, and this one links no library,
 // because loading Qt, librdkafka or OpenSSL costs more than starting a cluster.
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <climits>
@@ -9,6 +10,11 @@
 #include <unistd.h>
 
 namespace {
+
+/// These verbs of `samsa cluster` are operations of models/lab.
+constexpr std::array<std::string_view, 18> kLabVerbs{
+    "chaos", "checkup",    "clients",      "clock",  "compact",  "delete-snapshot", "fault",     "faults",   "fork",
+    "heal",  "like-kafka", "metadata-log", "rewind", "segments", "snapshot",        "snapshots", "timeline", "traffic"};
 
 int become(const char* program, char** argv) {
     std::array<char, PATH_MAX> self{};
@@ -28,6 +34,8 @@ int main(int argc, char** argv) {
     const std::string_view first = argc > 1 ? argv[1] : "";
     if (first == "demo")
         return become("demo", argv + 1);
+    if (first == "cluster" && argc > 2 && std::ranges::find(kLabVerbs, argv[2]) != kLabVerbs.end())
+        return become(SAMSA_COMMANDS_PROGRAM, argv);
     if (first == "cluster" || first == "--version")
         return become("cli", argv);
     // The commands answer --help, and tell someone who names the cluster first where that option belongs.

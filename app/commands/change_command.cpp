@@ -85,7 +85,12 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
     QJsonObject document = unappliedJson();
     document.insert(u"plan"_s, toJson(plan));
     const QString text = planText(plan, pipeline.setup().cluster);
-    if (!json && printOutput(text) != kOk)
+    // Like the other verbs of `samsa cluster`, the lab's run in scripts without --yes. At a terminal, they show their
+    // plan and ask if it loses data.
+    const bool isLab = parsed.builtIn.has(u"name"_s);
+    const bool asks = !isLab || (plan.safety != models::operations::Safety::Safe && common::canAsk());
+    const bool showsPlan = !isLab || plan.safety != models::operations::Safety::Safe || parsed.builtIn.flag(u"plan"_s);
+    if (!json && showsPlan && printOutput(text) != kOk)
         return kFailure;
 
     const QString unlock = parsed.builtIn.text(u"unlock"_s);
@@ -96,7 +101,7 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
         return json ? printOutput(jsonText(document)) : kOk;
     }
     auto allowed = common::refuseIfLocked(cluster, pipeline, plan, unlock);
-    if (allowed && !parsed.builtIn.flag(u"yes"_s))
+    if (allowed && asks && !parsed.builtIn.flag(u"yes"_s))
         allowed = askUser(plan, json || ::isatty(STDOUT_FILENO) == 0 ? text : QString());
     if (!allowed)
         return printError(allowed.error(), json, document);
@@ -121,8 +126,10 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
     document.insert(u"auditId"_s, applied->auditRow);
     document.insert(u"verified"_s, applied->verified);
     document.insert(u"seen"_s, applied->seen);
-    return printOutput(json ? jsonText(document) : appliedText(plan, *applied, pipeline.setup().cluster.commandOptions),
-                       interrupted ? kInterrupted : kOk);
+    return printOutput(
+        json ? jsonText(document)
+             : appliedText(plan, *applied, pipeline.setup().cluster.commandOptions).sliced(showsPlan ? 0 : 1),
+        interrupted ? kInterrupted : kOk);
 }
 
 } // namespace app::commands

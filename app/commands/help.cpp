@@ -22,7 +22,7 @@ HelpEntries fixedCommands() {
             {u"import"_s, Text::tr("send the messages in a file")},
             {u"watch"_s, Text::tr("report a cluster's alerts without a window")},
             {u"mcp"_s, Text::tr("serve AI assistants over the Model Context Protocol")},
-            {u"cluster"_s, Text::tr("run Kafka clusters on this machine")},
+            {u"cluster"_s, Text::tr("run, break and rewind Kafka clusters on this machine")},
             {u"demo"_s, Text::tr("produce and consume sample data on any cluster")}};
 }
 
@@ -31,6 +31,7 @@ QStringList nounsOf(const models::operations::Registry& registry) {
     for (const auto& operation : registry.operations())
         nouns.append(operation.noun());
     nouns.removeDuplicates();
+    nouns.removeOne(kClusterNoun.toString()); // It is among the fixed commands.
     nouns.sort();
     return nouns;
 }
@@ -156,14 +157,9 @@ QString commandHelp(const Syntax& syntax) {
     text += u"\nOptions:\n"_s + options + helpEntry(u"-h,--help"_s, Text::tr("Print this help."));
     if (!syntax.examples.isEmpty())
         text += u"\nExamples:\n"_s;
-    for (const auto& example : syntax.examples) {
-        const qsizetype optionsEnd = example.contains(u"--"_s) ? example.indexOf(u"--"_s) : example.size();
-        QStringList words = syntax.command.split(u' ') + example.first(optionsEnd);
-        if (syntax.needsCluster)
-            words << u"-c"_s << u"dev"_s;
-        words += example.sliced(optionsEnd);
-        text += u"  samsa %1\n"_s.arg(models::operations::shellLine(words));
-    }
+    for (const auto& example : syntax.examples)
+        text += u"  samsa %1\n"_s.arg(
+            models::operations::shellLine(syntax.command.split(u' ') + syntax.withCluster(example, u"dev"_s)));
     return text;
 }
 

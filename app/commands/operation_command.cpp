@@ -9,6 +9,7 @@
 #include "app/common/open_cluster.h"
 #include "app/common/text.h"
 #include "models/serdes/decode.h"
+#include "models/workbench/local_settings.h"
 
 #include <unistd.h>
 
@@ -23,13 +24,27 @@ int printNothingToDo(const models::Error& reason, bool json) {
                             : models::serdes::safeText(Text::tr("Nothing to change: %1.").arg(reason.why)) + u'\n');
 }
 
+/// NAME means a local cluster, even if a saved connection has the same name. Snapshots and files also work while the
+/// cluster is stopped.
+models::workbench::ClusterAddress localAddress(const QString& given) {
+    const QString name = given.isEmpty() ? QStringLiteral("local") : given;
+    const auto cluster = models::localcluster::findCluster(name);
+    return {.name = cluster ? models::workbench::localKey(name) : name, .onlyIdentity = !cluster || !cluster->up};
+}
+
 models::Result<int> runParsed(const models::operations::Operation& operation, const Syntax& syntax,
                               const Parsed& parsed) {
     const Arguments arguments = TRY(check(operation, TRY(withInputs(syntax, parsed))));
     models::workbench::Workbench workbench(common::commandLineOptions());
     auto address = parsed.address();
     address.onlyIdentity = !operation.needs.cluster() || operation.needs.onlySavedSettings();
-    const auto cluster = TRY(common::openCluster(workbench, address, !operation.needs.cluster()));
+    if (syntax.startsWithCluster)
+        address = localAddress(address.name);
+    const auto opened = common::openCluster(workbench, address, !operation.needs.cluster());
+    if (!opened && syntax.startsWithCluster && opened.error().code == models::ErrorCode::NotFound)
+        return models::fail(models::ErrorCode::Refused, address.name,
+                            Text::tr("there is no such cluster; 'samsa cluster list' shows the local ones"));
+    const auto cluster = TRY(opened);
     if (operation.change) {
         const auto pipeline = TRY(cluster->pipeline());
         auto context = cluster->context();

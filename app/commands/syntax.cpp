@@ -59,7 +59,7 @@ public:
         for (const auto& option : m_syntax.options) {
             const auto& parameter = option.parameter;
             if (parameter.required && parameter.type != Parameter::Type::Secret && parameter.defaultValue.isEmpty() &&
-                !m_parsed.own.has(parameter.name))
+                !(option.isBuiltIn ? m_parsed.builtIn : m_parsed.own).has(parameter.name))
                 report(Text::tr("%1 is required").arg(option.displayName()));
         }
         return m_parsed;
@@ -91,10 +91,14 @@ private:
     }
 
     void readPositional(const QByteArray& word) {
-        if (const auto* option = m_syntax.positional(m_parsed.positionalCount++))
-            store(*option, word);
-        else
-            report(Text::tr("there are too many arguments"));
+        const auto* option = m_syntax.positional(m_parsed.positionalCount++);
+        if (option == nullptr)
+            return report(Text::tr("there are too many arguments"));
+        const auto* tag = option->isBuiltIn ? m_syntax.named(u"--tag"_s) : nullptr;
+        const qsizetype at = tag != nullptr ? word.indexOf('@') : -1; // NAME@TAG
+        store(*option, at < 0 ? word : word.first(at));
+        if (at >= 0)
+            store(*tag, word.sliced(at + 1));
     }
 
     /// "--name", "--name=value", "-c" or "-cvalue"
@@ -173,6 +177,31 @@ void Syntax::addClusterOptions() {
          true});
 }
 
+void Syntax::addClusterName(bool required) {
+    startsWithCluster = true;
+    options.prepend(
+        {{.name = u"name"_s,
+          .help = required ? Text::tr("The local cluster.") : Text::tr("The local cluster (default: local)."),
+          .positional = true,
+          .required = required,
+          .completion = Parameter::Names::Connections},
+         {},
+         true});
+}
+
+QStringList Syntax::withCluster(QStringList example, const QString& cluster) const {
+    if (startsWithCluster && example.value(0) == u"--tag")
+        return QStringList{cluster + u'@' + example.value(1)} + example.mid(2);
+    if (startsWithCluster)
+        return QStringList{cluster} + example;
+    if (needsCluster) {
+        const qsizetype optionsEnd = example.contains(u"--"_s) ? example.indexOf(u"--"_s) : example.size();
+        example.insert(optionsEnd, cluster);
+        example.insert(optionsEnd, u"-c"_s);
+    }
+    return example;
+}
+
 void Syntax::addOutputOptions(bool isChange) {
     constexpr auto flag = Parameter::Type::Flag;
     options.append({{u"json"_s, flag, Text::tr("Print JSON, also for errors.")}, {u"--json"_s}, true});
@@ -213,13 +242,16 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
         if (operation.id == kSendOperation && parameter.name == u"topic") // as in search, replay and import
             syntax.options.last().spellings.prepend(u"-t"_s);
     }
-    syntax.addClusterOptions();
+    if (operation.noun() == kClusterNoun)
+        syntax.addClusterName(operation.change || std::ranges::any_of(operation.parameters, &Parameter::positional));
+    else
+        syntax.addClusterOptions();
     syntax.addOutputOptions(operation.change != nullptr);
     return syntax;
 }
 
 models::workbench::ClusterAddress Parsed::address() const {
-    return {.name = builtIn.text(u"cluster"_s),
+    return {.name = builtIn.text(builtIn.has(u"name"_s) ? u"name"_s : u"cluster"_s),
             .servers = builtIn.text(u"servers"_s),
             .settingsFile = builtIn.text(u"settings"_s),
             .registryUrl = builtIn.text(u"registry"_s)};

@@ -25,15 +25,21 @@ struct Syntax {
     QString summary = {};
     QList<QStringList> examples = {}; ///< The words after the command.
     bool needsCluster = true;
+    bool startsWithCluster = false; ///< The cluster is named by NAME instead of -c.
     QList<Option> options = {};
 
     /// A Secret named "password" becomes --password-file.
     void addParameter(const Parameter& parameter);
     /// Adds -c, -b, -F and --registry.
     void addClusterOptions();
+    /// Adds NAME, which the verbs of `samsa cluster` take first.
+    void addClusterName(bool required);
     /// Adds --json, --plan, --yes and --unlock. A query accepts the last three but does not list them, so that a script
     /// can pass the same options to all of its commands.
     void addOutputOptions(bool isChange);
+
+    /// The words of an example, with the cluster where this command takes it.
+    [[nodiscard]] QStringList withCluster(QStringList example, const QString& cluster) const;
 
     /// Both return null if there is no such option.
     [[nodiscard]] const Option* named(const QString& spelling) const;
@@ -42,6 +48,9 @@ struct Syntax {
 
 /// `samsa send` is the short name of this operation.
 inline constexpr QStringView kSendOperation = u"message send";
+
+/// The lab's operations share this noun, and its manners, with the commands of app/cli.
+inline constexpr QStringView kClusterNoun = u"cluster";
 
 Syntax syntaxOf(const models::operations::Operation& operation);
 

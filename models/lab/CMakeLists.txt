@@ -1,5 +1,5 @@
 samsa_qt_library(models_lab
   OPERATIONS lab_action.cpp lab_queries.cpp
-  SOURCES lab_access.cpp
+  SOURCES lab_access.cpp lab_plans.cpp
   LINKS models_base models_operations Qt6::Core
-  PRIVATE_LINKS broker_cluster broker_faults models_localcluster)
+  PRIVATE_LINKS broker_cluster broker_faults models_masking)

@@ -71,6 +71,12 @@ struct Forgetful {
     Result<operations::Verified> verify(const operations::Plan&, operations::Context&) const { return {}; }
 };
 
+/// The verbs of `samsa cluster` cannot be parsed without their cluster.
+QStringList exampleWords(const Operation& operation, const QStringList& example) {
+    const auto syntax = app::commands::syntaxOf(operation);
+    return syntax.startsWithCluster ? syntax.withCluster(example, u"dev"_s) : example;
+}
+
 Result<operations::Arguments> argumentsOfWords(const Operation& operation, const QStringList& words, bool readFiles) {
     QByteArrayList bytes;
     for (const auto& word : words)
@@ -96,6 +102,10 @@ class EveryOperationTest : public QObject {
     bool m_isPristine = false; ///< Whether the cluster is as README.md describes it.
 
     static tests::Outcome run(const QStringList& words, bool onCluster = true) {
+        if (words.first() == u"cluster")
+            return tests::samsa(
+                words.first(2) + exampleWords(*allOperations().find(words.first(2).join(u' ')), words.sliced(2))
+                << u"--json"_s);
         return tests::samsa(words + QStringList{u"--json"_s} + (onCluster ? u"-c dev"_s.split(u' ') : QStringList()));
     }
     /// Repeats a command of the set-up until it succeeds, because brokers hear of each step a moment later.
@@ -178,6 +188,12 @@ class EveryOperationTest : public QObject {
         } else if (id == u"broker unregister") {
             tests::samsa(u"cluster kill dev 3"_s.split(u' '));
             must(u"broker unregister 3 --plan"_s);
+        } else if (id == u"cluster heal") {
+            must(u"cluster fault delay 1ms --client checkout"_s);
+        } else if (id == u"cluster rewind" || id == u"cluster fork" || id == u"cluster delete-snapshot") {
+            must(u"cluster snapshot seeded"_s);
+        } else if (id == u"cluster compact") {
+            must(u"topic create prices --set cleanup.policy=compact"_s);
         } else if (id == u"mask remove") {
             must(u"mask add orders value.email"_s);
         } else if (id == u"webhook remove") {
@@ -216,7 +232,7 @@ class EveryOperationTest : public QObject {
             return TRY(cluster->pipeline())
                 .plan(TRY(chosen.change(TRY(argumentsOfWords(chosen, words, true)), context)));
         };
-        const auto plan = planOf(operation, operation.examples.first());
+        const auto plan = planOf(operation, exampleWords(operation, operation.examples.first()));
         VERIFY_RESULT(plan);
         QCOMPARE(missingParts(*plan), QStringList());
         if (plan->undo)
@@ -272,7 +288,7 @@ private slots:
                      qPrintable(operation.id + u": "_s + missingParts(operation).join(u", ")));
             QCOMPARE(allOperations().find(operation.id), &operation);
             for (const auto& example : operation.examples) {
-                const auto arguments = argumentsOfWords(operation, example, false);
+                const auto arguments = argumentsOfWords(operation, exampleWords(operation, example), false);
                 VERIFY_RESULT(arguments);
             }
         }
@@ -292,6 +308,21 @@ private slots:
         for (const auto& section : sections)
             QVERIFY(answer.json().value(section).isArray() || answer.json().value(section).isObject());
         QCOMPARE(newestEntry(), before);
+    }
+
+    void theLabRefusesAConnection() {
+        if (!std::exchange(m_isPristine, true))
+            startCluster();
+        must(u"connection add elsewhere --servers localhost:1"_s);
+        for (const auto& operation : allOperations().operations()) {
+            if (operation.noun() != u"cluster")
+                continue;
+            const auto words =
+                app::commands::syntaxOf(operation).withCluster(operation.examples.first(), u"elsewhere"_s);
+            const auto refused = tests::samsa(operation.id.split(u' ') + words);
+            VERIFY_EXIT(refused, 3);
+            QVERIFY2(refused.err.contains("only on local clusters"), refused.err.constData());
+        }
     }
 
     void aChangeIsPlannedLockedAuditedAndUndone_data() { addRows(true); }
@@ -317,8 +348,10 @@ private slots:
         const auto before = newestEntry();
         const auto planned = run(words + consent + QStringList{u"--plan"_s}, onCluster);
         VERIFY_EXIT(planned, 0);
-        const auto unconfirmed = run(words + consent.sliced(1), onCluster);
-        VERIFY_EXIT(unconfirmed, 3);
+        if (operation.noun() != u"cluster") { // The verbs of `samsa cluster` need no --yes.
+            const auto unconfirmed = run(words + consent.sliced(1), onCluster);
+            VERIFY_EXIT(unconfirmed, 3);
+        }
         QCOMPARE(newestEntry(), before);
         if (onCluster && !operation.needs.onlySavedSettings()) {
             const auto locked = run(words + consent.first(1));
