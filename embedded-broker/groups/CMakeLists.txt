@@ -6,6 +6,7 @@ samsa_library(broker_groups
     consumer_heartbeat.cpp consumer_members.cpp consumer_members_assignment.cpp consumer_members_classic.cpp
     consumer_store.cpp group_migration.cpp reconciliation.cpp
     assignors.cpp consumer_group.cpp consumer_records.cpp name_pattern.cpp topic_regex.cpp
+    group_faults.cpp rebalance_cause.cpp
   LINKS broker_base broker_protocol
   PRIVATE_LINKS ${RE2_LINK_LIBRARIES}) # without RE2's -pthread, which the precompiled header was not built with
 target_include_directories(broker_groups SYSTEM PRIVATE ${RE2_INCLUDE_DIRS})

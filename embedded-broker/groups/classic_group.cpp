@@ -275,6 +275,11 @@ std::optional<std::set<std::string>> topicsOf(const Slice& metadata) {
 
 } // namespace
 
+bool ClassicMember::subscriptionDiffers(const std::vector<MemberProtocol>& others) const {
+    return protocolType == "consumer" && !protocols.empty() && !others.empty() &&
+           topicsOf(protocols.front().metadata) != topicsOf(others.front().metadata);
+}
+
 std::optional<std::set<std::string>> ClassicGroup::subscribedTopics() const {
     std::set<std::string> all;
     if (!usesConsumerProtocol() || !m_protocolName)

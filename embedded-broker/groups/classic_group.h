@@ -80,6 +80,8 @@ struct ClassicMember {
     [[nodiscard]] bool awaitsJoin() const { return static_cast<bool>(joinReply); }
     [[nodiscard]] bool awaitsSync() const { return static_cast<bool>(syncReply); }
     [[nodiscard]] Slice metadataFor(std::string_view protocol) const;
+    /// Whether `others` name other topics than the member's protocols do. False unless it is a consumer.
+    [[nodiscard]] bool subscriptionDiffers(const std::vector<MemberProtocol>& others) const;
 };
 
 class ClassicGroup {

@@ -84,7 +84,7 @@ GroupResult<ConsumerStatus> ConsumerMembers::serve(const ConsumerHeartbeat& requ
     // librdkafka does not after a timeout: it only reconnects, and would never hear of a revocation that it missed.
     const bool reconnected =
         std::exchange(m_runtimes[groupId].connections[memberId], request.connection) != request.connection;
-    if (fullRequest || reconnected || assignmentChanged)
+    if (fullRequest || (reconnected && !m_config.likeKafka) || assignmentChanged)
         status.assignment = withoutEpochs(current.assigned);
     return status;
 }
@@ -159,6 +159,7 @@ GroupResult<ConsumerStatus> ConsumerMembers::leave(const ConsumerHeartbeat& requ
         clearDeadline(request.groupId, request.memberId, Deadline::Revocation);
         m_seams.store.stage(currentAssignmentRecord(request.groupId, request.memberId, current));
     } else {
+        recordTrigger(request.groupId, request.memberId, RebalanceCause::Left);
         removeMembers(request.groupId, {request.memberId});
     }
     return ConsumerStatus{request.memberId, request.epoch, 0, std::nullopt};
@@ -173,6 +174,18 @@ void ConsumerMembers::removeMembers(const std::string& groupId, const std::set<s
         return downgrade(groupId, true);
     dropUnusedRegexes(groupId);
     updateGroupEpoch(groupId, true);
+}
+
+void ConsumerMembers::recordTrigger(const std::string& groupId, const std::string& memberId, RebalanceCause cause,
+                                    const std::string& reason) const {
+    const ConsumerGroup& group = groupOf(groupId);
+    const ConsumerMember* member = group.member(memberId);
+    if (!member)
+        return;
+    if (cause == RebalanceCause::SessionTimeout && member->current.epoch == kStaticLeaveEpoch)
+        cause = RebalanceCause::Left; // It closed properly, and its place was kept until now.
+    recordRebalance(groupId, group.epoch + 1,
+                    {cause, memberId, member->metadata.clientId, member->metadata.instanceId, reason});
 }
 
 void ConsumerMembers::deleteGroup(const std::string& groupId, WriteDone done) {
@@ -196,6 +209,8 @@ void ConsumerMembers::setDeadline(const std::string& groupId, const std::string&
     timer = m_seams.scheduler.after(milliseconds(std::max(inMs, kShortestMs)), [this, groupId, memberId, deadline] {
         log::info("groups", "group {}: removing member {}: its {} timeout expired", groupId, memberId,
                   deadline == Deadline::Session ? "session" : "rebalance");
+        recordTrigger(groupId, memberId,
+                      deadline == Deadline::Session ? RebalanceCause::SessionTimeout : RebalanceCause::PollTimeout);
         removeMembers(groupId, {memberId});
         m_seams.store.flush(groupId);
     });

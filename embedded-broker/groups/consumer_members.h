@@ -40,6 +40,9 @@ public:
     GroupError classicHeartbeat(const std::string& groupId, std::int32_t generationId, const MemberIdentity& identity);
     /// Also how an administrator removes members of either protocol.
     LeaveResult classicLeave(const std::string& groupId, const std::vector<MemberIdentity>& members);
+    /// See GroupCoordinator::disturb(). The caller flushes the store.
+    void disturb(const std::string& groupId, const std::string& evictedMemberId);
+    void renewSession(const std::string& groupId, const std::string& memberId);
 
 private:
     /// A member that misses one of these is removed.
@@ -51,6 +54,8 @@ private:
         std::optional<Offset> hashVersion;                         ///< ClusterView::version() when last checked
         std::optional<Offset> regexVersion;
         Instant regexResolvedAt{};
+        std::int32_t stableEpoch = 0; ///< The last one that the timeline was told of.
+        bool rotatesTargets = false;  ///< The next assignment starts from each member having its neighbor's.
     };
     [[nodiscard]] const ConsumerGroup& groupOf(const std::string& groupId) const {
         return *m_seams.store.find(groupId);
@@ -64,7 +69,9 @@ private:
     [[nodiscard]] bool hasRoom(const ConsumerGroup& group, const MemberIdentity& identity) const;
     void replaceStaticMember(const std::string& groupId, const MemberIdentity& identity);
     void removeMembers(const std::string& groupId, const std::set<std::string>& memberIds);
-    void renewSession(const std::string& groupId, const std::string& memberId);
+    /// Tells the timeline that this member causes the group's next epoch.
+    void recordTrigger(const std::string& groupId, const std::string& memberId, RebalanceCause cause,
+                       const std::string& reason = {}) const;
     void setDeadline(const std::string& groupId, const std::string& memberId, Deadline deadline, std::int32_t inMs);
     void clearDeadline(const std::string& groupId, const std::string& memberId, Deadline deadline);
     void dropMemberRuntime(const std::string& groupId, const std::string& memberId);

@@ -1,5 +1,6 @@
 // What a heartbeat sets in motion: subscription -> group epoch -> target assignment -> the member's own assignment.
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/base/timeline.h"
 #include "embedded-broker/groups/assignors.h"
 #include "embedded-broker/groups/consumer_members.h"
 #include "embedded-broker/groups/reconciliation.h"
@@ -25,6 +26,11 @@ bool ConsumerMembers::updateMember(const std::string& groupId, const std::string
         dropUnusedRegexes(groupId);
     if (mayDescribe)
         bump |= resolveRegexes(groupId, metadata.regex, *mayDescribe);
+    if (bump)
+        recordTrigger(groupId, memberId,
+                      !known                          ? RebalanceCause::Joined
+                      : topicsChanged || regexChanged ? RebalanceCause::Subscription
+                                                      : RebalanceCause::Metadata);
     updateGroupEpoch(groupId, bump);
     return topicsChanged || regexChanged;
 }
@@ -87,8 +93,12 @@ void ConsumerMembers::updateGroupEpoch(const std::string& groupId, bool membersC
     if (std::exchange(m_runtimes[groupId].hashVersion, version) == version && !membersChanged)
         return;
     const ConsumerGroup& group = groupOf(groupId);
-    if (const auto hash = metadataHash(group); membersChanged || hash != group.metadataHash)
-        m_seams.store.stage(groupEpochRecord(groupId, group.epoch + 1, hash));
+    const auto hash = metadataHash(group);
+    if (!membersChanged && hash == group.metadataHash)
+        return;
+    if (!membersChanged)
+        recordRebalance(groupId, group.epoch + 1, {RebalanceCause::Metadata});
+    m_seams.store.stage(groupEpochRecord(groupId, group.epoch + 1, hash));
 }
 
 void ConsumerMembers::updateTargets(const std::string& groupId) {
@@ -117,10 +127,12 @@ void ConsumerMembers::updateTargets(const std::string& groupId) {
         }
         input.previous.push_back(member.target);
     }
+    if (std::exchange(m_runtimes[groupId].rotatesTargets, false) && !input.previous.empty())
+        std::ranges::rotate(input.previous, input.previous.begin() + 1);
     const auto targets =
         group.assignor(m_config.consumer.assignors) == "range" ? assignRanges(input) : assignUniformly(input);
     for (std::size_t i = 0; const auto& [rank, memberId] : order) {
-        if (targets[i] != input.previous[i])
+        if (targets[i] != group.member(memberId)->target)
             m_seams.store.stage(targetAssignmentRecord(groupId, memberId, targets[i]));
         ++i;
     }
@@ -148,6 +160,9 @@ bool ConsumerMembers::reconcile(const std::string& groupId, const std::string& m
         clearDeadline(groupId, memberId, Deadline::Revocation);
     const bool changed = next.assigned != member.current.assigned;
     m_seams.store.stage(currentAssignmentRecord(groupId, memberId, next));
+    if (timeline::isWanted() && group.state() == GroupState::Stable &&
+        std::exchange(m_runtimes[groupId].stableEpoch, group.epoch) != group.epoch)
+        recordStable(groupId, group.epoch, group.members().size());
     return changed;
 }
 

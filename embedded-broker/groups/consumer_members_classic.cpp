@@ -206,8 +206,8 @@ LeaveResult ConsumerMembers::classicLeave(const std::string& groupId, const std:
         const std::string memberId =
             identity.memberId.empty() ? group.staticMemberId(identity.groupInstanceId).value_or("") : identity.memberId;
         const GroupError error = group.validateMember(memberId, identity.groupInstanceId);
-        if (error == GroupError::None)
-            leaving.insert(memberId);
+        if (error == GroupError::None && leaving.insert(memberId).second)
+            recordTrigger(groupId, memberId, causeOfLeaving(identity.reason), identity.reason);
         result.members.emplace_back(identity, error);
     }
     if (!leaving.empty()) {

@@ -26,6 +26,8 @@ struct GroupConfig {
     std::int64_t offsetsRetentionMs = 7LL * 24 * 3600 * 1000; ///< offsets.retention.minutes
     std::int64_t retentionCheckIntervalMs = 600000;    ///< offsets.retention.check.interval.ms
     ConsumerGroupConfig consumer;
+    /// Set by the lab: a new group waits at least Kafka's default delay, and missed assignments are not sent again.
+    bool likeKafka = false;
 };
 
 } // namespace broker::groups

@@ -142,7 +142,7 @@ std::pair<GroupShard*, GroupError> GroupCoordinator::shardOf(const std::string& 
 }
 
 void GroupCoordinator::join(JoinRequest request, JoinReply reply) {
-    const auto [shard, error] = shardOf(request.groupId);
+    const auto [shard, error] = shardServing(request.groupId, request.clientId, request.memberId);
     if (shard)
         return shard->join(std::move(request), std::move(reply));
     JoinResult result;
@@ -152,7 +152,7 @@ void GroupCoordinator::join(JoinRequest request, JoinReply reply) {
 }
 
 void GroupCoordinator::sync(SyncRequest request, SyncReply reply) {
-    const auto [shard, error] = shardOf(request.groupId);
+    const auto [shard, error] = shardServing(request.groupId, {}, request.memberId);
     if (shard)
         return shard->sync(std::move(request), std::move(reply));
     reply(SyncResult{request.groupId.empty() ? GroupError::InvalidGroupId : error, {}, {}, {}});
@@ -162,7 +162,7 @@ GroupError GroupCoordinator::heartbeat(const std::string& groupId, std::int32_t 
     const std::optional<std::string>& groupInstanceId) {
     if (groupId.empty())
         return GroupError::InvalidGroupId;
-    const auto [shard, error] = shardOf(groupId);
+    const auto [shard, error] = shardServing(groupId, {}, memberId);
     if (shard)
         return shard->heartbeat(groupId, generationId, {memberId, groupInstanceId});
     // While loading a member shall stay calm: its session begins anew when the shard is there.
@@ -170,7 +170,7 @@ GroupError GroupCoordinator::heartbeat(const std::string& groupId, std::int32_t 
 }
 
 LeaveResult GroupCoordinator::leave(const std::string& groupId, const std::vector<MemberIdentity>& members) {
-    const auto [shard, error] = shardOf(groupId);
+    const auto [shard, error] = shardServing(groupId, {}, {});
     if (shard)
         return shard->leave(groupId, members);
     return {groupId.empty() ? GroupError::InvalidGroupId : error, {}};
@@ -179,7 +179,7 @@ LeaveResult GroupCoordinator::leave(const std::string& groupId, const std::vecto
 void GroupCoordinator::consumerHeartbeat(ConsumerHeartbeat request, ConsumerReply reply) {
     if (const auto valid = validate(request, m_config.consumer); !valid)
         return reply(std::unexpected(valid.error()));
-    const auto [shard, error] = shardOf(request.groupId);
+    const auto [shard, error] = shardServing(request.groupId, request.clientId, request.memberId);
     if (shard)
         return shard->consumers().heartbeat(std::move(request), std::move(reply));
     reply(refusal(error));
@@ -209,14 +209,14 @@ void GroupCoordinator::commit(CommitRequest request, CommitReply reply) {
             errors.push_back(item.error);
         return reply(std::move(errors));
     }
-    const auto [shard, error] = shardOf(request.groupId);
+    const auto [shard, error] = shardServing(request.groupId, request.clientId, request.memberId);
     if (shard)
         return shard->commit(std::move(request), std::move(reply));
     reply(std::vector<GroupError>(request.items.size(), error));
 }
 
 void GroupCoordinator::commitInTransaction(TransactionalCommitRequest request, CommitReply reply) {
-    const auto [shard, error] = shardOf(request.commit.groupId);
+    const auto [shard, error] = shardServing(request.commit.groupId, request.commit.clientId, request.commit.memberId);
     if (shard)
         return shard->commitInTransaction(std::move(request), std::move(reply));
     reply(std::vector<GroupError>(request.commit.items.size(), error));
@@ -234,8 +234,8 @@ void GroupCoordinator::endTransaction(PartitionIndex partition, const Transactio
 
 GroupCoordinator::Fetched GroupCoordinator::fetchOffsets(const std::string& groupId,
                                                          const std::optional<std::string>& memberId,
-                                                         std::int32_t memberEpoch) const {
-    const auto [shard, error] = shardOf(groupId);
+                                                         std::int32_t memberEpoch, std::string_view clientId) const {
+    const auto [shard, error] = shardServing(groupId, clientId, {});
     if (!shard)
         return {error, {}, {}};
     if (const auto refused = shard->checkFetcher(groupId, memberId, memberEpoch); refused != GroupError::None)

@@ -60,7 +60,7 @@ public:
         std::set<TopicPartition> unstable; ///< partitions whose offset waits for the end of a transaction
     };
     [[nodiscard]] Fetched fetchOffsets(const std::string& groupId, const std::optional<std::string>& memberId = {},
-                                       std::int32_t memberEpoch = -1) const;
+                                       std::int32_t memberEpoch = -1, std::string_view clientId = {}) const;
     void deleteGroup(const std::string& groupId, std::move_only_function<void(GroupError)> reply);
     void deleteOffsets(const std::string& groupId, std::vector<TopicPartition> items,
         std::move_only_function<void(GroupError, std::vector<GroupError>)> reply);
@@ -73,6 +73,17 @@ public:
     };
     [[nodiscard]] Listing list() const;
 
+    // For the lab.
+    void setLikeKafka(bool on) { m_config.likeKafka = on; }
+    /// While this returns true, members' requests, commits and offset fetches are answered as if the group were
+    /// loading. The client ID is empty where it is not known.
+    using LoadingCheck = std::function<bool(const std::string& groupId, std::string_view clientId)>;
+    void setSeemsLoading(LoadingCheck check) { m_seemsLoading = std::move(check); }
+    [[nodiscard]] GroupResult<std::vector<MemberNames>> members(const std::string& groupId) const;
+    /// Evicts a member or, without one, forces a rebalance. UnknownMemberId if there is no member to disturb, and
+    /// RebalanceInProgress if a classic group is waiting for its members to rejoin anyway.
+    void disturb(const std::string& groupId, const std::string& evictedMemberId, WriteDone done);
+
 private:
     struct Slot {
         LeaderEpoch epoch = kNoEpoch;
@@ -82,17 +93,21 @@ private:
     };
     /// The shard that serves `groupId`, or why none does.
     [[nodiscard]] std::pair<GroupShard*, GroupError> shardOf(const std::string& groupId) const;
+    /// The same, unless the group seems to be loading.
+    [[nodiscard]] std::pair<GroupShard*, GroupError> shardServing(const std::string& groupId, std::string_view clientId,
+                                                                  const std::string& memberId) const;
     void load(PartitionIndex partition, LeaderEpoch epoch);
     void reload(PartitionIndex partition);
     void scheduleExpiry();
 
-    const GroupConfig m_config;
+    GroupConfig m_config;
     Scheduler& m_scheduler;
     Random& m_random;
     OffsetsLog& m_log;
     std::int32_t m_partitions = 0;
     std::function<bool(const std::string& topic)> m_topicExists;
     std::unique_ptr<ClusterView> m_cluster = std::make_unique<ClusterView>();
+    LoadingCheck m_seemsLoading;
     std::map<PartitionIndex, Slot> m_slots;
     TimerId m_expiryTimer = 0;
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);

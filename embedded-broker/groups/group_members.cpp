@@ -32,7 +32,7 @@ void GroupMembers::start(ClassicGroup& group) {
         scheduleSession(group, member, member.sessionTimeoutMs);
     const bool leaderless = !group.members().empty() && group.leader().empty();
     if (leaderless || static_cast<std::int64_t>(group.members().size()) > m_config.maxSize)
-        prepareRebalance(group);
+        maybePrepareRebalance(group, {RebalanceCause::Coordinator});
 }
 
 void GroupMembers::resign(ClassicGroup& group, GroupError told) {
@@ -95,7 +95,7 @@ void GroupMembers::join(JoinRequest request, JoinReply reply) {
     if (!mayJoin(group, memberId, m_config.maxSize)) {
         // The others need not wait for it.
         if (group.hasMember(memberId)) {
-            removeMember(group, memberId, GroupError::GroupMaxSizeReached);
+            removeMember(group, memberId, GroupError::GroupMaxSizeReached, RebalanceCause::Coordinator);
             memberGone(group);
         } else if (const auto timer = group.pendingTimers.find(memberId); timer != group.pendingTimers.end()) {
             m_seams.scheduler.cancel(timer->second);
@@ -165,10 +165,8 @@ void GroupMembers::joinStaticMember(ClassicGroup& group, JoinRequest request, co
     }
     member.joinReply = std::move(reply);
     scheduleSession(group, member, kNewMemberJoinTimeoutMs);
-    if (group.isIn(GroupState::PreparingRebalance))
-        maybeCompleteJoin(group);
-    else
-        prepareRebalance(group);
+    maybePrepareRebalance(group,
+                          {RebalanceCause::Joined, memberId, member.clientId, member.groupInstanceId, request.reason});
 }
 
 void GroupMembers::joinExistingMember(ClassicGroup& group, JoinRequest request, JoinReply reply) {
@@ -233,7 +231,8 @@ void GroupMembers::addMemberThenRebalance(ClassicGroup& group, JoinRequest reque
         group.newMemberAdded = true;
     ClassicMember& added = group.add(std::move(member));
     scheduleSession(group, added, kNewMemberJoinTimeoutMs);
-    maybePrepareRebalance(group);
+    maybePrepareRebalance(group,
+                          {RebalanceCause::Joined, memberId, added.clientId, added.groupInstanceId, request.reason});
 }
 
 void GroupMembers::updateMemberThenRebalance(ClassicGroup& group, ClassicMember& member, JoinRequest request, JoinReply reply) {
@@ -243,16 +242,23 @@ void GroupMembers::updateMemberThenRebalance(ClassicGroup& group, ClassicMember&
     member.clientHost = std::move(request.clientHost);
     member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
     member.sessionTimeoutMs = request.sessionTimeoutMs;
+    const auto cause = member.subscriptionDiffers(request.protocols) ? RebalanceCause::Subscription
+                       : request.reason.contains("metadata")         ? RebalanceCause::Metadata
+                                                                     : RebalanceCause::Rejoined;
     group.updateProtocols(member, std::move(request.protocolType), std::move(request.protocols));
     member.joinReply = std::move(reply);
-    maybePrepareRebalance(group);
+    maybePrepareRebalance(group, {cause, member.memberId, member.clientId, member.groupInstanceId, request.reason});
 }
 
-void GroupMembers::maybePrepareRebalance(ClassicGroup& group) {
-    if (group.canRebalance())
-        prepareRebalance(group);
-    else
-        maybeCompleteJoin(group);
+void GroupMembers::maybePrepareRebalance(ClassicGroup& group, const RebalanceTrigger& trigger) {
+    if (!group.canRebalance())
+        return maybeCompleteJoin(group);
+    recordRebalance(group.groupId(), group.generation() + 1, trigger);
+    prepareRebalance(group);
+}
+
+std::int32_t GroupMembers::initialRebalanceDelayMs() const {
+    return std::max(m_config.initialRebalanceDelayMs, m_config.likeKafka ? GroupConfig().initialRebalanceDelayMs : 0);
 }
 
 void GroupMembers::prepareRebalance(ClassicGroup& group) {
@@ -265,7 +271,7 @@ void GroupMembers::prepareRebalance(ClassicGroup& group) {
     m_seams.scheduler.cancel(std::exchange(group.joinTimer, 0));
     if (initial) {
         // More members are likely to come at once: wait for them a moment before the first generation.
-        const std::int32_t delay = m_config.initialRebalanceDelayMs;
+        const std::int32_t delay = initialRebalanceDelayMs();
         const std::int32_t remaining = std::max(group.rebalanceTimeoutMs() - delay, 0);
         group.newMemberAdded = false;
         group.joinTimer = m_seams.scheduler.after(milliseconds(delay),
@@ -289,7 +295,7 @@ void GroupMembers::continueInitialDelay(const std::string& groupId, std::int32_t
     if (!found->newMemberAdded || remainingMs == 0)
         return completeJoin(*found);
     found->newMemberAdded = false;
-    const std::int32_t next = std::min(m_config.initialRebalanceDelayMs, remainingMs);
+    const std::int32_t next = std::min(initialRebalanceDelayMs(), remainingMs);
     const std::int32_t left = std::max(remainingMs - delayMs, 0);
     found->joinTimer =
         m_seams.scheduler.after(milliseconds(next), [this, groupId, next, left] { continueInitialDelay(groupId, next, left); });
@@ -310,7 +316,7 @@ void GroupMembers::completeJoin(ClassicGroup& group) {
         if (!member.awaitsJoin() && !member.groupInstanceId)
             missing.push_back(id);
     for (const auto& id : missing)
-        removeMember(group, id, GroupError::UnknownMemberId);
+        removeMember(group, id, GroupError::UnknownMemberId, RebalanceCause::PollTimeout);
 
     if (!group.members().empty() && !group.electLeaderAmongJoined()) {
         // Only static members, and none of them came: wait for them once more.
@@ -361,7 +367,7 @@ void GroupMembers::schedulePendingSync(ClassicGroup& group) {
             if (late.empty() || target.isIn(GroupState::PreparingRebalance) || target.isIn(GroupState::Empty))
                 return;
             for (const auto& memberId : late)
-                removeMember(*current, memberId, GroupError::UnknownMemberId);
+                removeMember(*current, memberId, GroupError::UnknownMemberId, RebalanceCause::PollTimeout);
             target.pendingSyncMembers().clear();
             prepareRebalance(*current);
         });

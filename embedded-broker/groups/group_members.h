@@ -8,6 +8,7 @@
 #include "embedded-broker/groups/classic_group.h"
 #include "embedded-broker/groups/group_config.h"
 #include "embedded-broker/groups/group_records.h"
+#include "embedded-broker/groups/rebalance_cause.h"
 
 #include <functional>
 #include <map>
@@ -31,6 +32,7 @@ struct JoinRequest {
     std::vector<MemberProtocol> protocols;
     std::int32_t rebalanceTimeoutMs = 0;
     std::int32_t sessionTimeoutMs = 0;
+    std::string reason = {}; ///< The client's own, for the timeline.
 };
 
 struct SyncRequest {
@@ -46,6 +48,7 @@ struct SyncRequest {
 struct MemberIdentity {
     std::string memberId;
     std::optional<std::string> groupInstanceId;
+    std::string reason = {}; ///< Why it leaves, for the timeline.
 };
 
 struct LeaveResult {
@@ -88,6 +91,8 @@ public:
     LeaveResult leave(const std::string& groupId, const std::vector<MemberIdentity>& members);
     /// The member has shown that it lives.
     void scheduleSession(ClassicGroup& group, ClassicMember& member, std::int32_t timeoutMs);
+    /// See GroupCoordinator::disturb(). The group has members, and the evicted one is among them.
+    GroupError disturb(ClassicGroup& group, const std::string& evictedMemberId);
 
 private:
     void joinNewMember(ClassicGroup& group, JoinRequest request, JoinReply reply);
@@ -95,12 +100,14 @@ private:
     void joinStaticMember(ClassicGroup& group, JoinRequest request, const std::string& newMemberId, JoinReply reply);
     void addMemberThenRebalance(ClassicGroup& group, JoinRequest request, const std::string& memberId, JoinReply reply);
     void updateMemberThenRebalance(ClassicGroup& group, ClassicMember& member, JoinRequest request, JoinReply reply);
-    void maybePrepareRebalance(ClassicGroup& group);
+    void maybePrepareRebalance(ClassicGroup& group, const RebalanceTrigger& trigger);
+    [[nodiscard]] std::int32_t initialRebalanceDelayMs() const;
     void prepareRebalance(ClassicGroup& group);
     void maybeCompleteJoin(ClassicGroup& group);
     void completeJoin(ClassicGroup& group);
     void continueInitialDelay(const std::string& groupId, std::int32_t delayMs, std::int32_t remainingMs);
-    void removeMember(ClassicGroup& group, const std::string& memberId, GroupError toldToWaiting);
+    void removeMember(ClassicGroup& group, const std::string& memberId, GroupError toldToWaiting, RebalanceCause cause,
+                      const std::string& reason = {});
     void memberGone(ClassicGroup& group);
     void sessionExpired(const std::string& groupId, const std::string& memberId);
     void schedulePendingSync(ClassicGroup& group);

@@ -71,10 +71,11 @@ void GroupMembers::finishSync(const std::string& groupId, std::int32_t generatio
     ClassicGroup& group = *found;
     if (error != GroupError::None) {
         resetAssignments(group, writeError(error));
-        prepareRebalance(group);
+        maybePrepareRebalance(group, {RebalanceCause::Coordinator});
         return;
     }
     group.transitionTo(GroupState::Stable, m_seams.scheduler.wallNow());
+    recordStable(groupId, generation, group.members().size());
     std::vector<std::pair<SyncReply, SyncResult>> replies;
     for (auto& [id, member] : group.members()) {
         member.assignment = assignments[id];
@@ -161,12 +162,15 @@ void GroupMembers::sessionExpired(const std::string& groupId, const std::string&
     if (!member->isNew && (member->awaitsJoin() || member->awaitsSync()))
         return;
     log::info("groups", "group {}: removing member {}: no heartbeat within its session timeout", groupId, memberId);
-    removeMember(group, memberId, GroupError::UnknownMemberId);
+    removeMember(group, memberId, GroupError::UnknownMemberId, RebalanceCause::SessionTimeout);
     memberGone(group);
 }
 
-void GroupMembers::removeMember(ClassicGroup& group, const std::string& memberId, GroupError toldToWaiting) {
+void GroupMembers::removeMember(ClassicGroup& group, const std::string& memberId, GroupError toldToWaiting,
+                                RebalanceCause cause, const std::string& reason) {
     if (ClassicMember* member = group.member(memberId)) {
+        recordRebalance(group.groupId(), group.generation() + 1,
+                        {cause, memberId, member->clientId, member->groupInstanceId, reason});
         m_seams.scheduler.cancel(std::exchange(member->sessionTimer, 0));
         answer(*member, joinError(toldToWaiting, memberId));
         answer(*member, SyncResult{toldToWaiting, {}, {}, {}});
@@ -221,7 +225,8 @@ LeaveResult GroupMembers::leave(const std::string& groupId, const std::vector<Me
             error = group.validateMember(memberId, identity.groupInstanceId);
         }
         if (error == GroupError::None) {
-            removeMember(group, memberId, GroupError::UnknownMemberId);
+            removeMember(group, memberId, GroupError::UnknownMemberId, causeOfLeaving(identity.reason),
+                         identity.reason);
             removed = true;
         }
         result.members.emplace_back(identity, error);

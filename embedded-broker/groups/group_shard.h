@@ -36,6 +36,7 @@ struct CommitRequest {
     /// What a member of a group that is not there is told: newer requests have an error for it.
     GroupError unknownGroup = GroupError::IllegalGeneration;
     bool knowsMemberEpochs = false; ///< the request's version has STALE_MEMBER_EPOCH
+    std::string clientId = {};
 };
 /// TxnOffsetCommit: the same, visible when the transaction commits.
 struct TransactionalCommitRequest {
@@ -70,6 +71,12 @@ struct GroupListing {
     std::string_view type = "classic";
 };
 
+struct MemberNames {
+    std::string memberId;
+    std::optional<std::string> instanceId;
+    std::string clientId;
+};
+
 using OffsetMap = std::map<TopicPartition, CommittedOffset>;
 
 class GroupShard {
@@ -95,6 +102,12 @@ public:
     [[nodiscard]] ConsumerMembers& consumers() { return m_consumers; }
     [[nodiscard]] GroupResult<const ConsumerGroup*> consumerGroup(const std::string& groupId) const;
     void whenCommitted(const std::string& groupId, WriteDone done) { m_store.flush(groupId, std::move(done)); }
+
+    // For the lab; see GroupCoordinator.
+    [[nodiscard]] GroupResult<std::vector<MemberNames>> members(const std::string& groupId) const;
+    void disturb(const std::string& groupId, const std::string& evictedMemberId, WriteDone done);
+    /// Renews the member's session, if the group has that member.
+    void keepAlive(const std::string& groupId, const std::string& memberId);
 
     /// Whether this member may fetch the group's offsets.
     [[nodiscard]] GroupError checkFetcher(const std::string& groupId, const std::optional<std::string>& memberId,

@@ -78,6 +78,8 @@ public:
     // --- leader ------------------------------------------------------------------------------------------------------
     /// `all`: refused with NotEnoughReplicas while the in-sync set is too small.
     std::expected<storage::AppendInfo, AppendOutcome> appendAsLeader(const Slice& records, const storage::AppendOptions& options, bool all);
+    /// The lab notes here which batches it has refused.
+    RefusedBatches& refusedBatches() { return m_refused; }
     /// Settles entry `index` of `append` once everything below `end` is committed (`all`) or synced here.
     void awaitAppend(std::shared_ptr<PendingAppend> append, std::size_t index, Offset end, bool all);
     void forgetAppend(const PendingAppend& append);

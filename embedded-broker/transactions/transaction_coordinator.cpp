@@ -116,10 +116,17 @@ std::pair<TransactionShard*, TransactionError> TransactionCoordinator::shardOf(c
     return {it->second.shard.get(), TransactionError::None};
 }
 
+std::pair<TransactionShard*, TransactionError> TransactionCoordinator::shardServing(const std::string& id) const {
+    const auto found = shardOf(id);
+    if (m_seemsLoading && found.first && m_seemsLoading(id))
+        return {nullptr, TransactionError::CoordinatorLoadInProgress};
+    return found;
+}
+
 void TransactionCoordinator::initProducer(const std::string& id, std::int32_t timeoutMs, std::optional<Producer> expected, ProducerReply reply) {
     if (!id.empty() && (timeoutMs <= 0 || timeoutMs > m_config.maxTimeoutMs))
         return reply(TransactionError::InvalidTransactionTimeout, {}); // whoever coordinates it
-    const auto [shard, error] = shardOf(id);
+    const auto [shard, error] = shardServing(id);
     if (shard)
         return shard->initProducer(id, timeoutMs, expected, std::move(reply));
     reply(error, {});
@@ -127,20 +134,29 @@ void TransactionCoordinator::initProducer(const std::string& id, std::int32_t ti
 
 void TransactionCoordinator::addPartitions(const std::string& id, const Producer& producer, std::set<TopicPartition> partitions, std::int16_t version,
                                            ErrorReply reply) {
+    const auto [shard, error] = shardServing(id);
+    // From version 2 on a broker adds the partitions, and Kafka's brokers also wait for the last transaction.
+    const Duration patience = m_likeKafka && version < kEpochBumpVersion ? Duration{} : kWaitTimeout;
+    if (shard)
+        return shard->addPartitions(id, producer, std::move(partitions), version, patience, std::move(reply));
+    reply(error);
+}
+
+void TransactionCoordinator::timeOut(const std::string& id, ErrorReply reply) {
     const auto [shard, error] = shardOf(id);
     if (shard)
-        return shard->addPartitions(id, producer, std::move(partitions), version, kWaitTimeout, std::move(reply));
+        return shard->timeOut(id, std::move(reply));
     reply(error);
 }
 
 std::vector<TransactionError> TransactionCoordinator::verify(const std::string& id, const Producer& producer,
                                                              const std::vector<TopicPartition>& partitions) const {
-    const auto [shard, error] = shardOf(id);
+    const auto [shard, error] = shardServing(id);
     return shard ? shard->verify(id, producer, partitions) : std::vector(partitions.size(), error);
 }
 
 void TransactionCoordinator::end(const std::string& id, const EndRequest& request, ProducerReply reply) {
-    const auto [shard, error] = shardOf(id);
+    const auto [shard, error] = shardServing(id);
     if (shard)
         return shard->end(id, request, std::move(reply));
     reply(error, {});

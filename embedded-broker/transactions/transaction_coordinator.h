@@ -51,6 +51,14 @@ public:
     };
     [[nodiscard]] Listing list() const;
 
+    // For the lab.
+    /// Clients that add partitions themselves then get CONCURRENT_TRANSACTIONS instead of a short wait.
+    void setLikeKafka(bool on) { m_likeKafka = on; }
+    /// While this returns true, a producer's requests are answered as if its transactional ID were loading.
+    void setSeemsLoading(std::function<bool(const std::string& id)> check) { m_seemsLoading = std::move(check); }
+    /// Aborts the open transaction as its timeout would. InvalidTransactionState if none is open.
+    void timeOut(const std::string& id, ErrorReply reply);
+
 private:
     struct Slot {
         LeaderEpoch epoch = kNoEpoch;
@@ -59,6 +67,8 @@ private:
     };
     /// The shard that serves `id`, or why none does.
     [[nodiscard]] std::pair<TransactionShard*, TransactionError> shardOf(const std::string& id) const;
+    /// The same, unless the ID seems to be loading.
+    [[nodiscard]] std::pair<TransactionShard*, TransactionError> shardServing(const std::string& id) const;
     void load(PartitionIndex partition, LeaderEpoch epoch);
     void scheduleExpiry();
 
@@ -66,6 +76,8 @@ private:
     Seams m_seams;
     MarkerSender m_markers;
     std::int32_t m_partitions = 0;
+    bool m_likeKafka = false;
+    std::function<bool(const std::string& id)> m_seemsLoading;
     std::map<PartitionIndex, Slot> m_slots;
     TimerId m_expiryTimer = 0;
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);

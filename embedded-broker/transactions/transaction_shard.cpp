@@ -244,6 +244,17 @@ void TransactionShard::endWith(const std::string& id, const EndRequest& request,
           });
 }
 
+void TransactionShard::timeOut(const std::string& id, ErrorReply reply) {
+    const Entry* entry = find(id);
+    if (entry == nullptr)
+        return reply(TransactionError::TransactionalIdNotFound);
+    if (entry->pending)
+        return reply(TransactionError::ConcurrentTransactions);
+    if (entry->now.state != State::Ongoing)
+        return reply(TransactionError::InvalidTransactionState);
+    abort(id, std::move(reply));
+}
+
 /// Of an ongoing transaction without a move under way.
 void TransactionShard::abort(const std::string& id, ErrorReply then) {
     if (!fenceNeedsId(find(id)->now, m_seams.version()))

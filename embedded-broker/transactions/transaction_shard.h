@@ -67,6 +67,8 @@ public:
     void addPartitions(const std::string& id, const Producer& producer, std::set<TopicPartition> partitions, std::int16_t version, Duration patience,
                        ErrorReply reply);
     void end(const std::string& id, const EndRequest& request, ProducerReply reply);
+    /// See TransactionCoordinator::timeOut().
+    void timeOut(const std::string& id, ErrorReply reply);
     /// One error a partition, in their order.
     [[nodiscard]] std::vector<TransactionError> verify(const std::string& id, const Producer& producer, const std::vector<TopicPartition>& partitions) const;
     /// Null when it is not known.
