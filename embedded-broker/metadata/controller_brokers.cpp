@@ -115,6 +115,7 @@ void QuorumController::Impl::acceptRegistration(const protocol::BrokerRegistrati
             return directory != Uuid{} && std::ranges::find(request.logDirs, directory) == request.logDirs.end();
         });
         const bool unclean = diskGone || request.previousBrokerEpoch != existing->epoch;
+        noteCause(request.brokerId, unclean ? "came back and may have lost records" : "restarted");
         if (!unclean && existing->active()) {
             // It was never fenced, as when the whole cluster restarts: it stays in sync and keeps its partitions. They
             // get new leader epochs, because followers may have records that had not reached its disk. Its disk
@@ -156,14 +157,17 @@ void QuorumController::Impl::acceptRegistration(const protocol::BrokerRegistrati
     records.emplace_back(std::move(record));
     m_sessions[request.brokerId] = {m_seams.scheduler.now(), -1, -1, false};
     log::info("controller", "Broker {} registered with epoch {}.", request.brokerId, epoch);
-    write(std::move(records), [epoch, reply = std::move(reply)](bool committed) {
-        protocol::BrokerRegistrationResponse response;
-        if (committed)
-            response.brokerEpoch = epoch;
-        else
-            response.errorCode = code(KafkaError::NotController);
-        reply(response);
-    });
+    write(
+        std::move(records),
+        [epoch, reply = std::move(reply)](bool committed) {
+            protocol::BrokerRegistrationResponse response;
+            if (committed)
+                response.brokerEpoch = epoch;
+            else
+                response.errorCode = code(KafkaError::NotController);
+            reply(response);
+        },
+        causeOf(request.brokerId));
 }
 
 bool QuorumController::Impl::leadsAny(NodeId id) const {
@@ -200,15 +204,18 @@ void QuorumController::Impl::heartbeat(const protocol::BrokerHeartbeatRequest& r
             auto change = changeOf(*broker);
             change.fenced = kUnfence;
             records.emplace_back(change);
+            noteCause(broker->id, "is back");
             addPartitionChanges(kNoNode, broker->id, false, records);
             fenced = false;
             log::info("controller", "Broker {} is unfenced.", broker->id);
         }
     } else if (request.wantFence) {
+        noteCause(broker->id, "asked to be fenced");
         addFencing(*broker, records, false);
         fenced = true;
         shouldShutDown = request.wantShutDown;
     } else if (request.wantShutDown && !broker->inControlledShutdown) {
+        noteCause(broker->id, "is shutting down");
         if (leadsAny(broker->id)) {
             addFencing(*broker, records, true);
             session.shutdownOffset = m_seams.raft.logEndOffset() + static_cast<Offset>(records.size()) - 1;
@@ -230,15 +237,19 @@ void QuorumController::Impl::heartbeat(const protocol::BrokerHeartbeatRequest& r
             fenced = shouldShutDown = true;
         }
     }
-    write(std::move(records), [caughtUp, fenced, shouldShutDown, reply = std::move(reply)](bool committed) {
-        if (!committed)
-            return reply(withError<Response>(KafkaError::NotController));
-        Response response;
-        response.isCaughtUp = caughtUp;
-        response.isFenced = fenced;
-        response.shouldShutDown = shouldShutDown;
-        reply(response);
-    });
+    const std::string cause = records.empty() ? std::string() : causeOf(request.brokerId);
+    write(
+        std::move(records),
+        [caughtUp, fenced, shouldShutDown, reply = std::move(reply)](bool committed) {
+            if (!committed)
+                return reply(withError<Response>(KafkaError::NotController));
+            Response response;
+            response.isCaughtUp = caughtUp;
+            response.isFenced = fenced;
+            response.shouldShutDown = shouldShutDown;
+            reply(response);
+        },
+        cause);
 }
 
 void QuorumController::Impl::addFencing(const BrokerImage& broker, Records& out, bool controlledShutdown) {
@@ -257,7 +268,7 @@ void QuorumController::Impl::fenceAndRetry(const BrokerImage& broker, Records po
         change.fenced = kFence;
         portion.emplace_back(change);
     }
-    write(std::move(portion), [](bool) {});
+    write(std::move(portion), [](bool) {}, causeOf(broker.id));
     m_seams.scheduler.post(guarded(std::move(again)));
 }
 
@@ -268,7 +279,16 @@ void QuorumController::Impl::fence(NodeId id, std::string_view why) {
     log::info("controller", "Broker {} is fenced: {}.", id, why);
     Records records;
     addFencing(*broker, records, false);
-    write(std::move(records), [](bool) {});
+    write(std::move(records), [](bool) {}, causeOf(id));
+}
+
+void QuorumController::Impl::noteCause(NodeId id, std::string_view what) {
+    m_brokerCauses[id] = fmt::format("broker {} {}", id, what);
+}
+
+std::string QuorumController::Impl::causeOf(NodeId id) const {
+    const auto found = m_brokerCauses.find(id);
+    return found != m_brokerCauses.end() ? found->second : fmt::format("the state of broker {} changed", id);
 }
 
 void QuorumController::Impl::probeBroker(NodeId id, std::function<void(bool)> then) {
@@ -285,7 +305,7 @@ void QuorumController::Impl::probeBroker(NodeId id, std::function<void(bool)> th
 
 void QuorumController::Impl::probeAndFence(NodeId id) {
     const BrokerImage* broker = state().broker(id);
-    if (!active() || broker == nullptr || broker->fenced || id == m_options.nodeId)
+    if (!active() || broker == nullptr || broker->fenced || id == m_options.nodeId || m_likeKafka)
         return;
     if (const auto [probe, fresh] = m_probing.try_emplace(id, false); !fresh) {
         probe->second = true; // a process that is being killed may have taken the connect that is under way
@@ -299,6 +319,7 @@ void QuorumController::Impl::probeAndFence(NodeId id) {
             return;
         }
         m_sessions[id].dead = true;
+        noteCause(id, "died");
         fence(id, "nothing is listening at its address any more");
     });
 }
@@ -307,10 +328,12 @@ void QuorumController::Impl::checkSessions() {
     const Instant now = m_seams.scheduler.now();
     std::vector<NodeId> expired;
     for (const auto& [id, broker] : state().brokers())
-        if (!broker->fenced && now - m_sessions[id].lastContact >= m_options.brokerSessionTimeout)
+        if (!broker->fenced && now - m_sessions[id].lastContact >= sessionTimeout())
             expired.push_back(id);
-    for (const NodeId id : expired)
+    for (const NodeId id : expired) {
+        noteCause(id, fmt::format("sent no heartbeat for {:g} s", static_cast<double>(toMs(sessionTimeout())) / 1000));
         fence(id, "no heartbeat within its session timeout");
+    }
     m_sessionTimer = m_seams.scheduler.after(m_options.brokerSessionTimeout / 8, guarded([this] {
         m_sessionTimer = 0;
         if (active())
@@ -330,6 +353,7 @@ void QuorumController::Impl::unregisterBroker(const protocol::UnregisterBrokerRe
         return reply(response);
     }
     Records records;
+    noteCause(broker->id, "was unregistered");
     // It stops being eligible too: whoever registers with this id later may have an empty disk.
     if (!addPartitionChanges(broker->id, kNoNode, true, records))
         return fenceAndRetry(*broker, std::move(records),
@@ -340,14 +364,17 @@ void QuorumController::Impl::unregisterBroker(const protocol::UnregisterBrokerRe
     records.emplace_back(record);
     m_sessions.erase(broker->id);
     sweepPartitionsSoon(); // partitions without a leader may have been waiting for it
-    write(std::move(records), [response, reply = std::move(reply)](bool committed) mutable {
-        response.errorMessage.reset();
-        if (!committed) {
-            response.errorCode = code(KafkaError::NotController);
-            response.errorMessage = defaultMessage(KafkaError::NotController);
-        }
-        reply(response);
-    });
+    write(
+        std::move(records),
+        [response, reply = std::move(reply)](bool committed) mutable {
+            response.errorMessage.reset();
+            if (!committed) {
+                response.errorCode = code(KafkaError::NotController);
+                response.errorMessage = defaultMessage(KafkaError::NotController);
+            }
+            reply(response);
+        },
+        causeOf(request.brokerId));
 }
 
 void QuorumController::Impl::unregisterController(const protocol::UnregisterControllerRequest& request,

@@ -1,6 +1,7 @@
 #include "embedded-broker/metadata/controller_impl.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/base/timeline.h"
 
 #include <algorithm>
 #include <iterator>
@@ -36,7 +37,7 @@ QuorumController::Impl::~Impl() {
     m_seams.scheduler.cancel(m_tokenTimer);
 }
 
-void QuorumController::Impl::write(Records records, std::function<void(bool)> done) {
+void QuorumController::Impl::write(Records records, std::function<void(bool)> done, const std::string& cause) {
     if (!active())
         return done(false);
     if (records.empty()) {
@@ -45,6 +46,16 @@ void QuorumController::Impl::write(Records records, std::function<void(bool)> do
         m_waiting.push_back({m_lastWritten, std::move(done)});
         return;
     }
+    const auto changesPartition = [](const Record& record) {
+        return record.get<protocol::PartitionChangeRecord>() != nullptr;
+    };
+    if (timeline::isWanted() && std::ranges::any_of(records, changesPartition))
+        done = [this, changes = PartitionTimeline::changesIn(records, state(), cause),
+                then = std::move(done)](bool committed) {
+            if (committed)
+                m_timeline.add(changes);
+            then(committed);
+        };
     const auto last = m_seams.raft.append(m_epoch, encodeRecords(records));
     if (!last) {
         log::warning("controller", "Cannot write: {}", last.error().message);
@@ -87,6 +98,8 @@ void QuorumController::Impl::onController(NodeId controller, QuorumEpoch epoch) 
         activate(epoch);
     else if (active())
         deactivate();
+    if (controller != kNoNode)
+        m_lastQuorumLeader = controller;
 }
 
 void QuorumController::Impl::activate(QuorumEpoch epoch) {
@@ -100,6 +113,10 @@ void QuorumController::Impl::activate(QuorumEpoch epoch) {
     m_epoch = epoch;
     m_lastWritten = m_committed->offset();
     log::info("controller", "Node {} is the active controller in epoch {}.", m_options.nodeId, epoch);
+    timeline::add({"election", m_lastQuorumLeader == kNoNode || m_lastQuorumLeader == m_options.nodeId
+                                   ? fmt::format("Node {} was elected quorum leader, epoch {}", m_options.nodeId, epoch)
+                                   : fmt::format("Quorum leader moved from node {} to node {}, epoch {}",
+                                                 m_lastQuorumLeader, m_options.nodeId, epoch)});
     if (state().features().empty() && !m_options.bootstrap.empty()) {
         Records records;
         for (const auto& record : m_options.bootstrap)
@@ -126,6 +143,7 @@ void QuorumController::Impl::deactivate() {
     m_unapplied.clear();
     m_sessions.clear();
     m_probing.clear();
+    m_brokerCauses.clear();
     m_seams.scheduler.cancel(m_sessionTimer);
     m_seams.scheduler.cancel(m_balanceTimer);
     m_seams.scheduler.cancel(m_tokenTimer);

@@ -4,6 +4,7 @@
 
 #include "embedded-broker/metadata/features.h"
 #include "embedded-broker/metadata/partition_change.h"
+#include "embedded-broker/metadata/partition_timeline.h"
 #include "embedded-broker/metadata/quorum_controller.h"
 #include "embedded-broker/metadata/record.h"
 #include "embedded-broker/settings/origins.h"
@@ -38,10 +39,12 @@ public:
     Impl(QuorumController& owner, ControllerOptions options, ControllerSeams seams);
     ~Impl();
 
-    // --- core ----------------------------------------------------------------------------------------------------------
-    /// Appends, applies to the state, and calls `done(true)` when committed, `done(false)` when leadership went before that. Without
-    /// records: when everything before is committed, so that an answer never shows what may still vanish.
-    void write(Records records, std::function<void(bool committed)> done);
+    // --- core
+    // ----------------------------------------------------------------------------------------------------------
+    /// Appends, applies to the state, and calls `done(true)` when committed, `done(false)` when leadership went before
+    /// that. Without records: when everything before is committed, so that an answer never shows what may still vanish.
+    /// `cause` tells the timeline why leaders or in-sync sets change; it follows "because".
+    void write(Records records, std::function<void(bool committed)> done, const std::string& cause = {});
     void onMetadata(const ImagePtr& image);
     void onController(NodeId controller, QuorumEpoch epoch);
     [[nodiscard]] const MetadataImage& state() const {
@@ -77,6 +80,10 @@ public:
     /// writes `portion`, and calls `again` in a later turn.
     void fenceAndRetry(const BrokerImage& broker, Records portion, Task again);
     void checkSessions();
+    [[nodiscard]] Duration sessionTimeout() const;
+    /// Remembers what happened to a broker ("was fenced") as the cause of the changes that follow from it.
+    void noteCause(NodeId id, std::string_view what);
+    [[nodiscard]] std::string causeOf(NodeId id) const;
     KafkaError checkBrokerEpoch(NodeId id, BrokerEpoch epoch) const;
     [[nodiscard]] bool leadsAny(NodeId id) const;
 
@@ -155,6 +162,7 @@ public:
     ControllerOptions m_options;
     ControllerSeams m_seams;
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
+    bool m_likeKafka = false;
 
 private:
     void activate(QuorumEpoch epoch);
@@ -183,6 +191,9 @@ private:
     TimerId m_balanceTimer = 0;
     TimerId m_tokenTimer = 0;
     Instant m_balanceAt{};
+    NodeId m_lastQuorumLeader = kNoNode;
+    std::map<NodeId, std::string> m_brokerCauses;
+    PartitionTimeline m_timeline{m_seams.scheduler};
 };
 
 } // namespace broker::metadata

@@ -118,7 +118,7 @@ void QuorumController::Impl::sweepPartitions() {
         if (broker->inControlledShutdown)
             m_sessions[id].shutdownOffset = m_seams.raft.logEndOffset() + std::ssize(records) - 1;
         sweepPartitionsSoon();
-        return write(std::move(records), [](bool) {});
+        return write(std::move(records), [](bool) {}, causeOf(id));
     }
 }
 
@@ -362,14 +362,17 @@ void QuorumController::Impl::electLeaders(const protocol::ElectLeadersRequest& r
                 add(result, index, elect(state().topic(asked.topic), index));
         }
     }
-    write(std::move(records), [response, reply = std::move(reply)](bool committed) {
-        if (!committed) {
-            Response refused;
-            refused.errorCode = code(KafkaError::NotController);
-            return reply(refused);
-        }
-        reply(*response);
-    });
+    write(
+        std::move(records),
+        [response, reply = std::move(reply)](bool committed) {
+            if (!committed) {
+                Response refused;
+                refused.errorCode = code(KafkaError::NotController);
+                return reply(refused);
+            }
+            reply(*response);
+        },
+        "a client asked for an election");
 }
 
 void QuorumController::Impl::scheduleBalance(Duration delay) {
@@ -408,7 +411,7 @@ void QuorumController::Impl::balanceLeaders() {
     log::info("controller", "Moving {} partitions back to their preferred leaders.", records.size());
     if (records.size() >= kAtOnce)
         scheduleBalance(milliseconds(20));
-    write(std::move(records), [](bool) {});
+    write(std::move(records), [](bool) {}, "the controller returns partitions to their preferred leaders");
 }
 
 } // namespace broker::metadata

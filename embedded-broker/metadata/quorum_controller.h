@@ -110,6 +110,11 @@ struct TokenResult {
     security::DelegationToken token = {};
 };
 
+struct LeaderMove {
+    NodeId from = kNoNode;
+    NodeId to = kNoNode;
+};
+
 class QuorumController final : public MetadataPublisher {
 public:
     QuorumController(ControllerOptions options, ControllerSeams seams);
@@ -165,6 +170,12 @@ public:
     /// `token` names the principals; the controller sets its times. A lifetime that is not positive is the longest one.
     void createDelegationToken(security::DelegationToken token, std::int64_t lifetimeMs, Reply<TokenResult> reply);
     void changeTokenExpiry(const TokenExpiryChange& change, Reply<TokenResult> reply);
+
+    // --- the lab -----------------------------------------------------------------------------------------------------
+    /// Elects another in-sync replica: `to`, or the next one if that is kNoNode. Replies when the change is committed.
+    void moveLeader(const TopicPartition& moved, NodeId to, Reply<Result<LeaderMove>> reply);
+    /// While this is on, a dead broker is fenced only when its session expires, and sessions last at least 9 s.
+    void setLikeKafka(bool on);
 
     // --- MetadataPublisher -------------------------------------------------------------------------------------------
     void onMetadata(const MetadataDelta& delta, const ImagePtr& image) override;

@@ -1,6 +1,7 @@
 #include "embedded-broker/raft/raft_driver.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/base/timeline.h"
 #include "embedded-broker/raft/voter_records.h"
 
 #include <algorithm>
@@ -128,8 +129,13 @@ void RaftDriver::runOne(Effect& effect) {
                    [&](const Truncate& e) {
                        log::info("raft", "Truncating the quorum's log from {} to {}: it diverges from the leader's.",
                                  m_seams.log.endOffset(), e.offset);
+                       const Offset end = m_seams.log.endOffset();
                        if (auto result = m_seams.log.truncate(e.offset); !result && !waitForSpace(result.error()))
                            return failed(result.error());
+                       if (m_seams.log.endOffset() < end)
+                           timeline::add({"repair", fmt::format("Node {} truncated its metadata log from offset {} to "
+                                                                "{} to match the quorum leader",
+                                                                m_options.nodeId, end, m_seams.log.endOffset())});
                        m_history.truncate(m_seams.log.endOffset());
                        m_events.emplace_back(LogMoved{});
                    },

@@ -1,6 +1,7 @@
 #include "embedded-broker/replication/damage_repair.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/base/timeline.h"
 
 #include <algorithm>
 #include <utility>
@@ -69,6 +70,9 @@ void DamageRepair::cut(const std::shared_ptr<Partition>& partition, Offset from)
     }
     log::notice(kRepairLog, "{}-{} was damaged: refetching records from offset {} to {} from leader {}", tp.topic,
                 tp.partition, log.logEndOffset(), end, partition->facts().leader);
+    timeline::add(
+        {"repair", fmt::format("Broker {} found {}-{} damaged and copies it from broker {}, from offset {} on",
+                               m_seams.self, tp.topic, tp.partition, partition->facts().leader, log.logEndOffset())});
     m_seams.fetchAgain(partition);
 }
 

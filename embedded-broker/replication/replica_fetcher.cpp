@@ -1,8 +1,9 @@
 #include "embedded-broker/replication/replica_fetcher.h"
 
 #include "embedded-broker/base/log.h"
-#include "embedded-broker/protocol/record_batch.h"
+#include "embedded-broker/base/timeline.h"
 #include "embedded-broker/protocol/kafka_error.h"
+#include "embedded-broker/protocol/record_batch.h"
 
 #include <algorithm>
 #include <limits>
@@ -266,7 +267,17 @@ void ReplicaFetcher::onAnswer(std::uint64_t generation, std::uint64_t number, Re
                 take(key, it->second, partition);
         }
     }
+    if (m_truncations.partitions > 0)
+        recordTruncations();
     pump();
+}
+
+void ReplicaFetcher::recordTruncations() {
+    const auto [last, lastEnd, partitions, offsets] = std::exchange(m_truncations, {});
+    const std::string what = partitions == 1 ? fmt::format("{}-{} from offset {} to {}", last.topic, last.partition,
+                                                           lastEnd + offsets, lastEnd)
+                                             : fmt::format("{} partitions by {} offsets in all", partitions, offsets);
+    timeline::add({"repair", fmt::format("Broker {} truncated {} to match leader {}", m_seams.self, what, m_leader)});
 }
 
 template <class PartitionAnswer>
@@ -377,6 +388,9 @@ void ReplicaFetcher::cut(State& state, LeaderEpoch epoch, Offset endOffset, Offs
     if (const auto done = partition.truncate(target); !done)
         log::error(kFetcherLog, "{}-{}: cannot truncate the log: {}", partition.topicPartition().topic,
                    partition.topicPartition().partition, done.error().message);
+    if (const Offset left = log.logEndOffset(); left < end)
+        m_truncations = {partition.topicPartition(), left, m_truncations.partitions + 1,
+                         m_truncations.offsets + end - left};
 }
 
 } // namespace broker::replication

@@ -71,6 +71,13 @@ private:
         bool fenced = false;           ///< the leader knows a newer epoch: wait for metadata
         bool caughtUp = false;         ///< with the high watermark in the last answer
     };
+    /// What one answer made this follower drop, for the timeline.
+    struct Truncations {
+        TopicPartition last;
+        Offset lastEnd = 0; ///< Where that partition ends now.
+        std::int64_t partitions = 0;
+        std::int64_t offsets = 0;
+    };
     using Key = FetchSession::Key;
 
     [[nodiscard]] static bool ready(const State& state);
@@ -89,6 +96,7 @@ private:
     void take(const Key& key, State& state, const PartitionAnswer& answer);
     void append(const Key& key, State& state, const Payload& records);
     void cut(State& state, LeaderEpoch epoch, Offset endOffset, Offset leaderCommitted);
+    void recordTruncations();
     void waitForSync(const Key& key, State& state);
     void stopWaiting(State& state);
     void leaveLateOnes();
@@ -109,6 +117,7 @@ private:
     bool m_pumpPosted = false;
     Duration m_linkBackoff{0};
     TimerId m_linkTimer = 0;
+    Truncations m_truncations;
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
 };
 
