@@ -77,12 +77,13 @@ void PartitionTimeline::add(const std::vector<Change>& committed) {
     for (const auto& change : committed) {
         const auto sum = std::ranges::find_if(m_sums, [&change](const Sum& each) {
             return each.first.kind == change.kind && each.first.cause == change.cause &&
-                   (!concernsIsr(change.kind) || each.first.broker == change.broker);
+                   (!concernsIsr(change.kind) || each.first.broker == change.broker) &&
+                   !each.partitions.contains(change.partition);
         });
         if (sum == m_sums.end())
-            m_sums.push_back({change, 1, m_scheduler.wallNow()});
+            m_sums.push_back({change, {change.partition}, m_scheduler.wallNow()});
         else
-            ++sum->partitions;
+            sum->partitions.insert(change.partition);
     }
     if (m_timer == 0 && !m_sums.empty())
         m_timer = m_scheduler.after(kSummingTime, [this] { flush(); });
@@ -90,7 +91,8 @@ void PartitionTimeline::add(const std::vector<Change>& committed) {
 
 void PartitionTimeline::flush() {
     m_timer = 0;
-    for (const auto& [first, partitions, atMs] : std::exchange(m_sums, {})) {
+    for (const auto& [first, changed, atMs] : std::exchange(m_sums, {})) {
+        const std::int64_t partitions = std::ssize(changed);
         timeline::Entry entry{concernsIsr(first.kind) ? "isr" : "election",
                               fmt::format("{} because {}", describeChanges(first, partitions), first.cause),
                               {{"atMs", atMs}, {"partitions", partitions}}};

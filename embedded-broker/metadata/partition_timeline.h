@@ -5,6 +5,8 @@
 #include "embedded-broker/base/scheduler.h"
 #include "embedded-broker/metadata/metadata_image.h"
 
+#include <set>
+
 namespace broker::metadata {
 
 class PartitionTimeline {
@@ -32,7 +34,7 @@ public:
 private:
     struct Sum {
         Change first;
-        std::int64_t partitions = 0;
+        std::set<TopicPartition> partitions;
         WallMs atMs = 0;
     };
     void flush();

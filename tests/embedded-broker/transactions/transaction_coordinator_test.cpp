@@ -218,6 +218,19 @@ private slots:
         SAME(late->error, TransactionError::ConcurrentTransactions);
     }
 
+    void likeKafkaAnOlderClientDoesNotWait() {
+        Bench bench;
+        bench.version = 0;
+        bench.coordinator->setLikeKafka(true);
+        const auto producer = bench.init()->producer;
+        bench.add(producer, {kOrders});
+        bench.brokers.down = {1};
+        bench.end(producer, true);
+        SAME(bench.add(producer, {kBills})->error, TransactionError::ConcurrentTransactions);
+        bench.coordinator->setLikeKafka(false);
+        QVERIFY(!bench.add(producer, {kBills})->error);
+    }
+
     void markersGoToTheLeaderOfTheDay() {
         Bench bench;
         const auto producer = bench.init()->producer;
