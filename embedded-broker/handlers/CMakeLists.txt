@@ -13,5 +13,5 @@ samsa_library(broker_handlers
     txn_offset_commit.cpp write_txn_markers.cpp describe_transactions.cpp list_transactions.cpp
     delete_records.cpp init_producer_id.cpp describe_producers.cpp describe_log_dirs.cpp
     partition_reassignments.cpp replica_selector.cpp quota_manager.cpp delegation_tokens.cpp
-    alter_replica_log_dirs.cpp
+    alter_replica_log_dirs.cpp injected_errors.cpp fetched_ranges.cpp
   LINKS broker_base broker_protocol broker_security broker_raft broker_metadata broker_replication broker_groups broker_transactions fmt::fmt)

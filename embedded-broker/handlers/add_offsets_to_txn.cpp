@@ -2,6 +2,7 @@
 #include "embedded-broker/base/java_hash.h"
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
 #include "embedded-broker/handlers/transaction_error_codes.h"
 #include "embedded-broker/handlers/transaction_handlers.h"
@@ -42,6 +43,8 @@ void handle(BrokerContext& broker, const Request<protocol::AddOffsetsToTxnReques
         return answer(request, KafkaError::TransactionalIdAuthorizationFailed);
     if (!access.group(Operation::Read, request->groupId))
         return answer(request, KafkaError::GroupAuthorizationFailed);
+    if (answeredWithInjectedError<protocol::AddOffsetsToTxnResponse>(request))
+        return;
     const auto hasTopic = [&broker] { return broker.image->topic(kOffsetsTopic) != nullptr; };
     if (hasTopic())
         return addGroupPartition(broker, request);

@@ -1,6 +1,7 @@
 // AddPartitionsToTxn (24): from clients one transaction (versions 0-3); from brokers several, to be added to or only looked at (KIP-890).
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/handlers/topic_answers.h"
 #include "embedded-broker/handlers/transaction_error_codes.h"
@@ -61,6 +62,8 @@ void fromClient(BrokerContext& broker, const Request<protocol::AddPartitionsToTx
     };
     if (!access.may(Operation::Write, security::ResourceType::TransactionalId, request->v3AndBelowTransactionalId))
         return answer(std::vector(partitions.size(), KafkaError::TransactionalIdAuthorizationFailed));
+    if (const auto error = errorInstead(request); error != KafkaError::None && !concernsSinglePartitions(error))
+        return answer(std::vector(partitions.size(), error));
     bool refused = false;
     for (std::size_t i = 0; i < partitions.size(); ++i) {
         const auto& tp = partitions[i];
@@ -68,6 +71,8 @@ void fromClient(BrokerContext& broker, const Request<protocol::AddPartitionsToTx
             codes[i] = KafkaError::TopicAuthorizationFailed;
         else if (broker.image->partition(tp.topic, tp.partition) == nullptr)
             codes[i] = KafkaError::UnknownTopicOrPartition;
+        else if (const auto error = errorInstead(request, {tp.topic, {}, tp.partition}); error != KafkaError::None)
+            codes[i] = error;
         else
             continue;
         refused = true;

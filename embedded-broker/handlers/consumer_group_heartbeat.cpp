@@ -4,6 +4,7 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/protocol/messages/consumer_group_heartbeat_request.h"
 #include "embedded-broker/protocol/messages/consumer_group_heartbeat_response.h"
 
@@ -46,6 +47,8 @@ void handle(BrokerContext& broker, const Request<protocol::ConsumerGroupHeartbea
     const Access access(broker, request.origin());
     if (!access.group(Operation::Read, request->groupId))
         return refuse(protocol::KafkaError::GroupAuthorizationFailed);
+    if (answeredWithInjectedError<protocol::ConsumerGroupHeartbeatResponse>(request))
+        return;
     auto heartbeat = heartbeatOf(request);
     heartbeat.mayDescribe = [&access](const std::string& topic) { return access.topic(Operation::Describe, topic); };
     if (heartbeat.topics && !std::ranges::all_of(*heartbeat.topics, heartbeat.mayDescribe))

@@ -2,6 +2,7 @@
 // answer (KIP-890).
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/transaction_error_codes.h"
 #include "embedded-broker/handlers/transaction_handlers.h"
 #include "embedded-broker/protocol/messages/end_txn_request.h"
@@ -18,7 +19,10 @@ constexpr std::int16_t kBumpsFrom = 5;
 
 void answer(const Request<protocol::EndTxnRequest>& request, KafkaError error, transactions::Producer producer = {}) {
     protocol::EndTxnResponse response;
-    response.errorCode = protocol::code(error);
+    const auto reported = reportedError(request, error);
+    if (reported != error)
+        producer = {}; // Only a successful response has the next epoch.
+    response.errorCode = protocol::code(reported);
     response.producerId = producer.id;
     response.producerEpoch = producer.epoch;
     request.reply(response);
@@ -27,6 +31,8 @@ void answer(const Request<protocol::EndTxnRequest>& request, KafkaError error, t
 void handle(BrokerContext& broker, Request<protocol::EndTxnRequest> request) {
     if (!Access(broker, request.origin()).may(Operation::Write, security::ResourceType::TransactionalId, request->transactionalId))
         return answer(request, KafkaError::TransactionalIdAuthorizationFailed);
+    if (const auto error = errorInstead(request); error != KafkaError::None)
+        return answer(request, error);
     transactions::EndRequest end;
     end.producer = {request->producerId, request->producerEpoch};
     end.commit = request->committed;

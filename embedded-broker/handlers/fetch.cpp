@@ -2,6 +2,8 @@
 // leave as they lie in memory or in files. The quorum's own Fetch comes by the controller listener and is not answered
 // here.
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/fetched_ranges.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/replica_selector.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
@@ -108,6 +110,8 @@ void answer(BrokerContext& broker, const Request<protocol::FetchRequest>& reques
     protocol::FetchResponse response;
     LeaderHints hints(broker, request.origin());
     response.sessionId = session.id;
+    if (broker.observer != nullptr && !request.origin().interBroker)
+        reportFetchedRanges(*broker.observer, request, session, request->isolationLevel == 1);
     std::uint64_t bytes = 0;
     for (auto& look : session.looks) {
         if (!look.read)
@@ -243,6 +247,23 @@ void redirectToRack(const BrokerContext& broker, const Request<protocol::FetchRe
     member.refused = member.preferredReplica != kNoNode;
 }
 
+bool isFetchSessionError(KafkaError error) {
+    return error == KafkaError::FetchSessionIdNotFound || error == KafkaError::InvalidFetchSessionEpoch ||
+           error == KafkaError::FetchSessionTopicIdError;
+}
+
+/// A refused partition stays listed, so the next request reads it again.
+void injectFetchErrors(const RequestContext& request, ServerFetchSession& session) {
+    for (auto& [key, member] : session.partitions) {
+        const auto error = errorInstead(request, {key.topic, key.topicId, key.partition});
+        if (error == KafkaError::None)
+            continue;
+        member.refused = true;
+        member.error = protocol::code(error);
+        member.preferredReplica = kNoNode;
+    }
+}
+
 void handle(BrokerContext& broker, Request<protocol::FetchRequest> request) {
     if (refusedAsTooLarge(request, copiedNameBytes(request->topics) + copiedNameBytes(request->forgottenTopicsData)))
         return;
@@ -255,6 +276,9 @@ void handle(BrokerContext& broker, Request<protocol::FetchRequest> request) {
     const bool follower = replica >= 0;
     if (request->clusterId && !broker.settings.clusterId.empty() && *request->clusterId != broker.settings.clusterId)
         return refuseWhole(request, KafkaError::InconsistentClusterId);
+    const auto injected = errorInstead(request);
+    if (isFetchSessionError(injected))
+        return refuseWhole(request, injected);
 
     const auto choice = chooseSession(broker, request, ids, follower);
     if (!choice)
@@ -279,7 +303,7 @@ void handle(BrokerContext& broker, Request<protocol::FetchRequest> request) {
     // new.
     const bool newRights =
         broker.authorizer && !access.isPeer() && session.image && &session.image->acls() != &broker.image->acls();
-    if (choice->incremental && (newRights || session.replica != replica || session.replicaEpoch != params.replicaEpoch))
+    if (choice->incremental && (newRights || injected != KafkaError::None || session.replica != replica || session.replicaEpoch != params.replicaEpoch))
         session.listAll();
     session.replicaEpoch = params.replicaEpoch;
     session.image = broker.authorizer && !access.isPeer() ? broker.image : nullptr;
@@ -288,6 +312,8 @@ void handle(BrokerContext& broker, Request<protocol::FetchRequest> request) {
     if (byRack && !request->rackId.empty())
         for (std::size_t i = 0; i < session.looks.size(); ++i) // finding a partition may list more
             redirectToRack(broker, request, static_cast<SessionPartition&>(*session.looks[i].member));
+    if (injected != KafkaError::None)
+        injectFetchErrors(request, session);
     broker.replicas->fetch(params, choice->session,
                            [&broker, request, incremental = choice->incremental](replication::FetchSet& set) {
                                answer(broker, request, static_cast<ServerFetchSession&>(set), incremental);

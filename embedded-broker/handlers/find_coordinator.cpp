@@ -4,6 +4,7 @@
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/protocol/kafka_error.h"
@@ -29,7 +30,8 @@ struct Found {
     std::int32_t port = -1;
 };
 
-Found find(BrokerContext& broker, const Origin& origin, const std::string& key, std::int8_t keyType) {
+Found find(BrokerContext& broker, const RequestContext& request, const std::string& key, std::int8_t keyType) {
+    const Origin& origin = request.origin();
     const std::string& listener = origin.listener;
     Found found;
     const Access access(broker, origin);
@@ -46,6 +48,9 @@ Found find(BrokerContext& broker, const Origin& origin, const std::string& key, 
         found.message = "This cluster coordinates consumer groups and transactions only.";
         return found;
     }
+    found.error = errorInsteadForGroup(request, key);
+    if (found.error != KafkaError::None)
+        return found;
     const std::string_view name = keyType == kGroupKey ? kOffsetsTopic : kTransactionTopic;
     const metadata::TopicImage* topic = broker.image->topic(name);
     if (topic == nullptr) {
@@ -57,7 +62,7 @@ Found find(BrokerContext& broker, const Origin& origin, const std::string& key, 
     const auto& partition = *topic->partitions[static_cast<std::size_t>(index)];
     const metadata::BrokerImage* leader = broker.image->broker(partition.leader);
     const metadata::BrokerEndpoint* endpoint = leader != nullptr ? leader->endpoint(listener) : nullptr;
-    if (endpoint == nullptr || leader->fenced || (broker.peers != nullptr && broker.peers->knownDead(leader->id))) {
+    if (endpoint == nullptr || leader->fenced || (!broker.likeKafka && broker.peers != nullptr && broker.peers->knownDead(leader->id))) {
         found.error = KafkaError::CoordinatorNotAvailable;
         return found;
     }
@@ -74,7 +79,7 @@ constexpr Duration kCoordinatorWait = milliseconds(250);
 void answer(BrokerContext& broker, const Request<protocol::FindCoordinatorRequest>& request) {
     protocol::FindCoordinatorResponse response;
     if (request.version() < 4) {
-        const Found found = find(broker, request.origin(), request->key, request->keyType);
+        const Found found = find(broker, request, request->key, request->keyType);
         response.errorCode = code(found.error);
         if (!found.message.empty())
             response.errorMessage = found.message;
@@ -84,7 +89,7 @@ void answer(BrokerContext& broker, const Request<protocol::FindCoordinatorReques
         return request.reply(response);
     }
     for (const auto& key : request->coordinatorKeys) {
-        const Found found = find(broker, request.origin(), key, request->keyType);
+        const Found found = find(broker, request, key, request->keyType);
         auto& each = response.coordinators.emplace_back();
         each.key = key;
         each.errorCode = code(found.error);
@@ -99,7 +104,7 @@ void answer(BrokerContext& broker, const Request<protocol::FindCoordinatorReques
 /// There is nothing to wait for: each coordinator is alive, or will not become so.
 bool settled(BrokerContext& broker, const Request<protocol::FindCoordinatorRequest>& request) {
     const auto good = [&](const std::string& key) {
-        const Found found = find(broker, request.origin(), key, request->keyType);
+        const Found found = find(broker, request, key, request->keyType);
         return found.error == KafkaError::None ? broker.peers == nullptr || found.node == broker.settings.nodeId || !broker.peers->suspect(found.node)
                                                : found.error != KafkaError::CoordinatorNotAvailable;
     };
@@ -107,6 +112,8 @@ bool settled(BrokerContext& broker, const Request<protocol::FindCoordinatorReque
 }
 
 void handle(BrokerContext& broker, Request<protocol::FindCoordinatorRequest> request) {
+    if (broker.likeKafka || hasInjectedError(request))
+        return answer(broker, request);
     broker.waiters.until([&broker, request] { return settled(broker, request); }, kCoordinatorWait,
                          [&broker, request](bool) { answer(broker, request); });
 }

@@ -1,6 +1,7 @@
 #include "embedded-broker/handlers/handler.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/handlers/injected_errors.h"
 
 #include <cassert>
 
@@ -15,6 +16,7 @@ struct RequestContext::State {
     std::unique_ptr<ReplyPath> path;
     bool answered = false;
     Duration throttleTime{};
+    std::vector<InjectedError> injectedErrors;
 
     ~State() {
         if (answered)
@@ -95,6 +97,10 @@ void RequestContext::throttle(Duration delay) const {
 
 std::int32_t RequestContext::throttleTimeMs() const {
     return static_cast<std::int32_t>(toMs(m_state->throttleTime));
+}
+
+std::vector<InjectedError>& RequestContext::injectedErrors() const {
+    return m_state->injectedErrors;
 }
 
 const HandlerTable::Entry* HandlerTable::find(Role role, std::int16_t apiKey) const {

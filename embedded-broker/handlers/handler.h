@@ -29,10 +29,12 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace broker::handlers {
 
 struct BrokerContext;
+struct InjectedError;
 
 using RequestHeader = protocol::RequestHead;
 
@@ -143,6 +145,8 @@ public:
     /// Mutes the connection for `delay`. The response reports the longest such delay in throttle_time_ms (KIP-219).
     void throttle(Duration delay) const;
     [[nodiscard]] std::int32_t throttleTimeMs() const;
+    /// The lab adds to these before the handler runs. Handlers read them through injected_errors.h.
+    [[nodiscard]] std::vector<InjectedError>& injectedErrors() const;
 
 private:
     struct State;

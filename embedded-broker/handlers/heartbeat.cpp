@@ -4,6 +4,7 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/protocol/messages/heartbeat_request.h"
 #include "embedded-broker/protocol/messages/heartbeat_response.h"
 
@@ -16,6 +17,8 @@ void handle(BrokerContext& broker, Request<protocol::HeartbeatRequest> request) 
         response.errorCode = protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
         return request.reply(response);
     }
+    if (answeredWithInjectedError<protocol::HeartbeatResponse>(request))
+        return;
     protocol::HeartbeatResponse response;
     response.errorCode =
         errorCode(broker.groups->heartbeat(request->groupId, request->generationId, request->memberId, request->groupInstanceId));

@@ -1,5 +1,6 @@
 // InitProducerId (22): an id for an idempotent producer, or for one with a transactional id its id and next epoch.
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
 #include "embedded-broker/handlers/transaction_error_codes.h"
@@ -28,6 +29,8 @@ void handle(BrokerContext& broker, Request<protocol::InitProducerIdRequest> requ
         return answer(request, KafkaError::TransactionalIdAuthorizationFailed);
     if (!request->transactionalId && !access.cluster(Operation::IdempotentWrite) && !access.any(Operation::Write, security::ResourceType::Topic))
         return answer(request, KafkaError::ClusterAuthorizationFailed);
+    if (const auto error = errorInstead(request); error != KafkaError::None)
+        return answer(request, error);
     const bool hasId = request->producerId != kNoProducerId;
     if (hasId != (request->producerEpoch != transactions::kNoProducerEpoch))
         return answer(request, KafkaError::InvalidRequest);

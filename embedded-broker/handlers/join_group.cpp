@@ -4,6 +4,7 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/protocol/messages/join_group_request.h"
 #include "embedded-broker/protocol/messages/join_group_response.h"
 
@@ -11,9 +12,13 @@ namespace broker::handlers {
 namespace {
 
 void handle(BrokerContext& broker, Request<protocol::JoinGroupRequest> request) {
-    if (!Access(broker, request.origin()).group(Operation::Read, request->groupId)) {
+    const bool allowed = Access(broker, request.origin()).group(Operation::Read, request->groupId);
+    if (const auto error = allowed ? errorInstead(request) : protocol::KafkaError::GroupAuthorizationFailed;
+        error != protocol::KafkaError::None) {
         protocol::JoinGroupResponse response;
-        response.errorCode = protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
+        response.errorCode = protocol::code(error);
+        if (allowed)
+            response.memberId = request->memberId;
         response.generationId = -1;
         response.protocolName = request.version() >= 7 ? std::optional<std::string>() : std::optional<std::string>("");
         return request.reply(response);

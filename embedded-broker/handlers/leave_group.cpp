@@ -4,6 +4,7 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/protocol/messages/leave_group_request.h"
 #include "embedded-broker/protocol/messages/leave_group_response.h"
 
@@ -16,6 +17,8 @@ void handle(BrokerContext& broker, Request<protocol::LeaveGroupRequest> request)
         response.errorCode = protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
         return request.reply(response);
     }
+    if (answeredWithInjectedError<protocol::LeaveGroupResponse>(request))
+        return;
     std::vector<groups::MemberIdentity> members;
     if (request.version() <= 2)
         members.push_back({request->memberId, std::nullopt});

@@ -2,6 +2,7 @@
 // are searched in the pool.
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
 #include "embedded-broker/handlers/request_limits.h"
@@ -179,6 +180,8 @@ void handle(BrokerContext& broker, Request<protocol::ListOffsetsRequest> request
             Found found;
             if (!allowed)
                 found.error = KafkaError::TopicAuthorizationFailed;
+            else if (const auto error = errorInstead(request, {tp.topic, {}, tp.partition}); error != KafkaError::None)
+                found.error = error;
             else if (twice.contains(tp))
                 found.error = KafkaError::InvalidRequest;
             else if (!knows(request.version(), partition.timestamp))

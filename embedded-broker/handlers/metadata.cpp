@@ -1,6 +1,7 @@
 // Metadata (3): who leads what, where. Creates what it is asked for when it may.
 
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/handlers/topic_answers.h"
 #include "embedded-broker/protocol/kafka_error.h"
@@ -27,8 +28,9 @@ constexpr Duration kCreationWait = milliseconds(250);
 constexpr std::size_t kPartitionsOnTheLoopMax = 2000; ///< a millisecond or two
 constexpr int kAnswersInPoolMax = 4; ///< each takes megabytes; on the loop, a connection's own limits apply
 
+/// Kafka names a dead broker until the controller has fenced it.
 bool knownDead(const BrokerContext& broker, NodeId id) {
-    return id != broker.settings.nodeId && broker.peers != nullptr && broker.peers->knownDead(id);
+    return !broker.likeKafka && id != broker.settings.nodeId && broker.peers != nullptr && broker.peers->knownDead(id);
 }
 
 Topic topicError(KafkaError error, std::optional<std::string> name, const Uuid& id = {}) {
@@ -219,6 +221,10 @@ public:
 
 private:
     void addTopic(const metadata::TopicImage& image, MetadataResponse& response, PartitionFiller& filler) const {
+        if (const auto error = errorInstead(m_request, {image.name, {}, -1}); error != KafkaError::None) {
+            response.topics.push_back(topicError(error, image.name, image.id));
+            return;
+        }
         filler.add(response.topics.size(), image);
         auto& topic = response.topics.emplace_back();
         topic.name = image.name;
@@ -257,10 +263,14 @@ private:
 };
 
 void handleMetadata(BrokerContext& broker, Request<MetadataRequest> request) {
+    if (errorInstead(request) == KafkaError::RebootstrapRequired && answeredWithInjectedError<MetadataResponse>(request))
+        return;
     const auto answer = std::make_shared<MetadataResponder>(broker, std::move(request));
     const auto names = answer->toCreate();
     if (!names.empty() && broker.controllerGate != nullptr) {
         broker.controllerGate->createTopics(names);
+        if (broker.likeKafka)
+            return answer->reply();
         return broker.waiters.until([answer] { return answer->toCreate().empty(); }, kCreationWait, [answer](bool) { answer->reply(); });
     }
     broker.waiters.until([answer] { return answer->leadersLive(); }, kElectionWait, [answer](bool) { answer->reply(); });

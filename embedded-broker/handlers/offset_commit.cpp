@@ -4,6 +4,7 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
 #include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/metadata/metadata_image.h"
@@ -62,6 +63,8 @@ void handle(BrokerContext& broker, Request<protocol::OffsetCommitRequest> reques
                 item.error = byId ? groups::GroupError::UnknownTopicId : groups::GroupError::UnknownTopicOrPartition;
             else if (partition.partitionIndex < 0 || static_cast<std::size_t>(partition.partitionIndex) >= image->partitions.size())
                 item.error = groups::GroupError::UnknownTopicOrPartition;
+            if (errorInstead(request, {topic.name, topic.topicId, partition.partitionIndex}) != protocol::KafkaError::None)
+                item.error = groups::GroupError::NotCoordinator; // Any error skips the item; the injected one is reported.
         }
     }
     auto turn =
@@ -76,7 +79,7 @@ void handle(BrokerContext& broker, Request<protocol::OffsetCommitRequest> reques
             for (const auto& partition : topic.partitions) {
                 auto& each = eachTopic.partitions.emplace_back();
                 each.partitionIndex = partition.partitionIndex;
-                each.errorCode = errorCode(errors.at(next++));
+                each.errorCode = protocol::code(reportedError(request, kafkaError(errors.at(next++)), {topic.name, topic.topicId, partition.partitionIndex}));
             }
         }
         request.reply(response);

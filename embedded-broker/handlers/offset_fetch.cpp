@@ -5,6 +5,7 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
 #include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/metadata/metadata_image.h"
@@ -68,12 +69,33 @@ std::map<std::string, std::vector<PartitionIndex>> everything(const groups::Offs
     return topics;
 }
 
+/// The error that the lab has chosen for a group as a whole, or `outcome`.
+std::int16_t groupErrorCode(const RequestContext& request, const std::string& group, groups::GroupError outcome) {
+    const auto error = errorInsteadForGroup(request, group);
+    return error == protocol::KafkaError::None || concernsSinglePartitions(error) ? errorCode(outcome) : protocol::code(error);
+}
+
+template <class Topics>
+void injectPartitionErrors(const RequestContext& request, const std::string& group, Topics& topics) {
+    if (!concernsSinglePartitions(errorInsteadForGroup(request, group)))
+        return;
+    for (auto& topic : topics) {
+        for (auto& partition : topic.partitions) {
+            const auto error = errorInstead(request, {topic.name, {}, partition.partitionIndex});
+            if (error == protocol::KafkaError::None)
+                continue;
+            fill(partition, partition.partitionIndex, {}, topic.name);
+            partition.errorCode = protocol::code(error);
+        }
+    }
+}
+
 void handleOne(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& request) {
     Response response;
     const Access access(broker, request.origin());
     const bool allowed = access.group(Operation::Describe, request->groupId);
     const auto fetched = allowed ? fetch(broker, request->groupId, request->requireStable) : Fetched{};
-    const std::int16_t error = allowed ? errorCode(fetched.error) : protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
+    const std::int16_t error = allowed ? groupErrorCode(request, request->groupId, fetched.error) : protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
     if (error != 0) {
         response.errorCode = error;
         // Version 1 has no place for the group's own error: each partition carries it.
@@ -98,6 +120,7 @@ void handleOne(BrokerContext& broker, const Request<protocol::OffsetFetchRequest
             for (const auto index : indexes)
                 fill(each.partitions.emplace_back(), index, fetched, topic);
         }
+        injectPartitionErrors(request, request->groupId, response.topics);
         return request.reply(response);
     }
     OffsetRepeats repeats;
@@ -108,6 +131,7 @@ void handleOne(BrokerContext& broker, const Request<protocol::OffsetFetchRequest
         for (const auto index : topic.partitionIndexes)
             fillOrRefuse(each.partitions.emplace_back(), index, fetched, topic.name, mine, repeats);
     }
+    injectPartitionErrors(request, request->groupId, response.topics);
     request.reply(response);
 }
 
@@ -130,8 +154,8 @@ void answer(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& 
             continue;
         }
         const auto fetched = fetch(broker, asked.groupId, request->requireStable, asked.memberId, asked.memberEpoch);
-        group.errorCode = errorCode(fetched.error);
-        if (fetched.error != groups::GroupError::None)
+        group.errorCode = groupErrorCode(request, asked.groupId, fetched.error);
+        if (group.errorCode != 0)
             continue;
         if (!asked.topics) {
             for (const auto& [topic, indexes] : everything(fetched.offsets)) {
@@ -163,6 +187,8 @@ void answer(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& 
             }
         }
     }
+    for (auto& group : response.groups)
+        injectPartitionErrors(request, group.groupId, group.topics);
     request.reply(response);
 }
 

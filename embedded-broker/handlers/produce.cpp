@@ -2,6 +2,8 @@
 // of small ones here, of large ones in the pool, and what one producer sends to one partition keeps its order
 // meanwhile.
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/client_observer.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
 #include "embedded-broker/handlers/transaction_check.h"
@@ -107,14 +109,24 @@ struct Waiting {
     replication::AppendRequest append;
     std::vector<storage::BatchCheck> checks; ///< of the batches that this broker leads; its entries point into it
     std::size_t unchecked = 0;               ///< of them, still in the pool
+    std::vector<Slice> observedBatches;      ///< One per appended entry, while the lab is watching.
     RequestOrder::Turn turn;                 ///< none: it was not necessary to wait
 };
 
+void reportStored(ClientObserver& observer, const Waiting& waiting, const std::vector<replication::AppendOutcome>& outcomes) {
+    for (std::size_t i = 0; i < waiting.observedBatches.size(); ++i)
+        if (const auto& info = outcomes[i].info; info.firstOffset >= 0 && !info.duplicate)
+            observer.stored(waiting.request, waiting.request->acks, waiting.partitions[i], waiting.observedBatches[i], info.firstOffset);
+}
+
 void answer(BrokerContext& broker, Waiting& waiting, std::vector<replication::AppendOutcome> outcomes) {
+    if (broker.observer != nullptr)
+        reportStored(*broker.observer, waiting, outcomes);
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
         auto& outcome = outcomes[i];
+        const auto& tp = waiting.partitions[i];
         auto& partition = waiting.response.responses[waiting.places[i].first].partitionResponses[waiting.places[i].second];
-        partition.errorCode = protocol::code(partitionError(broker, outcome.error, waiting.partitions[i]));
+        partition.errorCode = protocol::code(reportedError(waiting.request, partitionError(broker, outcome.error, tp), {tp.topic, {}, tp.partition}));
         partition.baseOffset = outcome.info.firstOffset;
         partition.logAppendTimeMs = outcome.info.appendTimeMs;
         partition.logStartOffset = outcome.info.firstOffset >= 0 ? outcome.info.logStartOffset : -1;
@@ -149,7 +161,62 @@ TransactionDialect dialectOf(std::int16_t version) {
     return version >= kAddingFrom ? TransactionDialect::Adding : version >= kAbortableFrom ? TransactionDialect::Abortable : TransactionDialect::Oldest;
 }
 
+/// Answers an entry with an error instead of appending it.
+void leaveOut(Waiting& waiting, std::size_t index, KafkaError error, const std::string& message) {
+    const auto at = static_cast<std::ptrdiff_t>(index);
+    const auto place = waiting.places[index];
+    auto& partition = waiting.response.responses[place.first].partitionResponses[place.second];
+    partition.errorCode = protocol::code(error);
+    if (!message.empty())
+        partition.errorMessage = message;
+    waiting.places.erase(waiting.places.begin() + at);
+    waiting.partitions.erase(waiting.partitions.begin() + at);
+    waiting.append.entries.erase(waiting.append.entries.begin() + at);
+}
+
+/// What the batches behind a refused one are told (replication/refused_batches.h). After an error that no client
+/// retries, their sequence is really broken, and they get OUT_OF_ORDER_SEQUENCE_NUMBER as in Kafka.
+replication::ReplicaError errorBehind(KafkaError injected) {
+    using replication::ReplicaError;
+    switch (injected) {
+    case KafkaError::NotLeaderOrFollower:
+    case KafkaError::LeaderNotAvailable:
+    case KafkaError::FencedLeaderEpoch:
+    case KafkaError::UnknownTopicOrPartition:
+    case KafkaError::UnknownTopicId:
+        return ReplicaError::NotLeaderOrFollower;
+    case KafkaError::KafkaStorageError:
+        return ReplicaError::StorageError;
+    case KafkaError::NotEnoughReplicas:
+    case KafkaError::RequestTimedOut:
+    case KafkaError::NetworkException:
+    case KafkaError::CorruptMessage:
+    case KafkaError::ConcurrentTransactions:
+    case KafkaError::CoordinatorLoadInProgress:
+        return ReplicaError::NotEnoughReplicas;
+    default:
+        return ReplicaError::None;
+    }
+}
+
+void leaveOutInjected(BrokerContext& broker, Waiting& waiting) {
+    for (std::size_t i = waiting.append.entries.size(); i-- > 0;) {
+        const auto& entry = waiting.append.entries[i];
+        const auto error = errorInstead(waiting.request, {entry.tp.topic, {}, entry.tp.partition});
+        if (error == KafkaError::None)
+            continue;
+        if (const auto partition = broker.replicas->find(entry.tp))
+            partition->refusedBatches().answer(entry.records.bytes(), {.error = errorBehind(error), .message = {}, .batchIndexes = {}, .info = {}}, broker.scheduler.now());
+        leaveOut(waiting, i, error, {});
+    }
+}
+
 void appendAll(BrokerContext& broker, const std::shared_ptr<Waiting>& waiting) {
+    if (hasInjectedError(waiting->request))
+        leaveOutInjected(broker, *waiting);
+    if (broker.observer != nullptr && !waiting->request.origin().interBroker)
+        for (const auto& entry : waiting->append.entries)
+            waiting->observedBatches.push_back(entry.records);
     broker.replicas->append(std::move(waiting->append),
                             [&broker, waiting](std::vector<replication::AppendOutcome> outcomes) {
                                 answer(broker, *waiting, std::move(outcomes));
@@ -161,19 +228,9 @@ void appendAll(BrokerContext& broker, const std::shared_ptr<Waiting>& waiting) {
 /// Leaves out what has a verdict against it; it is answered as that says.
 void appendAllowed(BrokerContext& broker, const std::shared_ptr<Waiting>& waiting,
                    const std::vector<std::size_t>& indexes, const std::vector<TransactionVerdict>& verdicts) {
-    for (std::size_t n = indexes.size(); n-- > 0;) {
-        if (verdicts[n].error == KafkaError::None)
-            continue;
-        const auto at = static_cast<std::ptrdiff_t>(indexes[n]);
-        const auto place = waiting->places[indexes[n]];
-        auto& partition = waiting->response.responses[place.first].partitionResponses[place.second];
-        partition.errorCode = protocol::code(verdicts[n].error);
-        if (!verdicts[n].message.empty())
-            partition.errorMessage = verdicts[n].message;
-        waiting->places.erase(waiting->places.begin() + at);
-        waiting->partitions.erase(waiting->partitions.begin() + at);
-        waiting->append.entries.erase(waiting->append.entries.begin() + at);
-    }
+    for (std::size_t n = indexes.size(); n-- > 0;)
+        if (verdicts[n].error != KafkaError::None)
+            leaveOut(*waiting, indexes[n], verdicts[n].error, verdicts[n].message);
     appendAll(broker, waiting);
 }
 

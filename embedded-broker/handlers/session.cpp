@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/descriptor_budget.h"
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/handlers/client_faults.h"
 #include "embedded-broker/handlers/dispatch.h"
 
 #include <algorithm>
@@ -29,7 +30,7 @@ const std::shared_ptr<const ListenerSecurity>& openListener() {
 
 } // namespace
 
-class Session : public std::enable_shared_from_this<Session> {
+class Session final : public FaultTarget, public std::enable_shared_from_this<Session> {
 public:
     Session(Sessions& sessions, std::shared_ptr<Connection> connection, const Sessions::ListenerFacts& listener, std::uint64_t number)
         : m_sessions(&sessions), m_connection(std::move(connection)), m_open(std::make_shared<bool>(true)),
@@ -54,6 +55,7 @@ public:
     void start() {
         m_auth.onIdentity([this](const SessionAuth::Identity& identity) { known(identity); });
         m_lastUsed = m_sessions->m_broker.scheduler.now();
+        m_sinceMs = m_sessions->m_broker.scheduler.wallNow();
         adjustReading();
         m_connection->setHandler({[self = weak_from_this()](Slice frame) {
                                       if (const auto session = self.lock())
@@ -61,7 +63,7 @@ public:
                                   },
                                   [self = weak_from_this()](CloseReason) {
                                       if (const auto session = self.lock())
-                                          session->closed();
+                                          session->closed(false, 0);
                                   }});
     }
 
@@ -74,28 +76,68 @@ public:
         m_unansweredBytes -= std::exchange(slot.bytes, answer ? answer->size() : 0);
         m_unansweredBytes += slot.bytes;
         slot.answer = std::move(answer);
+        sendResponses();
+    }
+
+    void sendResponses() override {
+        using Release = ConnectionFaults::Release;
+        if (!*m_open)
+            return;
         while (!m_slots.empty() && m_slots.front().done) {
-            m_unansweredBytes -= m_slots.front().bytes;
-            if (m_slots.front().answer)
-                m_connection->send(std::move(*m_slots.front().answer));
+            Slot& slot = m_slots.front();
+            ConnectionFaults* gate = faults();
+            const auto release = gate != nullptr ? gate->release(m_firstTicket, slot.bytes) : Release::Send;
+            if (release == Release::Wait)
+                break;
+            if (ClientObserver* tap = observer(); tap != nullptr && (release == Release::Send || slot.answer))
+                tap->answered(*m_origin, slot.correlationId, slot.answer ? &*slot.answer : nullptr, slot.mark);
+            if (release == Release::Close)
+                return disconnect(slot.mark.fault);
+            m_unansweredBytes -= slot.bytes;
+            if (slot.answer)
+                m_connection->send(std::move(*slot.answer));
             m_slots.pop_front();
             ++m_firstTicket;
         }
+        if (m_ending && m_slots.empty())
+            return close();
         adjustReading();
     }
 
-    void refuse(const std::string& why) {
+    void refuse(const std::string& why, std::int32_t fault = 0) {
         if (!*m_open)
             return;
         log::warning("handlers", "closing the connection from {}: {}", m_origin->clientAddress, why);
-        close();
+        disconnect(fault);
     }
 
-    void close() {
+    void close() { disconnect(0); }
+
+    void disconnect(std::int32_t fault) override {
         if (!*m_open)
             return;
         m_connection->close();
-        closed();
+        closed(true, fault);
+    }
+
+    void run(RequestContext request) override {
+        if (m_auth.take(request) == SessionAuth::Verdict::Pass)
+            dispatchWithinQuotas(std::move(request));
+    }
+
+    void mark(std::uint64_t ticket, FaultMark fault) override {
+        if (Slot* slot = slotOf(ticket))
+            slot->mark = fault;
+    }
+
+    void forgetFaults() override { m_faults = nullptr; }
+    [[nodiscard]] const Origin& origin() const override { return *m_origin; }
+    [[nodiscard]] const std::string& clientId() const override { return m_clientId; }
+    [[nodiscard]] bool hasUnsentBytes() const override { return m_connection->queuedBytes() > 0; }
+
+    [[nodiscard]] bool isClient() const { return m_origin->role == Role::Broker && !isPeer() && !m_provesLink; }
+    [[nodiscard]] ClientConnection describe() const {
+        return {m_origin, m_requests > 0 ? std::optional(m_clientId) : std::nullopt, m_sinceMs, m_requests};
     }
 
     void recheck() {
@@ -117,6 +159,8 @@ private:
         std::uint64_t bytes = 0; ///< of the request, then of its answer
         bool done = false;
         std::optional<Payload> answer;
+        std::int32_t correlationId = 0;
+        FaultMark mark;
     };
 
     class Path final : public ReplyPath {
@@ -131,12 +175,14 @@ private:
                 session->put(m_ticket, std::nullopt);
         }
         void refuse(std::string why) override {
-            if (const auto session = m_session.lock())
-                session->refuse(why);
+            if (const auto session = m_session.lock()) {
+                const Slot* slot = session->slotOf(m_ticket);
+                session->refuse(why, slot != nullptr ? slot->mark.fault : 0);
+            }
         }
         void end() override {
             if (const auto session = m_session.lock())
-                session->close();
+                session->end();
         }
         void mute(Duration duration) override {
             if (const auto session = m_session.lock())
@@ -164,10 +210,43 @@ private:
         if (!header)
             return path->refuse(header.error().message);
         RequestContext request(std::move(*header), m_origin, std::move(frame), reader.position(), m_lastUsed, std::move(path));
-        if (m_auth.take(request) == SessionAuth::Verdict::Pass)
-            dispatchWithinQuotas(std::move(request));
+        m_slots.back().correlationId = request.header().correlationId;
+        if (m_requests++ == 0) {
+            m_clientId = request.clientId();
+            m_provesLink = m_auth.beginsLinkProof(request);
+        }
+        if (ClientObserver* tap = observer())
+            tap->requested(request);
+        if (ConnectionFaults* gate = faults())
+            gate->take(ticket, std::move(request));
+        else
+            run(std::move(request));
         if (*m_open)
             adjustReading();
+    }
+
+    [[nodiscard]] ClientObserver* observer() const {
+        ClientObserver* tap = m_sessions->m_broker.observer;
+        return tap != nullptr && isClient() ? tap : nullptr;
+    }
+
+    ConnectionFaults* faults() {
+        if (ClientFaults* all = m_sessions->m_broker.faults; all != nullptr && m_faults == nullptr && isClient())
+            m_faults = all->attach(shared_from_this());
+        return m_faults;
+    }
+
+    /// Null if the response has been sent or the connection has closed.
+    Slot* slotOf(std::uint64_t ticket) {
+        const std::uint64_t index = ticket - m_firstTicket;
+        return index < m_slots.size() ? &m_slots[static_cast<std::size_t>(index)] : nullptr;
+    }
+
+    /// Closes the connection behind the last response, which a fault may still be holding back.
+    void end() {
+        m_ending = true;
+        if (m_faults == nullptr || m_slots.empty())
+            close();
     }
 
     void dispatchWithinQuotas(RequestContext request) {
@@ -233,7 +312,9 @@ private:
     }
 
     void adjustReading() {
-        const bool few = m_slots.size() < kRequestsMax && m_unansweredBytes < kUnansweredBytesMax;
+        // A request carries the principal that is known when it is read, so none is read behind a login that waits.
+        const std::size_t requestsMax = m_faults != nullptr && m_auth.required() ? 1 : kRequestsMax;
+        const bool few = m_slots.size() < requestsMax && m_unansweredBytes < kUnansweredBytesMax;
         const bool reading = !held() && few && m_connection->queuedBytes() < kUnreadBytesMax;
         if (reading == m_reading)
             return;
@@ -255,13 +336,17 @@ private:
         });
     }
 
-    void closed() {
+    void closed(bool byBroker, std::int32_t fault) {
         if (!*m_open)
             return;
         *m_open = false;
         m_slots.clear();
         m_sessions->m_broker.scheduler.cancel(std::exchange(m_muteTimer, 0));
         const auto self = shared_from_this();
+        if (ClientObserver* tap = observer())
+            tap->closed(*m_origin, byBroker, fault);
+        if (m_faults != nullptr)
+            m_faults->closed(byBroker);
         m_sessions->forget(m_origin->connection);
     }
 
@@ -280,6 +365,12 @@ private:
     TimerId m_muteTimer = 0;
     bool m_counted = false;                   ///< against the connection rate of its address
     std::optional<RequestContext> m_rejected; ///< over that rate: unanswered until the connection is closed
+    std::string m_clientId;
+    WallMs m_sinceMs = 0;
+    std::uint64_t m_requests = 0;
+    bool m_provesLink = false; ///< Its first request began a node's proof.
+    bool m_ending = false;
+    ConnectionFaults* m_faults = nullptr;
 };
 
 Sessions::Sessions(BrokerContext& broker, Duration idleMax) : m_broker(broker), m_idleMax(idleMax) {}
@@ -317,6 +408,23 @@ void Sessions::serve() {
     m_held = false;
     for (const auto& [number, session] : std::map(m_sessions))
         session->recheck();
+}
+
+std::vector<ClientConnection> Sessions::clients() const {
+    std::vector<ClientConnection> all;
+    for (const auto& [number, session] : m_sessions)
+        if (session->isClient())
+            all.push_back(session->describe());
+    return all;
+}
+
+bool Sessions::disconnect(std::uint64_t connection, std::int32_t fault) {
+    const auto found = m_sessions.find(connection);
+    if (found == m_sessions.end())
+        return false;
+    const auto session = found->second; // closing erases the entry
+    session->disconnect(fault);
+    return true;
 }
 
 void Sessions::forget(std::uint64_t number) {

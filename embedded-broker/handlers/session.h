@@ -41,6 +41,8 @@ public:
     [[nodiscard]] std::size_t count() const { return m_sessions.size(); }
     /// The connections of clients to the broker's listeners.
     [[nodiscard]] std::vector<ClientConnection> clients() const;
+    /// Closes a connection for a fault of the lab. Returns false if it was already closed.
+    bool disconnect(std::uint64_t connection, std::int32_t fault);
     void closeAll();
 
 private:

@@ -15,6 +15,13 @@ namespace broker::handlers {
 
 using protocol::KafkaError;
 
+bool SessionAuth::beginsLinkProof(const RequestContext& request) const {
+    if (!m_security.linkSecret || request.apiKey() != protocol::SaslHandshakeRequest::kApiKey)
+        return false;
+    const auto asked = request.decode<protocol::SaslHandshakeRequest>();
+    return asked && asked->mechanism == security::kLinkMechanism;
+}
+
 SessionAuth::Verdict SessionAuth::take(const RequestContext& request) {
     m_client = request.origin().clientAddress;
     const bool open = !m_done && !m_failed;
@@ -23,11 +30,8 @@ SessionAuth::Verdict SessionAuth::take(const RequestContext& request) {
         if (!open || request.version() > protocol::SaslHandshakeRequest::kMaxVersion || request.version() < 0)
             break;
         // Where nobody needs to log in, only nodes begin a conversation of their own accord.
-        if (!m_security.sasl) {
-            const auto asked = request.decode<protocol::SaslHandshakeRequest>();
-            if (!m_security.linkSecret || !asked || asked->mechanism != security::kLinkMechanism)
-                return Verdict::Pass;
-        }
+        if (!m_security.sasl && !beginsLinkProof(request))
+            return Verdict::Pass;
         handshake(request);
         return Verdict::Answered;
     case protocol::SaslAuthenticateRequest::kApiKey:

@@ -51,6 +51,8 @@ public:
     [[nodiscard]] bool required() const { return m_security.sasl && !m_done; }
     /// True after an old handshake (version 0): frames are the mechanism's own bytes, without headers.
     [[nodiscard]] bool takesRawTokens() const { return m_raw && !m_done; }
+    /// Whether another node begins its proof with this request.
+    [[nodiscard]] bool beginsLinkProof(const RequestContext& request) const;
     /// A refused request has closed its connection.
     Verdict take(const RequestContext& request);
     /// -> the frame to answer with; an error closes the connection.

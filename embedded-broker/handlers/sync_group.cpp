@@ -4,6 +4,7 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/protocol/messages/sync_group_request.h"
 #include "embedded-broker/protocol/messages/sync_group_response.h"
 
@@ -16,6 +17,8 @@ void handle(BrokerContext& broker, Request<protocol::SyncGroupRequest> request) 
         response.errorCode = protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
         return request.reply(response);
     }
+    if (answeredWithInjectedError<protocol::SyncGroupResponse>(request))
+        return;
     if (request.version() >= 5 && (!request->protocolType || !request->protocolName)) {
         protocol::SyncGroupResponse response;
         response.errorCode = errorCode(groups::GroupError::InconsistentGroupProtocol);

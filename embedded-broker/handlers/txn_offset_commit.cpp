@@ -4,6 +4,7 @@
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
 #include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/handlers/transaction_check.h"
@@ -39,7 +40,7 @@ void answer(const Request<TxnOffsetCommitRequest>& request, const std::vector<Ka
         for (const auto& partition : topic.partitions) {
             auto& each = eachTopic.partitions.emplace_back();
             each.partitionIndex = partition.partitionIndex;
-            each.errorCode = protocol::code(errors.at(next++));
+            each.errorCode = protocol::code(reportedError(request, errors.at(next++), {topic.name, topic.topicId, partition.partitionIndex}));
         }
     }
     request.reply(response);
@@ -83,6 +84,8 @@ groups::TransactionalCommitRequest commitOf(const BrokerContext& broker, const R
             else if (partition.partitionIndex < 0 ||
                      static_cast<std::size_t>(partition.partitionIndex) >= image->partitions.size())
                 item.error = groups::GroupError::UnknownTopicOrPartition;
+            if (errorInstead(request, {topic.name, topic.topicId, partition.partitionIndex}) != KafkaError::None)
+                item.error = groups::GroupError::NotCoordinator; // Any error skips the item; the injected one is reported.
         }
     }
     return all;
