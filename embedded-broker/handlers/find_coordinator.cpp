@@ -62,7 +62,7 @@ Found find(BrokerContext& broker, const RequestContext& request, const std::stri
     const auto& partition = *topic->partitions[static_cast<std::size_t>(index)];
     const metadata::BrokerImage* leader = broker.image->broker(partition.leader);
     const metadata::BrokerEndpoint* endpoint = leader != nullptr ? leader->endpoint(listener) : nullptr;
-    if (endpoint == nullptr || leader->fenced || (!broker.likeKafka && broker.peers != nullptr && broker.peers->knownDead(leader->id))) {
+    if (endpoint == nullptr || leader->fenced || (broker.peers != nullptr && broker.peers->knownDead(leader->id))) {
         found.error = KafkaError::CoordinatorNotAvailable;
         return found;
     }

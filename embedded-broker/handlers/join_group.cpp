@@ -28,6 +28,7 @@ void handle(BrokerContext& broker, Request<protocol::JoinGroupRequest> request) 
     join.memberId = request->memberId;
     join.groupInstanceId = request->groupInstanceId;
     join.clientId = request.clientId();
+    join.reason = request->reason.value_or("");
     join.clientHost = "/" + request.origin().clientHost; // as Java prints an address
     join.requireKnownMemberId = request.version() >= 4 && !request->groupInstanceId;
     join.supportsSkippingAssignment = request.version() >= 9;

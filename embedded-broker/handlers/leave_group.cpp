@@ -23,7 +23,7 @@ void handle(BrokerContext& broker, Request<protocol::LeaveGroupRequest> request)
     if (request.version() <= 2)
         members.push_back({request->memberId, std::nullopt});
     for (const auto& member : request->members)
-        members.push_back({member.memberId, member.groupInstanceId});
+        members.push_back({member.memberId, member.groupInstanceId, member.reason.value_or("")});
     const auto result = broker.groups->leave(request->groupId, members);
     protocol::LeaveGroupResponse response;
     response.errorCode = errorCode(result.error);

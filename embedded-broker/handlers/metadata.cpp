@@ -28,9 +28,8 @@ constexpr Duration kCreationWait = milliseconds(250);
 constexpr std::size_t kPartitionsOnTheLoopMax = 2000; ///< a millisecond or two
 constexpr int kAnswersInPoolMax = 4; ///< each takes megabytes; on the loop, a connection's own limits apply
 
-/// Kafka names a dead broker until the controller has fenced it.
 bool knownDead(const BrokerContext& broker, NodeId id) {
-    return !broker.likeKafka && id != broker.settings.nodeId && broker.peers != nullptr && broker.peers->knownDead(id);
+    return id != broker.settings.nodeId && broker.peers != nullptr && broker.peers->knownDead(id);
 }
 
 Topic topicError(KafkaError error, std::optional<std::string> name, const Uuid& id = {}) {

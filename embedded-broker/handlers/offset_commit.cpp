@@ -38,6 +38,7 @@ void handle(BrokerContext& broker, Request<protocol::OffsetCommitRequest> reques
     groups::CommitRequest commit;
     commit.groupId = request->groupId;
     commit.generationId = request->generationIdOrMemberEpoch;
+    commit.clientId = request.clientId();
     commit.memberId = request->memberId;
     commit.groupInstanceId = request->groupInstanceId;
     const WallMs now = broker.scheduler.wallNow();

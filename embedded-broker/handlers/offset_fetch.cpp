@@ -20,10 +20,11 @@ using Response = protocol::OffsetFetchResponse;
 using Fetched = groups::GroupCoordinator::Fetched;
 
 /// What a reader that wants stable offsets only must wait for is left in `unstable`; of others nothing is.
-Fetched fetch(const BrokerContext& broker, const std::string& groupId, bool requireStable,
-              const std::optional<std::string>& memberId = {}, std::int32_t memberEpoch = -1) {
-    auto fetched = broker.groups->fetchOffsets(groupId, memberId, memberEpoch);
-    if (!requireStable)
+Fetched fetch(const BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& request,
+              const std::string& groupId, const std::optional<std::string>& memberId = {},
+              std::int32_t memberEpoch = -1) {
+    auto fetched = broker.groups->fetchOffsets(groupId, memberId, memberEpoch, request.clientId());
+    if (!request->requireStable)
         fetched.unstable.clear();
     return fetched;
 }
@@ -94,7 +95,7 @@ void handleOne(BrokerContext& broker, const Request<protocol::OffsetFetchRequest
     Response response;
     const Access access(broker, request.origin());
     const bool allowed = access.group(Operation::Describe, request->groupId);
-    const auto fetched = allowed ? fetch(broker, request->groupId, request->requireStable) : Fetched{};
+    const auto fetched = allowed ? fetch(broker, request, request->groupId) : Fetched{};
     const std::int16_t error = allowed ? groupErrorCode(request, request->groupId, fetched.error) : protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
     if (error != 0) {
         response.errorCode = error;
@@ -153,7 +154,7 @@ void answer(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& 
             group.errorCode = protocol::code(protocol::KafkaError::InvalidRequest);
             continue;
         }
-        const auto fetched = fetch(broker, asked.groupId, request->requireStable, asked.memberId, asked.memberEpoch);
+        const auto fetched = fetch(broker, request, asked.groupId, asked.memberId, asked.memberEpoch);
         group.errorCode = groupErrorCode(request, asked.groupId, fetched.error);
         if (group.errorCode != 0)
             continue;

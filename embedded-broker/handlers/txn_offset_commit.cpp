@@ -58,6 +58,7 @@ groups::TransactionalCommitRequest commitOf(const BrokerContext& broker, const R
     all.producer = {request->producerId, request->producerEpoch, static_cast<std::int16_t>(request.version() >= kAddingFrom ? 2 : 0)};
     all.commit.groupId = request->groupId;
     all.commit.generationId = request->generationIdOrMemberEpoch;
+    all.commit.clientId = request.clientId();
     all.commit.memberId = request->memberId;
     all.commit.groupInstanceId = request->groupInstanceId;
     const Access access(broker, request.origin());

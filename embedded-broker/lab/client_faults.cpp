@@ -2,7 +2,6 @@
 //
 // From the supervisor:
 //   disconnect {id, words}   closes the selected connections, and answers {done, hits}
-//   release {id?}            a fault, or every fault, was healed: requests that it holds back run now
 //   watch-first-request {}   asks for one `first-request {}` when an application next sends a request
 
 #include "embedded-broker/handlers/session.h"
@@ -35,11 +34,6 @@ public:
         : m_supervisor(context.supervisor), m_rules(context.rules), m_broker(context.broker) {
         m_rules.onChange([this] { readRules(); });
         m_supervisor.on("disconnect", [this](const Json& body, const Reply& reply) { disconnect(body, reply); });
-        m_supervisor.on("release", [this](const Json& body, const Reply&) {
-            const auto id = body.contains("id") ? body.at("id").get<std::int32_t>() : 0;
-            for (const auto& [connection, gate] : std::map(m_gates))
-                gate->heal(id);
-        });
         m_supervisor.on("watch-first-request", [this](const Json&, const Reply&) {
             m_awaitsFirstRequest = true;
             publish();

@@ -77,7 +77,7 @@ std::string ClientGate::clientName() const {
 void ClientGate::rulesChanged() {
     const auto self = shared_from_this();
     for (Wait* wait : {&m_requestWait, &m_responseWait}) {
-        if (!wait->rule || wait->rule->trigger.nth > 0 || wait->rule->trigger.times > 0)
+        if (!wait->rule)
             continue;
         if (std::ranges::none_of(m_owner.clientRules(), [wait](const auto& rule) { return rule->id == wait->rule->id; })) {
             endWait(*wait);
@@ -86,13 +86,6 @@ void ClientGate::rulesChanged() {
     }
     m_session->sendResponses();
     advance();
-}
-
-void ClientGate::heal(std::int32_t rule) {
-    if (m_requestWait.rule && m_requestWait.rule->verb != faults::Verb::Bandwidth && (rule == 0 || m_requestWait.rule->id == rule)) {
-        endWait(m_requestWait);
-        advance();
-    }
 }
 
 void ClientGate::closed(bool byBroker) {

@@ -37,11 +37,8 @@ public:
     Release release(std::uint64_t ticket, std::uint64_t bytes) override;
     void closed(bool byBroker) override;
 
-    /// Releases what waits for a rule that is gone. A rule that counts its hits also goes when it is used up, so what
-    /// waits for one is released only by heal().
+    /// Releases what waits for a rule that is gone.
     void rulesChanged();
-    /// Zero means all rules.
-    void heal(std::int32_t rule);
 
     [[nodiscard]] std::uint64_t connection() const { return m_session->origin().connection; }
     [[nodiscard]] bool isClosed() const { return m_closed; }

@@ -97,6 +97,22 @@ struct House {
 
 namespace {
 
+struct RecordingObserver final : ClientObserver {
+    std::string events;
+
+    void requested(const RequestContext& request) override {
+        events += "requested " + std::to_string(request.header().correlationId) + ", ";
+    }
+    void answered(const Origin&, std::int32_t correlationId, const Payload* response, FaultMark) override {
+        events += (response != nullptr ? "answered " : "nothing for ") + std::to_string(correlationId) + ", ";
+    }
+    void closed(const Origin&, bool byBroker, std::int32_t fault) override {
+        events += byBroker ? "closed by fault " + std::to_string(fault) : "left";
+    }
+    void stored(const RequestContext&, std::int16_t, const TopicPartition&, const Slice&, Offset) override {}
+    void fetched(const RequestContext&, const TopicPartition&, Offset, Offset, bool) override {}
+};
+
 /// A SASL listener: PLAIN with one user, and the cluster's own links.
 struct SecureHouse : House {
     std::shared_ptr<ListenerSecurity> security = std::make_shared<ListenerSecurity>();
@@ -161,6 +177,31 @@ private slots:
         QVERIFY(idle->closed);
         QVERIFY(!house.connection->closed && !active->closed && !newest->closed);
         QCOMPARE(house.sessions->count(), std::size_t{3});
+    }
+
+    void theLabSeesClientsAndNoNodes() {
+        SecureHouse house; // Its first connection is another node's; the second has sent nothing yet.
+        RecordingObserver observer;
+        house.context->observer = &observer;
+        protocol::SaslHandshakeRequest proof;
+        proof.mechanism = security::kLinkMechanism;
+        house.connection->take(proof, 1, 1);
+        QVERIFY(house.sessions->clients().empty());
+
+        house.connection = std::make_shared<FakeConnection>();
+        house.sessions->accept(house.connection, {Role::Broker, "PLAINTEXT", false});
+        QVERIFY(!house.sessions->clients().at(0).clientId);
+        house.heartbeat(5);
+        house.heartbeat(6);
+        waiting[1].reply(protocol::HeartbeatResponse{});
+        waiting[0].nothing();
+        const auto client = house.sessions->clients().at(0);
+        QCOMPARE(client.clientId.value_or(""), "client");
+        QCOMPARE(client.requests, std::uint64_t{2});
+        QVERIFY(house.sessions->disconnect(client.origin->connection, 9));
+        QVERIFY(house.connection->closed);
+        QVERIFY(!house.sessions->disconnect(client.origin->connection, 9));
+        QCOMPARE(observer.events, "requested 5, requested 6, nothing for 5, answered 6, closed by fault 9");
     }
 
     void nothingIsAnsweredBeforeALogin() {

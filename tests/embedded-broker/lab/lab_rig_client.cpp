@@ -259,7 +259,8 @@ broker::Result<RawPartition> RawClient::describe(const broker::TopicPartition& p
 }
 
 broker::Result<broker::NodeId> RawClient::leaderOf(const broker::TopicPartition& partition) {
-    return describe(partition).transform(&RawPartition::leader);
+    const auto described = TRY(describe(partition));
+    return described.leader;
 }
 
 // --- Records ----------------------------------------------------------------------------------------------------------
