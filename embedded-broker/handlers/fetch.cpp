@@ -303,7 +303,8 @@ void handle(BrokerContext& broker, Request<protocol::FetchRequest> request) {
     // new.
     const bool newRights =
         broker.authorizer && !access.isPeer() && session.image && &session.image->acls() != &broker.image->acls();
-    if (choice->incremental && (newRights || injected != KafkaError::None || session.replica != replica || session.replicaEpoch != params.replicaEpoch))
+    if (choice->incremental && (newRights || injected != KafkaError::None || session.replica != replica ||
+                                session.replicaEpoch != params.replicaEpoch))
         session.listAll();
     session.replicaEpoch = params.replicaEpoch;
     session.image = broker.authorizer && !access.isPeer() ? broker.image : nullptr;

@@ -1,6 +1,6 @@
 // Heartbeat (12) of a classic group's member.
-#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/groups/group_coordinator.h"
+#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"

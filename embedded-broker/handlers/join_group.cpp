@@ -1,6 +1,6 @@
 // JoinGroup (11): the answer waits until all members have joined.
-#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/groups/group_coordinator.h"
+#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"

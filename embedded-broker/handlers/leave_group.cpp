@@ -1,6 +1,6 @@
 // LeaveGroup (13): one member before version 3, any number from then on (an administrator removes static members by name).
-#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/groups/group_coordinator.h"
+#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"

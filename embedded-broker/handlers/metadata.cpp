@@ -262,7 +262,8 @@ private:
 };
 
 void handleMetadata(BrokerContext& broker, Request<MetadataRequest> request) {
-    if (errorInstead(request) == KafkaError::RebootstrapRequired && answeredWithInjectedError<MetadataResponse>(request))
+    if (errorInstead(request) == KafkaError::RebootstrapRequired &&
+        answeredWithInjectedError<MetadataResponse>(request))
         return;
     const auto answer = std::make_shared<MetadataResponder>(broker, std::move(request));
     const auto names = answer->toCreate();

@@ -64,8 +64,10 @@ void handle(BrokerContext& broker, Request<protocol::OffsetCommitRequest> reques
                 item.error = byId ? groups::GroupError::UnknownTopicId : groups::GroupError::UnknownTopicOrPartition;
             else if (partition.partitionIndex < 0 || static_cast<std::size_t>(partition.partitionIndex) >= image->partitions.size())
                 item.error = groups::GroupError::UnknownTopicOrPartition;
-            if (errorInstead(request, {topic.name, topic.topicId, partition.partitionIndex}) != protocol::KafkaError::None)
-                item.error = groups::GroupError::NotCoordinator; // Any error skips the item; the injected one is reported.
+            if (errorInstead(request, {topic.name, topic.topicId, partition.partitionIndex}) !=
+                protocol::KafkaError::None)
+                item.error =
+                    groups::GroupError::NotCoordinator; // Any error skips the item; the injected one is reported.
         }
     }
     auto turn =
@@ -80,7 +82,8 @@ void handle(BrokerContext& broker, Request<protocol::OffsetCommitRequest> reques
             for (const auto& partition : topic.partitions) {
                 auto& each = eachTopic.partitions.emplace_back();
                 each.partitionIndex = partition.partitionIndex;
-                each.errorCode = protocol::code(reportedError(request, kafkaError(errors.at(next++)), {topic.name, topic.topicId, partition.partitionIndex}));
+                each.errorCode = protocol::code(reportedError(request, kafkaError(errors.at(next++)),
+                                                              {topic.name, topic.topicId, partition.partitionIndex}));
             }
         }
         request.reply(response);

@@ -73,7 +73,8 @@ std::map<std::string, std::vector<PartitionIndex>> everything(const groups::Offs
 /// The error that the lab has chosen for a group as a whole, or `outcome`.
 std::int16_t groupErrorCode(const RequestContext& request, const std::string& group, groups::GroupError outcome) {
     const auto error = errorInsteadForGroup(request, group);
-    return error == protocol::KafkaError::None || concernsSinglePartitions(error) ? errorCode(outcome) : protocol::code(error);
+    return error == protocol::KafkaError::None || concernsSinglePartitions(error) ? errorCode(outcome)
+                                                                                  : protocol::code(error);
 }
 
 template <class Topics>
@@ -96,7 +97,8 @@ void handleOne(BrokerContext& broker, const Request<protocol::OffsetFetchRequest
     const Access access(broker, request.origin());
     const bool allowed = access.group(Operation::Describe, request->groupId);
     const auto fetched = allowed ? fetch(broker, request, request->groupId) : Fetched{};
-    const std::int16_t error = allowed ? groupErrorCode(request, request->groupId, fetched.error) : protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
+    const std::int16_t error = allowed ? groupErrorCode(request, request->groupId, fetched.error)
+                                       : protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
     if (error != 0) {
         response.errorCode = error;
         // Version 1 has no place for the group's own error: each partition carries it.

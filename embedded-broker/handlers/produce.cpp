@@ -113,10 +113,12 @@ struct Waiting {
     RequestOrder::Turn turn;                 ///< none: it was not necessary to wait
 };
 
-void reportStored(ClientObserver& observer, const Waiting& waiting, const std::vector<replication::AppendOutcome>& outcomes) {
+void reportStored(ClientObserver& observer, const Waiting& waiting,
+                  const std::vector<replication::AppendOutcome>& outcomes) {
     for (std::size_t i = 0; i < waiting.observedBatches.size(); ++i)
         if (const auto& info = outcomes[i].info; info.firstOffset >= 0 && !info.duplicate)
-            observer.stored(waiting.request, waiting.request->acks, waiting.partitions[i], waiting.observedBatches[i], info.firstOffset);
+            observer.stored(waiting.request, waiting.request->acks, waiting.partitions[i], waiting.observedBatches[i],
+                            info.firstOffset);
 }
 
 void answer(BrokerContext& broker, Waiting& waiting, std::vector<replication::AppendOutcome> outcomes) {
@@ -126,7 +128,8 @@ void answer(BrokerContext& broker, Waiting& waiting, std::vector<replication::Ap
         auto& outcome = outcomes[i];
         const auto& tp = waiting.partitions[i];
         auto& partition = waiting.response.responses[waiting.places[i].first].partitionResponses[waiting.places[i].second];
-        partition.errorCode = protocol::code(reportedError(waiting.request, partitionError(broker, outcome.error, tp), {tp.topic, {}, tp.partition}));
+        partition.errorCode = protocol::code(
+            reportedError(waiting.request, partitionError(broker, outcome.error, tp), {tp.topic, {}, tp.partition}));
         partition.baseOffset = outcome.info.firstOffset;
         partition.logAppendTimeMs = outcome.info.appendTimeMs;
         partition.logStartOffset = outcome.info.firstOffset >= 0 ? outcome.info.logStartOffset : -1;
@@ -206,7 +209,9 @@ void leaveOutInjected(BrokerContext& broker, Waiting& waiting) {
         if (error == KafkaError::None)
             continue;
         if (const auto partition = broker.replicas->find(entry.tp))
-            partition->refusedBatches().answer(entry.records.bytes(), {.error = errorBehind(error), .message = {}, .batchIndexes = {}, .info = {}}, broker.scheduler.now());
+            partition->refusedBatches().answer(
+                entry.records.bytes(), {.error = errorBehind(error), .message = {}, .batchIndexes = {}, .info = {}},
+                broker.scheduler.now());
         leaveOut(waiting, i, error, {});
     }
 }

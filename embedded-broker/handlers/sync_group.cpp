@@ -1,6 +1,6 @@
 // SyncGroup (14): the answer waits for the leader's assignment to be committed.
-#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/groups/group_coordinator.h"
+#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"

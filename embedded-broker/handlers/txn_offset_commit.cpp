@@ -40,7 +40,8 @@ void answer(const Request<TxnOffsetCommitRequest>& request, const std::vector<Ka
         for (const auto& partition : topic.partitions) {
             auto& each = eachTopic.partitions.emplace_back();
             each.partitionIndex = partition.partitionIndex;
-            each.errorCode = protocol::code(reportedError(request, errors.at(next++), {topic.name, topic.topicId, partition.partitionIndex}));
+            each.errorCode = protocol::code(
+                reportedError(request, errors.at(next++), {topic.name, topic.topicId, partition.partitionIndex}));
         }
     }
     request.reply(response);
@@ -86,7 +87,8 @@ groups::TransactionalCommitRequest commitOf(const BrokerContext& broker, const R
                      static_cast<std::size_t>(partition.partitionIndex) >= image->partitions.size())
                 item.error = groups::GroupError::UnknownTopicOrPartition;
             if (errorInstead(request, {topic.name, topic.topicId, partition.partitionIndex}) != KafkaError::None)
-                item.error = groups::GroupError::NotCoordinator; // Any error skips the item; the injected one is reported.
+                item.error =
+                    groups::GroupError::NotCoordinator; // Any error skips the item; the injected one is reported.
         }
     }
     return all;

@@ -31,7 +31,9 @@ int stageOfRequest(faults::Verb verb) {
 class ClientFaultsPart final : public Part, private handlers::ClientFaults, private ClientGate::Owner {
 public:
     explicit ClientFaultsPart(const PartContext& context)
-        : m_supervisor(context.supervisor), m_rules(context.rules), m_broker(context.broker) {
+        : m_supervisor(context.supervisor)
+        , m_rules(context.rules)
+        , m_broker(context.broker) {
         m_rules.onChange([this] { readRules(); });
         m_supervisor.on("disconnect", [this](const Json& body, const Reply& reply) { disconnect(body, reply); });
         m_supervisor.on("watch-first-request", [this](const Json&, const Reply&) {
@@ -74,7 +76,8 @@ private:
     void keepAbandoned(const ClientGate& gate) {
         if (m_abandoned.emplace(gate.connection(), gate.waitingBytes()).second)
             m_abandonedBytes += gate.waitingBytes();
-        while (m_abandoned.size() > 1 && (m_abandoned.size() > kAbandonedConnectionsMax || m_abandonedBytes > kAbandonedBytesMax))
+        while (m_abandoned.size() > 1 &&
+               (m_abandoned.size() > kAbandonedConnectionsMax || m_abandonedBytes > kAbandonedBytesMax))
             remove(m_abandoned.begin()->first);
     }
 
@@ -118,11 +121,13 @@ private:
             return reply(std::unexpected(rule.error()));
         const auto progress = std::make_shared<Disconnection>(Disconnection{.reply = reply});
         for (const auto& client : m_broker.sessions->clients()) {
-            if (!isClientRule(*rule, m_broker.settings.nodeId) || !client.clientId || faults::isSamsaClient(*client.clientId) ||
+            if (!isClientRule(*rule, m_broker.settings.nodeId) || !client.clientId ||
+                faults::isSamsaClient(*client.clientId) ||
                 !selectsClient(rule->selector, *client.origin, *client.clientId))
                 continue;
             ++progress->unfinished;
-            const auto closeIfSelected = [this, alive = std::weak_ptr(m_alive), progress, id, wanted = rule->selector.pid,
+            const auto closeIfSelected = [this, alive = std::weak_ptr(m_alive), progress, id,
+                                          wanted = rule->selector.pid,
                                           connection = client.origin->connection](std::int32_t pid) {
                 if (!alive.expired())
                     progress->finishOne(pid == wanted && m_broker.sessions->disconnect(connection, id));

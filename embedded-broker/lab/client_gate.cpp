@@ -39,7 +39,10 @@ void lookUpClientPid(const handlers::BrokerContext& broker, const std::string& a
 
 ClientGate::ClientGate(Owner& owner, ActiveRules& rules, const handlers::BrokerContext& broker,
                        std::shared_ptr<handlers::FaultTarget> session)
-    : m_owner(owner), m_rules(rules), m_broker(broker), m_session(std::move(session)) {}
+    : m_owner(owner)
+    , m_rules(rules)
+    , m_broker(broker)
+    , m_session(std::move(session)) {}
 
 ClientGate::~ClientGate() {
     endWait(m_requestWait);
@@ -79,7 +82,8 @@ void ClientGate::rulesChanged() {
     for (Wait* wait : {&m_requestWait, &m_responseWait}) {
         if (!wait->rule)
             continue;
-        if (std::ranges::none_of(m_owner.clientRules(), [wait](const auto& rule) { return rule->id == wait->rule->id; })) {
+        if (std::ranges::none_of(m_owner.clientRules(),
+                                 [wait](const auto& rule) { return rule->id == wait->rule->id; })) {
             endWait(*wait);
             (wait == &m_requestWait ? m_requestsFreeAt : m_responsesFreeAt) = {};
         }
@@ -103,7 +107,8 @@ void ClientGate::endWait(Wait& wait) {
     m_broker.scheduler.cancel(std::exchange(wait, {}).timer);
 }
 
-// --- Requests ---------------------------------------------------------------------------------------------------------
+// --- Requests
+// ---------------------------------------------------------------------------------------------------------
 
 void ClientGate::take(std::uint64_t ticket, handlers::RequestContext request) {
     const auto self = shared_from_this();
@@ -209,11 +214,14 @@ void ClientGate::apply(const ActiveRules::RulePtr& rule) {
         m_rules.describeHit(rule->id, fmt::format("Held back {} from {}", api, clientName()));
         return waitUntil(now + rule->duration, rule);
     case faults::Verb::Error:
-        m_rules.describeHit(rule->id, fmt::format("Answered {} from {} with {}", api, clientName(), protocol::name(rule->error)));
+        m_rules.describeHit(rule->id,
+                            fmt::format("Answered {} from {} with {}", api, clientName(), protocol::name(rule->error)));
         first.request.injectedErrors().push_back(injectedErrorOf(*rule, m_broker));
         return;
     case faults::Verb::LoseResponse:
-        m_rules.describeHit(rule->id, fmt::format("Dropped {} {} response to {}", std::string_view("AEIO").contains(api.front()) ? "an" : "a", api, clientName()));
+        m_rules.describeHit(rule->id, fmt::format("Dropped {} {} response to {}",
+                                                  std::string_view("AEIO").contains(api.front()) ? "an" : "a", api,
+                                                  clientName()));
         if (!m_closed)
             m_closesAt = first.ticket;
         return;
@@ -250,7 +258,8 @@ void ClientGate::dropRequests() {
     m_waitingBytes = 0;
 }
 
-// --- Responses --------------------------------------------------------------------------------------------------------
+// --- Responses
+// --------------------------------------------------------------------------------------------------------
 
 ClientGate::Release ClientGate::release(std::uint64_t ticket, std::uint64_t bytes) {
     const bool last = ticket == m_closesAt;
@@ -288,7 +297,8 @@ ClientGate::Release ClientGate::releaseLast() {
 bool ClientGate::limitsResponse(std::uint64_t ticket, std::uint64_t bytes) {
     ActiveRules::RulePtr slowest;
     for (const auto& rule : m_owner.clientRules())
-        if (rule->verb == faults::Verb::Bandwidth && selects(*rule) && (!slowest || rule->bytesPerSecond < slowest->bytesPerSecond))
+        if (rule->verb == faults::Verb::Bandwidth && selects(*rule) &&
+            (!slowest || rule->bytesPerSecond < slowest->bytesPerSecond))
             slowest = rule;
     if (!slowest || std::exchange(m_limitedResponse, ticket) == ticket)
         return false;

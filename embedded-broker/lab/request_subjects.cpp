@@ -53,7 +53,8 @@ private:
     void addPartition(std::string_view topic, const Uuid& id, PartitionIndex index) {
         // No topic has a longer name, and each partition gets a copy.
         constexpr std::size_t kNameLengthMax = 249;
-        m_subjects.partitions.push_back({std::string(resolvedTopicName(m_broker, topic, id).substr(0, kNameLengthMax)), index});
+        m_subjects.partitions.push_back(
+            {std::string(resolvedTopicName(m_broker, topic, id).substr(0, kNameLengthMax)), index});
     }
 
     void add(const protocol::ProduceRequest& request) {
@@ -68,14 +69,16 @@ private:
             for (const auto& partition : topic.partitions)
                 addPartition(topic.topic, topic.topicId, partition.partition);
         if (request.sessionEpoch > 0)
-            if (const auto session = m_broker.replicas->fetchSessions().find(request.sessionId, m_broker.scheduler.now()))
+            if (const auto session =
+                    m_broker.replicas->fetchSessions().find(request.sessionId, m_broker.scheduler.now()))
                 for (const auto& [key, member] : session->partitions)
                     addPartition(key.topic, key.topicId, key.partition);
         for (const auto& topic : request.forgottenTopicsData) {
             const auto name = resolvedTopicName(m_broker, topic.topic, topic.topicId);
             const std::set<PartitionIndex> indexes(topic.partitions.begin(), topic.partitions.end());
-            std::erase_if(m_subjects.partitions,
-                          [&](const TopicPartition& each) { return each.topic == name && indexes.contains(each.partition); });
+            std::erase_if(m_subjects.partitions, [&](const TopicPartition& each) {
+                return each.topic == name && indexes.contains(each.partition);
+            });
         }
     }
 
@@ -155,7 +158,8 @@ bool selectsClient(const faults::Selector& selector, const handlers::Origin& ori
            (selector.user.empty() || origin.principal == "User:" + selector.user);
 }
 
-std::optional<RequestSubjects> subjectsOf(const handlers::BrokerContext& broker, const handlers::RequestContext& request) {
+std::optional<RequestSubjects> subjectsOf(const handlers::BrokerContext& broker,
+                                          const handlers::RequestContext& request) {
     SubjectReader reader(broker);
     switch (request.apiKey()) {
     case protocol::AddOffsetsToTxnRequest::kApiKey:
@@ -217,9 +221,11 @@ handlers::InjectedError injectedErrorOf(const faults::Rule& rule, const handlers
             .after = rule.timing == faults::ErrorTiming::After,
             .concernsPartition =
                 [selector = rule.selector, &broker](const handlers::NamedPartition& partition) {
-                    return selectsPartition(selector, resolvedTopicName(broker, partition.topic, partition.topicId), partition.index);
+                    return selectsPartition(selector, resolvedTopicName(broker, partition.topic, partition.topicId),
+                                            partition.index);
                 },
-            .concernsGroup = [glob = rule.selector.group](std::string_view group) { return faults::matchesGlob(glob, group); }};
+            .concernsGroup =
+                [glob = rule.selector.group](std::string_view group) { return faults::matchesGlob(glob, group); }};
 }
 
 } // namespace broker::lab

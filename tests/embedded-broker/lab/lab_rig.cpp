@@ -19,7 +19,8 @@ bool labWaitFor(const std::function<bool()>& condition, broker::Duration timeout
 }
 
 RawConnection::RawConnection(std::shared_ptr<scenarios::KafkaLink> link, std::string clientId)
-    : m_link(std::move(link)), m_clientId(std::move(clientId)) {}
+    : m_link(std::move(link))
+    , m_clientId(std::move(clientId)) {}
 
 void RawConnection::write(const broker::Payload& frame) {
     try {
@@ -29,11 +30,13 @@ void RawConnection::write(const broker::Payload& frame) {
     }
 }
 
-broker::Result<broker::protocol::Reader> RawConnection::nextBody(std::int16_t api, std::int16_t version, broker::Duration timeout) {
+broker::Result<broker::protocol::Reader> RawConnection::nextBody(std::int16_t api, std::int16_t version,
+                                                                 broker::Duration timeout) {
     if (!m_link)
         return broker::fail(broker::ErrorCode::Unavailable, "the connection is closed");
     if (!m_link->waitForInput(static_cast<int>(broker::toMs(timeout))))
-        return broker::fail(broker::ErrorCode::TimedOut, "no response to " + std::string(broker::protocol::apiName(api)));
+        return broker::fail(broker::ErrorCode::TimedOut,
+                            "no response to " + std::string(broker::protocol::apiName(api)));
     try {
         broker::protocol::Reader reader(m_link->readFrame());
         TRY(broker::protocol::decodeResponseHead(reader, api, version));
@@ -53,7 +56,9 @@ bool RawConnection::isSilentFor(broker::Duration time) {
 }
 
 RawClient::RawClient(std::string cluster, std::string clientId, std::string user)
-    : m_cluster(std::move(cluster)), m_clientId(std::move(clientId)), m_user(std::move(user)) {}
+    : m_cluster(std::move(cluster))
+    , m_clientId(std::move(clientId))
+    , m_user(std::move(user)) {}
 
 broker::Result<RawConnection> RawClient::connect(broker::NodeId node) {
     const auto status = TRY(broker::cluster::recordedStatus(m_cluster));
@@ -63,20 +68,23 @@ broker::Result<RawConnection> RawClient::connect(broker::NodeId node) {
     std::optional<scenarios::Login> login;
     if (status.secure) {
         const auto access = TRY(broker::cluster::clusterAccess(m_cluster));
-        const auto user = std::ranges::find_if(access.users, [this](const auto& each) { return m_user.empty() || each.name == m_user; });
+        const auto user = std::ranges::find_if(
+            access.users, [this](const auto& each) { return m_user.empty() || each.name == m_user; });
         if (user == access.users.end())
             return broker::fail(broker::ErrorCode::NotFound, "there is no user " + m_user);
         login = {access.caFile, user->name, user->password};
     }
     try {
-        return RawConnection(std::make_shared<scenarios::KafkaLink>("localhost", found->port, login ? &*login : nullptr), m_clientId);
+        return RawConnection(
+            std::make_shared<scenarios::KafkaLink>("localhost", found->port, login ? &*login : nullptr), m_clientId);
     } catch (const scenarios::ScenarioError& error) {
         return broker::fail(broker::ErrorCode::Unavailable, error.what());
     }
 }
 
 LabRig::LabRig(LabOptions options)
-    : m_options(std::move(options)), m_lab(std::make_unique<broker::cluster::LabClient>(m_options.name)) {
+    : m_options(std::move(options))
+    , m_lab(std::make_unique<broker::cluster::LabClient>(m_options.name)) {
     static std::weak_ptr<ClusterHome> current;
     m_home = current.lock();
     if (m_home)

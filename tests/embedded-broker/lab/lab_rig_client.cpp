@@ -54,12 +54,16 @@ Result<void> check(std::int16_t code) {
     if (error == KafkaError::None)
         return {};
     static const std::set retriable{KafkaError::UnknownTopicOrPartition, KafkaError::LeaderNotAvailable,
-        KafkaError::NotLeaderOrFollower, KafkaError::RequestTimedOut, KafkaError::NetworkException,
-        KafkaError::CoordinatorLoadInProgress, KafkaError::CoordinatorNotAvailable, KafkaError::NotCoordinator,
-        KafkaError::NotEnoughReplicas, KafkaError::NotEnoughReplicasAfterAppend, KafkaError::NotController,
-        KafkaError::ConcurrentTransactions, KafkaError::KafkaStorageError, KafkaError::FencedLeaderEpoch,
-        KafkaError::UnknownLeaderEpoch, KafkaError::OffsetNotAvailable, KafkaError::UnstableOffsetCommit};
-    return broker::fail(retriable.contains(error) ? ErrorCode::Unavailable : ErrorCode::InvalidArgument, std::string(wire::name(error)));
+                                    KafkaError::NotLeaderOrFollower,     KafkaError::RequestTimedOut,
+                                    KafkaError::NetworkException,        KafkaError::CoordinatorLoadInProgress,
+                                    KafkaError::CoordinatorNotAvailable, KafkaError::NotCoordinator,
+                                    KafkaError::NotEnoughReplicas,       KafkaError::NotEnoughReplicasAfterAppend,
+                                    KafkaError::NotController,           KafkaError::ConcurrentTransactions,
+                                    KafkaError::KafkaStorageError,       KafkaError::FencedLeaderEpoch,
+                                    KafkaError::UnknownLeaderEpoch,      KafkaError::OffsetNotAvailable,
+                                    KafkaError::UnstableOffsetCommit};
+    return broker::fail(retriable.contains(error) ? ErrorCode::Unavailable : ErrorCode::InvalidArgument,
+                        std::string(wire::name(error)));
 }
 
 template <class T>
@@ -81,8 +85,10 @@ std::optional<std::string> textOf(const std::optional<broker::Bytes>& bytes) {
 }
 
 wire::ProduceRequest produceRequest(const broker::TopicPartition& partition, const RawBatch& batch) {
-    wire::RecordBatchBuilder builder({.producerId = batch.producer.id, .producerEpoch = batch.producer.epoch,
-        .baseSequence = batch.sequence, .transactional = batch.producer.transactionalId.has_value()});
+    wire::RecordBatchBuilder builder({.producerId = batch.producer.id,
+                                      .producerEpoch = batch.producer.epoch,
+                                      .baseSequence = batch.sequence,
+                                      .transactional = batch.producer.transactionalId.has_value()});
     const auto now = broker::toMs(std::chrono::system_clock::now().time_since_epoch());
     for (const auto& value : batch.values)
         builder.append(batch.timestamp.value_or(now), bytesOf(batch.key), bytesOf(value));
@@ -136,7 +142,8 @@ broker::Slice subscription(const std::vector<std::string>& topics) {
 }
 
 /// Every `members`-th partition from `member` on.
-broker::Slice assignment(const std::map<std::string, std::size_t>& partitionCounts, std::size_t member, std::size_t members) {
+broker::Slice assignment(const std::map<std::string, std::size_t>& partitionCounts, std::size_t member,
+                         std::size_t members) {
     wire::Writer writer;
     writer.int16(0);
     writer.arrayCount(partitionCounts.size(), false);
@@ -172,7 +179,8 @@ broker::Result<RawConnection*> RawClient::connectionTo(broker::NodeId node) {
 }
 
 template <class Response, class Request>
-broker::Result<Response> RawClient::ask(broker::NodeId node, const Request& request, std::int16_t version, broker::Duration timeout) {
+broker::Result<Response> RawClient::ask(broker::NodeId node, const Request& request, std::int16_t version,
+                                        broker::Duration timeout) {
     RawConnection* connection = TRY(connectionTo(node));
     auto response = connection->ask<Response>(request, version, timeout);
     if (!response)
@@ -202,7 +210,8 @@ broker::Result<RawConnection> RawClient::connectToLeader(const broker::TopicPart
     return connect(leader);
 }
 
-// --- Topics -----------------------------------------------------------------------------------------------------------
+// --- Topics
+// -----------------------------------------------------------------------------------------------------------
 
 broker::Result<void> RawClient::createTopic(const std::string& name, const RawTopic& topic) {
     using namespace raw_client;
@@ -243,7 +252,8 @@ broker::Result<std::vector<RawPartition>> RawClient::partitionsOf(const std::str
     TRY(check(response.topics.at(0).errorCode));
     std::vector<RawPartition> partitions(response.topics[0].partitions.size());
     for (const auto& each : response.topics[0].partitions)
-        partitions.at(static_cast<std::size_t>(each.partitionIndex)) = {each.leaderId, each.leaderEpoch, each.replicaNodes, each.isrNodes};
+        partitions.at(static_cast<std::size_t>(each.partitionIndex)) = {each.leaderId, each.leaderEpoch,
+                                                                        each.replicaNodes, each.isrNodes};
     return partitions;
 }
 
@@ -263,7 +273,8 @@ broker::Result<broker::NodeId> RawClient::leaderOf(const broker::TopicPartition&
     return described.leader;
 }
 
-// --- Records ----------------------------------------------------------------------------------------------------------
+// --- Records
+// ----------------------------------------------------------------------------------------------------------
 
 broker::Result<broker::Offset> RawClient::produce(const broker::TopicPartition& partition, const RawBatch& batch) {
     using namespace raw_client;
@@ -282,7 +293,8 @@ broker::Result<broker::Offset> RawClient::produce(const broker::TopicPartition& 
     });
 }
 
-broker::Result<broker::Offset> RawClient::listOffset(const broker::TopicPartition& partition, std::int64_t timestamp, bool readCommitted) {
+broker::Result<broker::Offset> RawClient::listOffset(const broker::TopicPartition& partition, std::int64_t timestamp,
+                                                     bool readCommitted) {
     using namespace raw_client;
     wire::ListOffsetsRequest request;
     request.replicaId = broker::kNoNode;
@@ -308,7 +320,8 @@ broker::Result<broker::Offset> RawClient::endOffset(const broker::TopicPartition
     return listOffset(partition, -1, readCommitted);
 }
 
-broker::Result<std::vector<RawRecord>> RawClient::readAll(const broker::TopicPartition& partition, bool readCommitted, broker::Offset from) {
+broker::Result<std::vector<RawRecord>> RawClient::readAll(const broker::TopicPartition& partition, bool readCommitted,
+                                                          broker::Offset from) {
     using namespace raw_client;
     broker::Offset next = from;
     if (next == broker::kNoOffset)
@@ -346,7 +359,8 @@ broker::Result<std::string> RawClient::readValues(const broker::TopicPartition& 
     return values;
 }
 
-// --- Groups -----------------------------------------------------------------------------------------------------------
+// --- Groups
+// -----------------------------------------------------------------------------------------------------------
 
 broker::Result<broker::NodeId> RawClient::coordinator(const std::string& key, std::int8_t type) {
     using namespace raw_client;
@@ -444,7 +458,8 @@ broker::Result<void> RawClient::leaveGroup(const RawMember& member) {
     });
 }
 
-broker::Result<void> RawClient::commit(const RawMember& member, const broker::TopicPartition& partition, broker::Offset offset) {
+broker::Result<void> RawClient::commit(const RawMember& member, const broker::TopicPartition& partition,
+                                       broker::Offset offset) {
     using namespace raw_client;
     wire::OffsetCommitRequest request;
     request.groupId = member.group;
@@ -477,9 +492,11 @@ broker::Result<broker::Offset> RawClient::committed(const std::string& group, co
     });
 }
 
-// --- Producers and transactions ---------------------------------------------------------------------------------------
+// --- Producers and transactions
+// ---------------------------------------------------------------------------------------
 
-broker::Result<RawProducer> RawClient::initProducer(const std::optional<std::string>& transactionalId, std::int32_t transactionTimeoutMs) {
+broker::Result<RawProducer> RawClient::initProducer(const std::optional<std::string>& transactionalId,
+                                                    std::int32_t transactionTimeoutMs) {
     using namespace raw_client;
     wire::InitProducerIdRequest request;
     request.transactionalId = transactionalId;
@@ -493,11 +510,13 @@ broker::Result<RawProducer> RawClient::initProducer(const std::optional<std::str
             response = TRY(askAny<wire::InitProducerIdResponse>(request, 4));
         }
         TRY(check(response.errorCode));
-        return RawProducer{.id = response.producerId, .epoch = response.producerEpoch, .transactionalId = transactionalId};
+        return RawProducer{
+            .id = response.producerId, .epoch = response.producerEpoch, .transactionalId = transactionalId};
     });
 }
 
-broker::Result<broker::Offset> RawClient::produceInTransaction(RawProducer& producer, const broker::TopicPartition& partition,
+broker::Result<broker::Offset> RawClient::produceInTransaction(RawProducer& producer,
+                                                               const broker::TopicPartition& partition,
                                                                const std::vector<std::optional<std::string>>& values) {
     using namespace raw_client;
     wire::AddPartitionsToTxnRequest request;
@@ -536,7 +555,8 @@ broker::Result<void> RawClient::runTransaction(RawProducer& producer, const brok
     const auto first = TRY(produceInTransaction(producer, partition, values));
     TRY(endTransaction(producer, commit));
     if (!labWaitFor([&] { return endOffset(partition, true).value_or(broker::kNoOffset) > first; }))
-        return broker::fail(broker::ErrorCode::TimedOut, "the partition's last stable offset did not pass the transaction");
+        return broker::fail(broker::ErrorCode::TimedOut,
+                            "the partition's last stable offset did not pass the transaction");
     return {};
 }
 
