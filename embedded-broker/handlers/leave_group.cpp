@@ -1,9 +1,10 @@
 // LeaveGroup (13): one member before version 3, any number from then on (an administrator removes static members by name).
-#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/groups/group_coordinator.h"
+#include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/protocol/messages/leave_group_request.h"
 #include "embedded-broker/protocol/messages/leave_group_response.h"
 
@@ -16,11 +17,13 @@ void handle(BrokerContext& broker, Request<protocol::LeaveGroupRequest> request)
         response.errorCode = protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
         return request.reply(response);
     }
+    if (answeredWithInjectedError<protocol::LeaveGroupResponse>(request))
+        return;
     std::vector<groups::MemberIdentity> members;
     if (request.version() <= 2)
         members.push_back({request->memberId, std::nullopt});
     for (const auto& member : request->members)
-        members.push_back({member.memberId, member.groupInstanceId});
+        members.push_back({member.memberId, member.groupInstanceId, member.reason.value_or("")});
     const auto result = broker.groups->leave(request->groupId, members);
     protocol::LeaveGroupResponse response;
     response.errorCode = errorCode(result.error);

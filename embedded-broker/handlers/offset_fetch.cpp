@@ -5,6 +5,7 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
+#include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
 #include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/metadata/metadata_image.h"
@@ -19,10 +20,11 @@ using Response = protocol::OffsetFetchResponse;
 using Fetched = groups::GroupCoordinator::Fetched;
 
 /// What a reader that wants stable offsets only must wait for is left in `unstable`; of others nothing is.
-Fetched fetch(const BrokerContext& broker, const std::string& groupId, bool requireStable,
-              const std::optional<std::string>& memberId = {}, std::int32_t memberEpoch = -1) {
-    auto fetched = broker.groups->fetchOffsets(groupId, memberId, memberEpoch);
-    if (!requireStable)
+Fetched fetch(const BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& request,
+              const std::string& groupId, const std::optional<std::string>& memberId = {},
+              std::int32_t memberEpoch = -1) {
+    auto fetched = broker.groups->fetchOffsets(groupId, memberId, memberEpoch, request.clientId());
+    if (!request->requireStable)
         fetched.unstable.clear();
     return fetched;
 }
@@ -68,12 +70,35 @@ std::map<std::string, std::vector<PartitionIndex>> everything(const groups::Offs
     return topics;
 }
 
+/// The error that the lab has chosen for a group as a whole, or `outcome`.
+std::int16_t groupErrorCode(const RequestContext& request, const std::string& group, groups::GroupError outcome) {
+    const auto error = errorInsteadForGroup(request, group);
+    return error == protocol::KafkaError::None || concernsSinglePartitions(error) ? errorCode(outcome)
+                                                                                  : protocol::code(error);
+}
+
+template <class Topics>
+void injectPartitionErrors(const RequestContext& request, const std::string& group, Topics& topics) {
+    if (!concernsSinglePartitions(errorInsteadForGroup(request, group)))
+        return;
+    for (auto& topic : topics) {
+        for (auto& partition : topic.partitions) {
+            const auto error = errorInstead(request, {topic.name, {}, partition.partitionIndex});
+            if (error == protocol::KafkaError::None)
+                continue;
+            fill(partition, partition.partitionIndex, {}, topic.name);
+            partition.errorCode = protocol::code(error);
+        }
+    }
+}
+
 void handleOne(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& request) {
     Response response;
     const Access access(broker, request.origin());
     const bool allowed = access.group(Operation::Describe, request->groupId);
-    const auto fetched = allowed ? fetch(broker, request->groupId, request->requireStable) : Fetched{};
-    const std::int16_t error = allowed ? errorCode(fetched.error) : protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
+    const auto fetched = allowed ? fetch(broker, request, request->groupId) : Fetched{};
+    const std::int16_t error = allowed ? groupErrorCode(request, request->groupId, fetched.error)
+                                       : protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
     if (error != 0) {
         response.errorCode = error;
         // Version 1 has no place for the group's own error: each partition carries it.
@@ -98,6 +123,7 @@ void handleOne(BrokerContext& broker, const Request<protocol::OffsetFetchRequest
             for (const auto index : indexes)
                 fill(each.partitions.emplace_back(), index, fetched, topic);
         }
+        injectPartitionErrors(request, request->groupId, response.topics);
         return request.reply(response);
     }
     OffsetRepeats repeats;
@@ -108,6 +134,7 @@ void handleOne(BrokerContext& broker, const Request<protocol::OffsetFetchRequest
         for (const auto index : topic.partitionIndexes)
             fillOrRefuse(each.partitions.emplace_back(), index, fetched, topic.name, mine, repeats);
     }
+    injectPartitionErrors(request, request->groupId, response.topics);
     request.reply(response);
 }
 
@@ -129,9 +156,9 @@ void answer(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& 
             group.errorCode = protocol::code(protocol::KafkaError::InvalidRequest);
             continue;
         }
-        const auto fetched = fetch(broker, asked.groupId, request->requireStable, asked.memberId, asked.memberEpoch);
-        group.errorCode = errorCode(fetched.error);
-        if (fetched.error != groups::GroupError::None)
+        const auto fetched = fetch(broker, request, asked.groupId, asked.memberId, asked.memberEpoch);
+        group.errorCode = groupErrorCode(request, asked.groupId, fetched.error);
+        if (group.errorCode != 0)
             continue;
         if (!asked.topics) {
             for (const auto& [topic, indexes] : everything(fetched.offsets)) {
@@ -163,6 +190,8 @@ void answer(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& 
             }
         }
     }
+    for (auto& group : response.groups)
+        injectPartitionErrors(request, group.groupId, group.topics);
     request.reply(response);
 }
 
