@@ -53,9 +53,10 @@ std::string withoutSecret(const std::string& word) {
 
 } // namespace
 
-int noted(const AuditNote& change, const std::function<int()>& act) {
+std::string beginNote(const AuditNote& change) {
+    static int count = 0; // `serve` can make several changes in a millisecond.
     const std::int64_t began = nowMs();
-    const std::string id = fmt::format("{}-{}", ::getpid(), began);
+    std::string id = fmt::format("{}-{}-{}", ::getpid(), began, ++count);
     append({{"id", id},
             {"startedMs", began},
             {"kind", change.kind},
@@ -65,11 +66,17 @@ int noted(const AuditNote& change, const std::function<int()>& act) {
             {"after", change.after},
             {"command", change.command},
             {"actor", broker::userName()}});
+    return id;
+}
+
+void endNote(const std::string& id, bool done, const std::string& detail) {
+    append({{"id", id}, {"endedMs", nowMs()}, {"done", done}, {"detail", detail}});
+}
+
+int noted(const AuditNote& change, const std::function<int()>& act) {
+    const std::string id = beginNote(change);
     const int code = act();
-    append({{"id", id},
-            {"endedMs", nowMs()},
-            {"done", code == kOk},
-            {"detail", code == kOk ? std::string() : lastReported()}});
+    endNote(id, code == kOk, code == kOk ? std::string() : lastReported());
     return code;
 }
 

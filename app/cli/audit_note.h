@@ -22,6 +22,10 @@ struct AuditNote {
 /// fail because a disk is full.
 int noted(const AuditNote& change, const std::function<int()>& act);
 
+/// The two halves of noted(). beginNote() returns the ID that endNote() takes.
+std::string beginNote(const AuditNote& change);
+void endNote(const std::string& id, bool done, const std::string& detail);
+
 /// As one would type it: what a shell would take apart is quoted. Passwords in settings are left out.
 std::string commandLine(const std::vector<std::string>& words);
 

@@ -1,431 +1,23 @@
-#include "app/cli/audit_note.h"
+// The syntax of `samsa cluster`: its commands, their options and their help.
 #include "app/cli/cli.h"
-#include "app/cli/log_command.h"
+#include "app/cli/lifecycle.h"
 #include "app/cli/output.h"
 #include "app/cli/run_command.h"
-#include "embedded-broker/cluster/changed_settings.h"
-#include "embedded-broker/cluster/cluster.h"
+#include "app/cli/serve_command.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <filesystem>
+#include <array>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <functional>
-#include <iostream>
-#include <random>
-#include <unistd.h>
 
 namespace app::cli {
 
-using namespace broker::cluster;
-using broker::Error;
-using broker::ErrorCode;
-using broker::fail;
-using broker::NodeId;
-using broker::Result;
-using broker::seconds;
+using broker::cluster::Action;
+using broker::cluster::kBrokersMax;
+using broker::cluster::kLogDirectoriesMax;
 
 namespace {
-
-// The supervisor has its own deadlines; these are for one that does not answer at all.
-constexpr auto kStartTimeout = seconds(400);
-constexpr auto kStopTimeout = seconds(60);
-constexpr auto kAnswerTimeout = seconds(10);
-
-/// What the command line said.
-struct Options {
-    std::string name = kDefaultClusterName;
-    std::optional<int> brokers;
-    std::optional<int> logDirectories;
-    std::optional<int> racks;
-    std::optional<std::uint16_t> port;
-    std::vector<std::string> settings; ///< "KEY=VALUE"
-    std::vector<std::string> listen;
-    std::vector<std::string> advertise; ///< in the order of `listen`
-    bool withoutPassword = false;
-    bool showPasswords = false;
-    std::optional<std::string> engine;
-    std::string kafkaHome;
-    std::optional<NodeId> node;
-    bool json = false;
-    bool secure = false;
-    std::optional<bool> registry;
-    std::uint16_t registryPort = 0;
-    bool remove = false;
-    bool all = false;
-    bool follow = false;
-    int lines = 100;
-    std::vector<std::string> words; ///< as they were typed, after "samsa cluster"
-};
-
-/// Notes a change of the cluster for the audit log. One that is not there is not changed.
-int changeCluster(const Options& options, const std::string& kind, const std::string& before, const std::string& after,
-                  const std::function<int()>& act) {
-    if (!recordedStatus(options.name))
-        return act();
-    return noted({kind, options.name, -1, before, after, commandLine(options.words)}, act);
-}
-
-Result<ClusterSpec> specOf(const Options& options) {
-    ClusterSpec spec;
-    spec.name = options.name;
-    spec.brokers = options.brokers;
-    spec.logDirectories = options.logDirectories;
-    spec.racks = options.racks;
-    spec.firstPort = options.port;
-    std::error_code ignored;
-    if (!options.kafkaHome.empty()) // nodes have working directories of their own
-        spec.kafkaHome = std::filesystem::absolute(options.kafkaHome, ignored).string();
-    spec.secure = options.secure;
-    if (options.engine)
-        spec.engine = *options.engine == "apache" ? Engine::Apache : Engine::Samsa;
-    else if (!options.kafkaHome.empty())
-        spec.engine = Engine::Apache;
-    for (const auto& setting : options.settings) {
-        const auto equals = setting.find('=');
-        if (equals == std::string::npos || equals == 0)
-            return fail(ErrorCode::InvalidArgument, fmt::format("--set takes KEY=VALUE, not '{}'", setting));
-        spec.settings.emplace_back(setting.substr(0, equals), setting.substr(equals + 1));
-    }
-    spec.withoutPassword = options.withoutPassword;
-    spec.registry = options.registry;
-    spec.registryPort = options.registryPort;
-    if (options.registryPort != 0)
-        spec.registry = true;
-    if (options.advertise.size() > options.listen.size())
-        return fail(ErrorCode::InvalidArgument,
-                    fmt::format("--advertise {} requires --listen, for example --listen 172.17.0.1 or --listen 0.0.0.0",
-                                options.advertise[options.listen.size()]));
-    if (!options.listen.empty()) {
-        spec.listen.emplace();
-        for (std::size_t i = 0; i < options.listen.size(); ++i)
-            spec.listen->push_back(
-                {options.listen[i], i < options.advertise.size() ? options.advertise[i] : std::string()});
-    }
-    return spec;
-}
-
-/// An open cluster listens beyond this machine only where somebody says that it is meant: by the option, or here. kOk:
-/// go on.
-int confirmOpenAccess(ClusterSpec& spec) {
-    const auto addresses = spec.withoutPassword ? std::vector<std::string>{} : openAddresses(spec);
-    if (addresses.empty())
-        return kOk;
-    const std::string danger =
-        fmt::format("this cluster has no passwords: anyone who can reach {} can read, change and delete all its data",
-                    fmt::join(addresses, " and "));
-    if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDERR_FILENO) == 0) {
-        fmt::print(stderr,
-                   "samsa: {}. Create a new one with --secure, or add --listen-without-password if this is intended\n",
-                   danger);
-        return kUsage;
-    }
-    fmt::print(stderr, "samsa: {}.\nListen there anyway? [y/N] ", danger);
-    std::string answer;
-    std::getline(std::cin, answer);
-    if (answer != "y" && answer != "Y" && answer != "yes") {
-        fmt::print(stderr, "samsa: nothing was started or changed; --secure creates a cluster with passwords\n");
-        return kFailure;
-    }
-    spec.withoutPassword = true;
-    return kOk;
-}
-
-int show(const Options& options, const Result<ClusterStatus>& status) {
-    if (!status)
-        return report(status.error());
-    if (!status->secure) {
-        print(options.json ? toJson(*status) + '\n' : describe(*status));
-        return kOk;
-    }
-    const auto access = clusterAccess(status->name);
-    if (!access)
-        return report(access.error());
-    print(options.json ? toJson(*status, *access) + '\n'
-                       : describe(*status) + describe(*access, options.showPasswords));
-    return kOk;
-}
-
-/// Starts what is not running; the answer comes when every broker serves.
-Result<ClusterStatus> startAll(const ClusterSpec& spec) {
-    auto client = TRY(ClusterClient::start(spec));
-    auto status = client.call({.action = Action::Start}, kStartTimeout);
-    // Of a cluster that ran already its supervisor changes it.
-    if (status && spec.registry)
-        status = client.call(
-            {.action = *spec.registry ? Action::StartRegistry : Action::StopRegistry, .port = spec.registryPort},
-            kStartTimeout);
-    if (!status) {
-        // A cluster that never served goes away with its supervisor; then its ports are free again when we return.
-        if (auto connected = ClusterClient::connect(spec.name); !connected)
-            if (auto ended = client.waitForEnd(kStopTimeout); !ended)
-                fmt::print(stderr, "samsa: {}\n", ended.error().message);
-    }
-    return status;
-}
-
-Result<bool> stopAll(const std::string& name) {
-    auto client = ClusterClient::connect(name);
-    if (!client) {
-        if (client.error().code == ErrorCode::Unavailable)
-            return false;
-        return std::unexpected(client.error());
-    }
-    auto stopped = client->call({.action = Action::Stop}, kStopTimeout);
-    if (!stopped && stopped.error().code != ErrorCode::Unavailable)
-        return std::unexpected(stopped.error());
-    TRY(client->waitForEnd(kStopTimeout));
-    return true;
-}
-
-int up(const Options& options) {
-    auto spec = specOf(options);
-    if (!spec) {
-        report(spec.error());
-        return kUsage;
-    }
-    if (const int code = confirmOpenAccess(*spec); code != kOk)
-        return code;
-    const auto start = [&] {
-        const bool wasRunning = !spec->settings.empty() && ClusterClient::connect(spec->name).has_value();
-        const auto status = startAll(*spec);
-        if (status && wasRunning)
-            if (const auto enforced = enforceSettings(*spec); !enforced)
-                return report(enforced.error());
-        const int started = show(options, status);
-        if (started == kOk && !options.json && !status->secure)
-            print(describeExposure(*status));
-        return started;
-    };
-    const bool configures = !options.settings.empty() || !options.listen.empty();
-    return configures ? changeCluster(options, "ConfigureCluster", {}, commandLine(options.words), start) : start();
-}
-
-int list(const Options& options) {
-    const auto clusters = listClusters();
-    if (!clusters)
-        return report(clusters.error());
-    print(options.json ? toJson(*clusters) + '\n' : describe(*clusters));
-    return kOk;
-}
-
-int printRemoved(const std::string& name) {
-    print(fmt::format("{{\"name\": \"{}\", \"removed\": true}}\n", name)); // a cluster's name needs no escapes
-    return kOk;
-}
-
-int down(const Options& options) {
-    std::vector<std::string> names{options.name};
-    if (options.all) {
-        const auto clusters = listClusters();
-        if (!clusters)
-            return report(clusters.error());
-        names.clear();
-        for (const auto& cluster : *clusters)
-            if (cluster.up() || options.remove)
-                names.push_back(cluster.name);
-    }
-    int code = kOk;
-    for (const auto& name : names) {
-        // One that does not stop keeps no other one up.
-        const auto stopped = stopAll(name);
-        if (!stopped) {
-            code = report(stopped.error());
-            continue;
-        }
-        if (options.remove) {
-            Options one = options;
-            one.name = name;
-            const int removed =
-                changeCluster(one, "DeleteCluster", "data directory: " + clusterDirectory(name), {}, [&name] {
-                    const auto done = removeCluster(name);
-                    return !done && done.error().code != ErrorCode::NoSuchCluster ? report(done.error())
-                                                                                  : static_cast<int>(kOk);
-                });
-            if (removed != kOk) {
-                code = removed;
-                continue;
-            }
-        }
-        if (!options.json)
-            print(fmt::format("{}: {}{}\n", name, *stopped ? "stopped" : "was already down",
-                              options.remove ? ", removed with all its data" : ""));
-    }
-    if (options.json && options.all)
-        list(options); // what is there now
-    else if (options.json && code == kOk)
-        return options.remove ? printRemoved(options.name) : show(options, clusterStatus(options.name));
-    return code;
-}
-
-int status(const Options& options) { return show(options, clusterStatus(options.name)); }
-
-int onNode(const Options& options, Action action) {
-    auto client = ClusterClient::connect(options.name);
-    if (!client)
-        return report(client.error());
-    return show(options, client->call({.action = action, .node = options.node.value_or(broker::kNoNode)}, kStartTimeout));
-}
-
-/// The same with a note: what the node was before.
-int changeNode(const Options& options, Action action, const std::string& kind) {
-    const auto before = clusterStatus(options.name);
-    if (!before)
-        return report(before.error());
-    const auto node = std::ranges::find(before->nodes, options.node.value_or(broker::kNoNode), &NodeStatus::id);
-    if (node == before->nodes.end()) // it says what is wrong
-        return onNode(options, action);
-    return noted({kind, options.name, node->id, std::string(toString(node->state)), {}, commandLine(options.words)},
-                 [&] { return onNode(options, action); });
-}
-
-int restartAll(const Options& options);
-
-/// One node, or one after the other so that the cluster goes on serving.
-int restart(const Options& options) {
-    if (options.node)
-        return changeNode(options, Action::RestartNode, "RestartBroker");
-    return changeCluster(options, "RestartBroker", {}, "all brokers, one at a time",
-                         [&] { return restartAll(options); });
-}
-
-int restartAll(const Options& options) {
-    auto client = ClusterClient::connect(options.name);
-    if (!client)
-        return report(client.error());
-    auto now = client->call({.action = Action::Status}, kAnswerTimeout);
-    if (!now)
-        return report(now.error());
-    for (const auto& node : std::vector(now->nodes)) {
-        now = client->call({.action = Action::RestartNode, .node = node.id}, kStartTimeout);
-        if (!now)
-            return report(now.error());
-    }
-    return show(options, now);
-}
-
-/// Of a cluster that runs the node is started; else its next start does it.
-int replaceDiskNow(const Options& options) {
-    const auto client = ClusterClient::connect(options.name);
-    if (client || client.error().code != ErrorCode::Unavailable)
-        return onNode(options, Action::ReplaceDisk);
-    if (auto done = broker::cluster::replaceDisk(options.name, *options.node); !done)
-        return report(done.error());
-    return show(options, clusterStatus(options.name));
-}
-
-int replaceNodeDisk(const Options& options) {
-    return changeCluster(options, "ReplaceDisk", {}, fmt::format("broker {} starts with an empty disk", *options.node),
-                         [&] { return replaceDiskNow(options); });
-}
-
-int resetNow(const Options& options) {
-    const auto stopped = stopAll(options.name);
-    if (!stopped)
-        return report(stopped.error());
-    if (auto done = resetCluster(options.name); !done)
-        return report(done.error());
-    if (!*stopped)
-        return show(options, clusterStatus(options.name));
-    ClusterSpec spec;
-    spec.name = options.name;
-    return show(options, startAll(spec));
-}
-
-int reset(const Options& options) {
-    return changeCluster(options, "ResetCluster", "data directory: " + clusterDirectory(options.name), {},
-                         [&] { return resetNow(options); });
-}
-
-int upgradeNow(const Options& options) {
-    const auto raised = upgradeFeatures(options.name);
-    if (!raised)
-        return report(raised.error());
-    print(options.json ? toJson(*raised) + '\n' : describe(options.name, *raised));
-    return kOk;
-}
-
-int upgrade(const Options& options) {
-    return changeCluster(options, "UpgradeCluster", {}, "the feature levels of this version",
-                         [&] { return upgradeNow(options); });
-}
-
-int environment(const Options& options) {
-    const auto cluster = clusterStatus(options.name);
-    if (!cluster || options.json)
-        return show(options, cluster);
-    print(environmentLines(*cluster));
-    if (cluster->secure) {
-        const auto access = clusterAccess(cluster->name);
-        if (!access)
-            return report(access.error());
-        print(environmentLines(*access));
-    }
-    if (!cluster->up())
-        fmt::print(stderr, "samsa: the cluster '{0}' is down; start it with 'samsa cluster up {0}'\n", options.name);
-    return kOk;
-}
-
-int logs(const Options& options) {
-    const auto cluster = clusterStatus(options.name);
-    if (!cluster)
-        return report(cluster.error());
-    std::vector<NodeStatus> nodes;
-    std::ranges::copy_if(cluster->nodes, std::back_inserter(nodes), [&](const NodeStatus& node) { return !options.node || node.id == *options.node; });
-    if (nodes.empty())
-        return report({ErrorCode::NotFound, fmt::format("the cluster '{}' has no node {}", options.name, *options.node)});
-    return showLogs(nodes, options.lines, options.follow);
-}
-
-/// A fresh cluster for one command: no name to choose, nothing left afterwards, however we end.
-int run(Options options, const std::vector<std::string>& command) {
-    if (command.empty()) {
-        fmt::print(
-            stderr,
-            "samsa: specify a command: samsa cluster run [--brokers N] [--set KEY=VALUE]... -- COMMAND [ARGUMENTS]\n");
-        return kUsage;
-    }
-    std::random_device random;
-    options.name = fmt::format("run-{}-{:08x}", ::getpid(), random());
-    auto spec = specOf(options);
-    if (!spec) {
-        report(spec.error());
-        return kUsage;
-    }
-    spec->lease = true;
-    spec->ephemeral = true;
-    if (const int code = confirmOpenAccess(*spec); code != kOk)
-        return code;
-    auto client = ClusterClient::start(*spec);
-    if (!client)
-        return report(client.error());
-    const auto started = client->call({.action = Action::Start}, kStartTimeout);
-    int code = kFailure;
-    if (started) {
-        std::vector<std::string> environment = environmentOf(*started);
-        if (const auto access = started->secure ? clusterAccess(started->name) : Result<ClusterAccess>(fail(ErrorCode::Unsupported, "")); access) {
-            environment.push_back("KAFKA_CLIENT_PROPERTIES=" + access->javaSettings.front());
-            environment.push_back("LIBRDKAFKA_CONFIG=" + access->librdkafkaSettings.front());
-        }
-        code = runCommand(command, environment);
-    } else
-        report(started.error());
-    // The supervisor may have ended already; then there is nobody to answer.
-    if (auto stopped = client->call({.action = Action::Stop}, kStopTimeout); !stopped && stopped.error().code != ErrorCode::Unavailable)
-        report(stopped.error());
-    if (auto ended = client->waitForEnd(kStopTimeout); !ended) {
-        report(ended.error());
-        return code;
-    }
-    if (!recordedStatus(options.name)) // a supervisor that ends in good order removes its cluster
-        return code;
-    if (started)
-        fmt::print(stderr, "samsa: the cluster ended early because its supervisor was killed\n");
-    if (const auto removed = removeCluster(options.name); !removed && removed.error().code != ErrorCode::NoSuchCluster)
-        report(removed.error());
-    return code == kOk ? kFailure : code;
-}
 
 void addName(CLI::App* command, Options& options, bool required = false) {
     command->add_option("NAME", options.name, required ? "the cluster" : "the cluster (default: local)")->required(required);
@@ -477,6 +69,60 @@ void addShape(CLI::App* command, Options& options) {
     command->add_option("--port", options.port,
                         "port of the first broker; the others follow, controllers start 10 higher (default: free "
                         "ports, chosen once and kept)");
+}
+
+void addFrom(CLI::App* command, Options& options) {
+    command->add_option("--from", options.from, "start as a fork of this snapshot, NAME@TAG, with its data and shape");
+}
+
+void addLabOptions(CLI::App* command, Options& options) {
+    command
+        ->add_option("--chaos", options.chaosFile,
+                     "break the cluster from the first client request on: --chaos=FILE plays a .faults file, and "
+                     "--chaos alone plays faults that a correct application survives; implies --like-kafka")
+        ->expected(0, 1)
+        ->type_name("FILE");
+    command->add_option("--seed", options.seed, "the seed of --chaos; the same seed gives the same schedule");
+    command
+        ->add_option("--fired", options.firedFile,
+                     "where --chaos writes the faults that fired (default: a file in Samsa's folder chaos/)")
+        ->type_name("FILE");
+    command->add_flag("--like-kafka", options.likeKafka,
+                      "fail over, rebalance and treat a full disk as slowly and strictly as Apache Kafka does");
+    command->add_flag("--checkup", options.checkup,
+                      "watch the command's clients for mistakes, and exit with 3 if the check-up finds an error");
+    command->add_option("--junit", options.junitFile, "write the check-up as JUnit XML; implies --checkup")
+        ->type_name("FILE");
+}
+
+/// The launcher sends the lab's commands to samsa-commands. They are declared here so that the help lists them.
+void addLabCommands(CLI::App& app, int& code) {
+    constexpr std::array<std::pair<const char*, const char*>, 17> commands{{
+        {"fault", "break a cluster on purpose"},
+        {"faults", "list the faults in force, with their hits"},
+        {"heal", "end one fault, or all of them"},
+        {"like-kafka", "make a cluster as slow to recover and as strict as Apache Kafka"},
+        {"chaos", "play a .faults file or random faults on a running cluster"},
+        {"timeline", "list faults, elections, in-sync changes and rebalances"},
+        {"clients", "list the connected clients"},
+        {"traffic", "show the clients' requests and responses"},
+        {"checkup", "report what the clients do wrong"},
+        {"segments", "list a partition's segments and batches"},
+        {"metadata-log", "list the records of the metadata log"},
+        {"snapshot", "take a snapshot of a cluster"},
+        {"snapshots", "list a cluster's snapshots"},
+        {"rewind", "take a cluster back to a snapshot"},
+        {"fork", "start a new cluster from a snapshot"},
+        {"clock", "show or advance the age of a cluster's data"},
+        {"compact", "compact a topic now"},
+    }};
+    for (const auto& [name, help] : commands)
+        app.add_subcommand(name, help)->prefix_command()->callback([&code, command = name] {
+            code = report({broker::ErrorCode::Unsupported,
+                           fmt::format("'samsa cluster {}' is not part of a build without Qt; 'samsa cluster serve "
+                                       "NAME' takes the same calls",
+                                       command)});
+        });
 }
 
 } // namespace
@@ -532,12 +178,7 @@ int runCluster(int argc, char** argv) {
                   replaceNodeDisk);
     addName(command, options, true);
     command->add_option("ID", options.node, "the node, numbered from 1")->required();
-    addName(add("add", "add a broker",
-                [](const Options& o) {
-                    return changeCluster(o, "AddBroker", {}, "one broker more",
-                                         [&] { return onNode(o, Action::AddNode); });
-                }),
-            options);
+    addName(add("add", "add a broker", addNode), options);
     command = add("logs", "print the brokers' logs", logs);
     addName(command, options);
     command->add_option("ID", options.node, "only this node");
@@ -554,21 +195,40 @@ int runCluster(int argc, char** argv) {
     command->footer("To set them in a shell: export $(samsa cluster env)\nIn bash, if a path may contain spaces: while "
                     "read -r line; do export \"$line\"; done < <(samsa cluster env)");
 
-    options.words.assign(argv + 1, argv + argc);
-    // What stands behind "--" is another program's: CLI11 never sees it.
-    std::vector<std::string> toRun;
-    int own = argc;
-    for (int i = 1; i < argc; ++i)
-        if (std::string_view(argv[i]) == "--") {
-            own = i;
-            toRun.assign(argv + i + 1, argv + argc);
-            break;
-        }
+    // The words after "--" belong to another program, so CLI11 never sees them.
+    char** const dashes = std::find(argv + 1, argv + argc, std::string_view("--"));
+    const auto own = static_cast<int>(dashes - argv);
+    options.words.assign(argv + 1, dashes);
+    if (own < argc)
+        options.command.assign(dashes + 1, argv + argc);
     command =
         add("run", "run COMMAND with a new cluster (see BOOTSTRAP_SERVERS in its environment), then delete the cluster",
-            [&](const Options& o) { return run(o, toRun); });
+            [&](const Options&) {
+                options.chaos = app.get_subcommand("run")->count("--chaos") > 0;
+                options.checkup = options.checkup || !options.junitFile.empty();
+                return run(options);
+            });
     addShape(command, options);
-    command->footer("samsa cluster run [--brokers N] [--set KEY=VALUE]... -- COMMAND [ARGUMENTS]");
+    addFrom(command, options);
+    addLabOptions(command, options);
+    command->footer("samsa cluster run [OPTIONS] -- COMMAND [ARGUMENTS]");
+
+    command = app.add_subcommand("serve", "run a new cluster for a test suite: print its addresses as JSON, answer "
+                                          "calls from standard input, and delete the cluster when the input ends");
+    addShape(command, options);
+    addFrom(command, options);
+    const auto shape =
+        command->get_options([command](const CLI::Option* one) { return one != command->get_help_ptr(); });
+    command->add_option("NAME", options.name, "use this running cluster instead, and leave it running");
+    command->callback([&options, &code, shape, name = command->get_option("NAME")] {
+        const auto given = std::ranges::find_if(shape, [](const CLI::Option* one) { return one->count() > 0; });
+        if (name->count() > 0 && given != shape.end())
+            code = reportUsage(fmt::format("{} describes a new cluster, so it cannot be combined with the name '{}'",
+                                           (*given)->get_name(), options.name));
+        else
+            code = name->count() > 0 ? serveRunning(options) : serveNew(options);
+    });
+    addLabCommands(app, code);
 
     try {
         app.parse(own, argv);

@@ -3,6 +3,8 @@
 #include "app/cli/cli.h"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <cstdio>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -26,6 +28,26 @@ bool isLoopback(const ListenerStatus& listener) {
 std::string shellName(std::string name) {
     std::ranges::replace_if(name, [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
     return name;
+}
+
+/// The first code point of a text and its length in bytes. A byte that is not UTF-8 counts as a NUL.
+std::pair<char32_t, std::size_t> firstCharacter(std::string_view text) {
+    const auto lead = static_cast<unsigned char>(text.front());
+    const auto length = static_cast<std::size_t>(std::countl_one(lead));
+    if (length == 0)
+        return {lead, 1};
+    if (length == 1 || length > 4 || length > text.size())
+        return {0, 1};
+    char32_t code = lead & (0x7FU >> length);
+    for (const char next : text.substr(1, length - 1)) {
+        if ((next & 0xC0) != 0x80)
+            return {0, 1};
+        code = code << 6 | static_cast<char32_t>(next & 0x3F);
+    }
+    constexpr std::array<char32_t, 3> smallest{0x80, 0x800, 0x10000};
+    if (code < smallest[length - 2] || code > 0x10FFFF || (code >= 0xD800 && code <= 0xDFFF))
+        return {0, 1};
+    return {code, length};
 }
 
 } // namespace
@@ -152,6 +174,16 @@ std::vector<std::string> environmentOf(const ClusterStatus& status) {
     return all;
 }
 
+broker::Result<std::vector<std::string>> clientEnvironment(const ClusterStatus& status) {
+    auto all = environmentOf(status);
+    if (status.secure) {
+        const auto access = TRY(broker::cluster::clusterAccess(status.name));
+        all.push_back("KAFKA_CLIENT_PROPERTIES=" + access.javaSettings.front());
+        all.push_back("LIBRDKAFKA_CONFIG=" + access.librdkafkaSettings.front());
+    }
+    return all;
+}
+
 std::string environmentLines(const ClusterStatus& status) {
     return fmt::format("{}\n", fmt::join(environmentOf(status), "\n"));
 }
@@ -173,6 +205,25 @@ int report(const broker::Error& error) {
     lastReportedText = error.message;
     fmt::print(stderr, "samsa: {}\n", error.message);
     return error.code == broker::ErrorCode::NoSuchCluster ? kNoSuchCluster : kFailure;
+}
+
+int reportUsage(const std::string& message) {
+    report({broker::ErrorCode::InvalidArgument, message});
+    return kUsage;
+}
+
+std::string printable(std::string_view text) {
+    std::string result;
+    result.reserve(text.size());
+    while (!text.empty()) {
+        const auto [code, length] = firstCharacter(text);
+        const bool control = code < 0x20 || (code >= 0x7F && code < 0xA0);
+        const bool reorders = (code >= 0x202A && code <= 0x202E) || (code >= 0x2066 && code <= 0x2069);
+        result += control || reorders || code == 0xFFFE || code == 0xFFFF ? std::string_view("\uFFFD")
+                                                                          : text.substr(0, length);
+        text.remove_prefix(length);
+    }
+    return result;
 }
 
 } // namespace app::cli

@@ -23,14 +23,21 @@ std::string toJson(const std::vector<broker::cluster::FeatureLevel>& raised); //
 /// "BOOTSTRAP_SERVERS=...", "SAMSA_CLUSTER=...", and BOOTSTRAP_SERVERS_EXTERNAL for a listener of that name; with a
 /// schema registry also SCHEMA_REGISTRY_URL and SCHEMA_REGISTRY_URL_EXTERNAL.
 std::vector<std::string> environmentOf(const broker::cluster::ClusterStatus& status);
-/// The same a line each, for a shell's eval or an .env file.
+/// The same, with the settings files of a secure cluster.
+broker::Result<std::vector<std::string>> clientEnvironment(const broker::cluster::ClusterStatus& status);
+/// environmentOf() with one variable per line, for a shell's eval or an .env file.
 std::string environmentLines(const broker::cluster::ClusterStatus& status);
 
 /// To standard output.
 void print(const std::string& text);
 /// The sentence to standard error; returns the exit code that goes with it.
 int report(const broker::Error& error);
-/// What it said last.
+/// Prints the sentence to standard error and returns kUsage.
+int reportUsage(const std::string& message);
+/// Replaces control characters and bytes that are not UTF-8, so that text from a client can neither steer a terminal
+/// nor break an XML file.
+std::string printable(std::string_view text);
+/// What report() said last.
 const std::string& lastReported();
 
 } // namespace app::cli

@@ -1,15 +1,11 @@
 #pragma once
-// A program of the user's, run with a cluster in its environment.
+// `samsa cluster run`: a cluster for one command, with chaos and a check-up if the options ask for them.
 
-#include "embedded-broker/base/error.h"
-
-#include <string>
-#include <vector>
+#include "app/cli/options.h"
 
 namespace app::cli {
 
-/// Runs `command` (looked up in PATH) with `environment` ("NAME=VALUE") added, passes SIGTERM, SIGINT and SIGHUP on to it,
-/// and waits. Its exit code, 128 + N when signal N ended it, 127 when there is no such program, 126 when it cannot run.
-int runCommand(const std::vector<std::string>& command, const std::vector<std::string>& environment);
+/// Returns the command's exit code, or kNotOk if the command succeeded and the check-up found an error.
+int run(const Options& options);
 
 } // namespace app::cli

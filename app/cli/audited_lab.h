@@ -1,0 +1,30 @@
+#pragma once
+// A connection to a cluster's lab that notes every change for the audit log.
+
+#include "embedded-broker/cluster/lab_client.h"
+
+#include <nlohmann/json.hpp>
+
+namespace app::cli {
+
+class AuditedLab {
+public:
+    /// `command` is what the user typed to start this process.
+    AuditedLab(const std::string& cluster, std::string command);
+
+    [[nodiscard]] const std::string& cluster() const { return m_lab.cluster(); }
+    /// control/README.md lists the calls.
+    broker::Result<nlohmann::json> call(const std::string& name,
+                                        const nlohmann::json& arguments = nlohmann::json::object());
+
+private:
+    broker::cluster::LabClient m_lab;
+    std::string m_command;
+};
+
+/// A field as text: a string as it is, and any other value as JSON. A missing or null field is empty.
+std::string fieldText(const nlohmann::json& object, const char* name);
+/// The elements of a field; none if the field is missing or null.
+nlohmann::json fieldList(const nlohmann::json& object, const char* name);
+
+} // namespace app::cli

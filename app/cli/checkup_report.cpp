@@ -1,0 +1,95 @@
+#include "app/cli/checkup_report.h"
+
+#include "app/cli/audited_lab.h"
+#include "app/cli/output.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace app::cli {
+namespace {
+
+std::string xmlEscaped(std::string_view text) {
+    std::string escaped;
+    for (const char c : text) {
+        if (std::string_view("<>&\"").contains(c))
+            escaped += fmt::format("&#{};", static_cast<int>(c));
+        else
+            escaped += c;
+    }
+    return escaped;
+}
+
+std::string counted(std::ptrdiff_t count, std::string_view noun) {
+    return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+}
+
+} // namespace
+
+CheckupReport::CheckupReport(const nlohmann::json& checkup) {
+    for (const auto& one : fieldList(checkup, "findings")) {
+        const auto field = [&one](const char* name) { return printable(fieldText(one, name)); };
+        Finding finding{field("rule"), field("level"), field("title"), field("clientName"), {field("detail")}};
+        for (const auto& evidence : fieldList(one, "evidence"))
+            finding.lines.push_back("- " + printable(fieldText(evidence, "text")));
+        if (!field("fix").empty())
+            finding.lines.push_back("Fix: " + field("fix"));
+        std::erase(finding.lines, "");
+        m_findings.push_back(std::move(finding));
+    }
+    std::vector<std::string> gaps;
+    if (const auto dropped = fieldText(checkup, "dropped"); !dropped.empty() && dropped != "0")
+        gaps.push_back(fmt::format("Observations that were dropped: {}.", dropped));
+    if (const auto unheard = fieldList(checkup, "unheard"); !unheard.empty())
+        gaps.push_back(fmt::format("Brokers that did not answer: {}.", printable(fieldText(checkup, "unheard"))));
+    if (!gaps.empty())
+        m_findings.push_back({"coverage", "unknown", "The check-up did not see everything", {}, gaps});
+}
+
+CheckupReport CheckupReport::failed(const std::string& reason) {
+    CheckupReport report(nlohmann::json::object());
+    report.m_findings.push_back({"checkup", "error", "The check-up could not be read", {}, {printable(reason)}});
+    return report;
+}
+
+std::ptrdiff_t CheckupReport::count(std::string_view level) const {
+    return std::ranges::count(m_findings, level, &Finding::level);
+}
+
+std::string CheckupReport::text() const {
+    std::string text = fmt::format("samsa: check-up: {}, {}, {} unknown, {} passed\n", counted(count("error"), "error"),
+                                   counted(count("warning"), "warning"), count("unknown"), count("passed"));
+    for (const auto& finding : m_findings) {
+        if (finding.level == "passed")
+            continue;
+        text += fmt::format("  {:<8} {} [{}]\n", finding.level, finding.title, finding.rule);
+        for (const auto& line : finding.lines)
+            text += fmt::format("  {:<8} {}\n", "", line);
+    }
+    return text;
+}
+
+std::string CheckupReport::junit() const {
+    std::string xml = fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
+                                  "  <testsuite name=\"Samsa check-up\" tests=\"{}\" failures=\"{}\" errors=\"0\" "
+                                  "skipped=\"{}\">\n",
+                                  m_findings.size(), count("error"), count("unknown"));
+    for (const auto& finding : m_findings) {
+        const std::string title = xmlEscaped(finding.title);
+        const std::string body = xmlEscaped(fmt::format("{}", fmt::join(finding.lines, "\n")));
+        xml += fmt::format("    <testcase classname=\"samsa.checkup\" name=\"{}\">\n",
+                           xmlEscaped(finding.client.empty() ? finding.rule : finding.rule + ": " + finding.client));
+        if (finding.level == "error")
+            xml += fmt::format("      <failure type=\"{}\" message=\"{}\">{}</failure>\n", xmlEscaped(finding.rule),
+                               title, body);
+        else if (finding.level == "unknown")
+            xml += fmt::format("      <skipped message=\"{}\">{}</skipped>\n", title, body);
+        else
+            xml += fmt::format("      <system-out>{}: {}\n{}</system-out>\n", xmlEscaped(finding.level), title, body);
+        xml += "    </testcase>\n";
+    }
+    return xml + "  </testsuite>\n</testsuites>\n";
+}
+
+} // namespace app::cli

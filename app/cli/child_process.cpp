@@ -1,0 +1,82 @@
+#include "app/cli/child_process.h"
+
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <fmt/format.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+extern char** environ;
+
+namespace app::cli {
+
+namespace {
+
+volatile pid_t g_child = 0; // only the handler below and runCommand use it
+
+/// What a terminal sends goes to its whole foreground group: the child has it already, and to many programs a second
+/// Ctrl+C means that they shall not clean up.
+void passOn(int signal, siginfo_t* info, void*) {
+    const int before = errno;
+    const bool hasIt = info->si_code == SI_KERNEL && ::getpgid(g_child) == ::getpgrp();
+    if (g_child > 0 && !hasIt)
+        ::kill(g_child, signal);
+    errno = before;
+}
+
+} // namespace
+
+int runCommand(const std::vector<std::string>& command, const std::vector<std::string>& environment) {
+    std::vector<char*> argv;
+    for (const auto& argument : command)
+        argv.push_back(const_cast<char*>(argument.c_str()));
+    argv.push_back(nullptr);
+    for (const auto& one : environment) {
+        const auto equals = one.find('=');
+        ::setenv(one.substr(0, equals).c_str(), one.substr(equals + 1).c_str(), 1);
+    }
+
+    // From the first moment on a signal must not end us: the cluster has to be cleaned up after the command.
+    sigset_t passed;
+    sigset_t before;
+    ::sigemptyset(&passed);
+    for (const int signal : {SIGTERM, SIGINT, SIGHUP})
+        ::sigaddset(&passed, signal);
+    ::sigprocmask(SIG_BLOCK, &passed, &before);
+    posix_spawnattr_t attributes;
+    ::posix_spawnattr_init(&attributes);
+    ::posix_spawnattr_setsigmask(&attributes, &before);
+    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK);
+    std::vector<int> early; // nobody else was there to get them
+    const timespec noWait{};
+    for (int signal = 0; (signal = ::sigtimedwait(&passed, nullptr, &noWait)) > 0;)
+        early.push_back(signal);
+    pid_t pid = 0;
+    const int failed = ::posix_spawnp(&pid, argv[0], nullptr, &attributes, argv.data(), environ);
+    ::posix_spawnattr_destroy(&attributes);
+    if (failed != 0) {
+        ::sigprocmask(SIG_SETMASK, &before, nullptr);
+        fmt::print(stderr, "samsa: cannot run {}: {}\n", command.front(), std::strerror(failed));
+        return failed == ENOENT ? 127 : 126;
+    }
+    g_child = pid;
+    struct sigaction action{};
+    action.sa_sigaction = passOn;
+    action.sa_flags = SA_SIGINFO;
+    for (const int signal : {SIGTERM, SIGINT, SIGHUP})
+        ::sigaction(signal, &action, nullptr);
+    for (const int signal : early)
+        ::kill(pid, signal);
+    ::sigprocmask(SIG_SETMASK, &before, nullptr);
+
+    int status = 0;
+    while (::waitpid(pid, &status, 0) < 0 && errno == EINTR)
+        ;
+    g_child = 0;
+    return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}
+
+} // namespace app::cli

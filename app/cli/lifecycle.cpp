@@ -1,0 +1,282 @@
+#include "app/cli/lifecycle.h"
+
+#include "app/cli/audit_note.h"
+#include "app/cli/log_command.h"
+#include "app/cli/output.h"
+#include "app/common/exit_code.h"
+#include "embedded-broker/cluster/changed_settings.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <functional>
+
+namespace app::cli {
+
+using namespace broker::cluster;
+using broker::ErrorCode;
+using broker::Result;
+
+namespace {
+
+/// Notes a change of the cluster for the audit log. A cluster that does not exist leaves no note.
+int changeCluster(const Options& options, const std::string& kind, const std::string& before, const std::string& after,
+                  const std::function<int()>& act) {
+    if (!recordedStatus(options.name))
+        return act();
+    return noted({kind, options.name, -1, before, after, commandLine(options.words)}, act);
+}
+
+int show(const Options& options, const Result<ClusterStatus>& status) {
+    if (!status)
+        return report(status.error());
+    if (!status->secure) {
+        print(options.json ? toJson(*status) + '\n' : describe(*status));
+        return kOk;
+    }
+    const auto access = clusterAccess(status->name);
+    if (!access)
+        return report(access.error());
+    print(options.json ? toJson(*status, *access) + '\n'
+                       : describe(*status) + describe(*access, options.showPasswords));
+    return kOk;
+}
+
+/// Starts what is not running; the answer comes when every broker serves.
+Result<ClusterStatus> startAll(const ClusterSpec& spec) {
+    auto client = TRY(ClusterClient::start(spec));
+    auto status = client.call({.action = Action::Start}, kStartTimeout);
+    // If the cluster was already running, only its supervisor can add or remove the registry.
+    if (status && spec.registry)
+        status = client.call(
+            {.action = *spec.registry ? Action::StartRegistry : Action::StopRegistry, .port = spec.registryPort},
+            kStartTimeout);
+    if (!status) {
+        // A cluster that never served goes away with its supervisor; then its ports are free again when we return.
+        if (auto connected = ClusterClient::connect(spec.name); !connected)
+            if (auto ended = client.waitForEnd(kStopTimeout); !ended)
+                fmt::print(stderr, "samsa: {}\n", ended.error().message);
+    }
+    return status;
+}
+
+Result<bool> stopAll(const std::string& name) {
+    auto client = ClusterClient::connect(name);
+    if (!client) {
+        if (client.error().code == ErrorCode::Unavailable)
+            return false;
+        return std::unexpected(client.error());
+    }
+    auto stopped = client->call({.action = Action::Stop}, kStopTimeout);
+    if (!stopped && stopped.error().code != ErrorCode::Unavailable)
+        return std::unexpected(stopped.error());
+    TRY(client->waitForEnd(kStopTimeout));
+    return true;
+}
+
+int printRemoved(const std::string& name) {
+    print(fmt::format("{{\"name\": \"{}\", \"removed\": true}}\n", name)); // a cluster's name needs no escapes
+    return kOk;
+}
+
+int onNode(const Options& options, Action action) {
+    auto client = ClusterClient::connect(options.name);
+    if (!client)
+        return report(client.error());
+    return show(options,
+                client->call({.action = action, .node = options.node.value_or(broker::kNoNode)}, kStartTimeout));
+}
+
+int restartAll(const Options& options) {
+    auto client = ClusterClient::connect(options.name);
+    if (!client)
+        return report(client.error());
+    auto now = client->call({.action = Action::Status}, kAnswerTimeout);
+    if (!now)
+        return report(now.error());
+    for (const auto& node : std::vector(now->nodes)) {
+        now = client->call({.action = Action::RestartNode, .node = node.id}, kStartTimeout);
+        if (!now)
+            return report(now.error());
+    }
+    return show(options, now);
+}
+
+/// A running cluster starts the node at once. A stopped cluster replaces the disk at its next start.
+int replaceDiskNow(const Options& options) {
+    const auto client = ClusterClient::connect(options.name);
+    if (client || client.error().code != ErrorCode::Unavailable)
+        return onNode(options, Action::ReplaceDisk);
+    if (auto done = broker::cluster::replaceDisk(options.name, *options.node); !done)
+        return report(done.error());
+    return show(options, clusterStatus(options.name));
+}
+
+int resetNow(const Options& options) {
+    const auto stopped = stopAll(options.name);
+    if (!stopped)
+        return report(stopped.error());
+    if (auto done = resetCluster(options.name); !done)
+        return report(done.error());
+    if (!*stopped)
+        return show(options, clusterStatus(options.name));
+    ClusterSpec spec;
+    spec.name = options.name;
+    return show(options, startAll(spec));
+}
+
+int upgradeNow(const Options& options) {
+    const auto raised = upgradeFeatures(options.name);
+    if (!raised)
+        return report(raised.error());
+    print(options.json ? toJson(*raised) + '\n' : describe(options.name, *raised));
+    return kOk;
+}
+
+} // namespace
+
+int up(const Options& options) {
+    auto spec = specOf(options);
+    if (!spec) {
+        report(spec.error());
+        return kUsage;
+    }
+    if (const int code = confirmOpenAccess(*spec); code != kOk)
+        return code;
+    const auto start = [&] {
+        const bool wasRunning = !spec->settings.empty() && ClusterClient::connect(spec->name).has_value();
+        const auto status = startAll(*spec);
+        if (status && wasRunning)
+            if (const auto enforced = enforceSettings(*spec); !enforced)
+                return report(enforced.error());
+        const int started = show(options, status);
+        if (started == kOk && !options.json && !status->secure)
+            print(describeExposure(*status));
+        return started;
+    };
+    const bool configures = !options.settings.empty() || !options.listen.empty();
+    return configures ? changeCluster(options, "ConfigureCluster", {}, commandLine(options.words), start) : start();
+}
+
+int list(const Options& options) {
+    const auto clusters = listClusters();
+    if (!clusters)
+        return report(clusters.error());
+    print(options.json ? toJson(*clusters) + '\n' : describe(*clusters));
+    return kOk;
+}
+
+int down(const Options& options) {
+    std::vector<std::string> names{options.name};
+    if (options.all) {
+        const auto clusters = listClusters();
+        if (!clusters)
+            return report(clusters.error());
+        names.clear();
+        for (const auto& cluster : *clusters)
+            if (cluster.up() || options.remove)
+                names.push_back(cluster.name);
+    }
+    int code = kOk;
+    for (const auto& name : names) {
+        // A cluster that fails to stop does not keep the others running.
+        const auto stopped = stopAll(name);
+        if (!stopped) {
+            code = report(stopped.error());
+            continue;
+        }
+        if (options.remove) {
+            Options one = options;
+            one.name = name;
+            const int removed =
+                changeCluster(one, "DeleteCluster", "data directory: " + clusterDirectory(name), {}, [&name] {
+                    const auto done = removeCluster(name);
+                    return !done && done.error().code != ErrorCode::NoSuchCluster ? report(done.error())
+                                                                                  : static_cast<int>(kOk);
+                });
+            if (removed != kOk) {
+                code = removed;
+                continue;
+            }
+        }
+        if (!options.json)
+            print(fmt::format("{}: {}{}\n", name, *stopped ? "stopped" : "was already down",
+                              options.remove ? ", removed with all its data" : ""));
+    }
+    if (options.json && options.all)
+        list(options); // what is there now
+    else if (options.json && code == kOk)
+        return options.remove ? printRemoved(options.name) : show(options, clusterStatus(options.name));
+    return code;
+}
+
+int status(const Options& options) {
+    return show(options, clusterStatus(options.name));
+}
+
+int changeNode(const Options& options, Action action, const std::string& kind) {
+    const auto before = clusterStatus(options.name);
+    if (!before)
+        return report(before.error());
+    const auto node = std::ranges::find(before->nodes, options.node.value_or(broker::kNoNode), &NodeStatus::id);
+    if (node == before->nodes.end()) // The supervisor reports the unknown node.
+        return onNode(options, action);
+    return noted({kind, options.name, node->id, std::string(toString(node->state)), {}, commandLine(options.words)},
+                 [&] { return onNode(options, action); });
+}
+
+int restart(const Options& options) {
+    if (options.node)
+        return changeNode(options, Action::RestartNode, "RestartBroker");
+    return changeCluster(options, "RestartBroker", {}, "all brokers, one at a time",
+                         [&] { return restartAll(options); });
+}
+
+int replaceNodeDisk(const Options& options) {
+    return changeCluster(options, "ReplaceDisk", {}, fmt::format("broker {} starts with an empty disk", *options.node),
+                         [&] { return replaceDiskNow(options); });
+}
+
+int addNode(const Options& options) {
+    return changeCluster(options, "AddBroker", {}, "one broker more", [&] { return onNode(options, Action::AddNode); });
+}
+
+int reset(const Options& options) {
+    return changeCluster(options, "ResetCluster", "data directory: " + clusterDirectory(options.name), {},
+                         [&] { return resetNow(options); });
+}
+
+int upgrade(const Options& options) {
+    return changeCluster(options, "UpgradeCluster", {}, "the feature levels of this version",
+                         [&] { return upgradeNow(options); });
+}
+
+int environment(const Options& options) {
+    const auto cluster = clusterStatus(options.name);
+    if (!cluster || options.json)
+        return show(options, cluster);
+    print(environmentLines(*cluster));
+    if (cluster->secure) {
+        const auto access = clusterAccess(cluster->name);
+        if (!access)
+            return report(access.error());
+        print(environmentLines(*access));
+    }
+    if (!cluster->up())
+        fmt::print(stderr, "samsa: the cluster '{0}' is down; start it with 'samsa cluster up {0}'\n", options.name);
+    return kOk;
+}
+
+int logs(const Options& options) {
+    const auto cluster = clusterStatus(options.name);
+    if (!cluster)
+        return report(cluster.error());
+    std::vector<NodeStatus> nodes;
+    std::ranges::copy_if(cluster->nodes, std::back_inserter(nodes),
+                         [&](const NodeStatus& node) { return !options.node || node.id == *options.node; });
+    if (nodes.empty())
+        return report(
+            {ErrorCode::NotFound, fmt::format("the cluster '{}' has no node {}", options.name, *options.node)});
+    return showLogs(nodes, options.lines, options.follow);
+}
+
+} // namespace app::cli

@@ -1,0 +1,53 @@
+#pragma once
+// The arguments of `samsa cluster`, and the cluster that they describe.
+
+#include "embedded-broker/cluster/cluster.h"
+
+namespace app::cli {
+
+// The supervisor has its own deadlines. These are for a supervisor that does not answer at all.
+inline constexpr auto kStartTimeout = broker::seconds(400);
+inline constexpr auto kStopTimeout = broker::seconds(60);
+inline constexpr auto kAnswerTimeout = broker::seconds(10);
+
+struct Options {
+    std::string name = broker::cluster::kDefaultClusterName;
+    std::optional<int> brokers;
+    std::optional<int> logDirectories;
+    std::optional<int> racks;
+    std::optional<std::uint16_t> port;
+    std::vector<std::string> settings; ///< "KEY=VALUE"
+    std::vector<std::string> listen;
+    std::vector<std::string> advertise; ///< in the order of `listen`
+    bool withoutPassword = false;
+    bool showPasswords = false;
+    std::optional<std::string> engine;
+    std::string kafkaHome;
+    std::optional<broker::NodeId> node;
+    bool json = false;
+    bool secure = false;
+    std::optional<bool> registry;
+    std::uint16_t registryPort = 0;
+    bool remove = false;
+    bool all = false;
+    bool follow = false;
+    int lines = 100;
+    std::string from; ///< "NAME@TAG"
+    bool chaos = false;
+    std::string chaosFile; ///< Empty for the default chaos.
+    std::optional<std::uint32_t> seed;
+    std::string firedFile;
+    bool likeKafka = false;
+    bool checkup = false;
+    std::string junitFile;
+    std::vector<std::string> words;   ///< As they were typed, after "samsa cluster".
+    std::vector<std::string> command; ///< The words after "--".
+};
+
+broker::Result<broker::cluster::ClusterSpec> specOf(const Options& options);
+
+/// A cluster without passwords listens beyond this machine only if an option allows it or the user confirms it on the
+/// terminal. Returns kOk if the cluster may start, and otherwise the exit code.
+int confirmOpenAccess(broker::cluster::ClusterSpec& spec);
+
+} // namespace app::cli

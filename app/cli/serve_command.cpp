@@ -1,0 +1,112 @@
+#include "app/cli/serve_command.h"
+
+#include "app/cli/audit_note.h"
+#include "app/cli/audited_lab.h"
+#include "app/cli/output.h"
+#include "app/cli/temporary_cluster.h"
+#include "app/common/exit_code.h"
+#include "embedded-broker/control/channel.h"
+#include "embedded-broker/faults/rule.h"
+#include "embedded-broker/faults/words.h"
+
+#include <fmt/format.h>
+#include <iostream>
+
+namespace app::cli {
+
+using namespace broker::cluster;
+using broker::ErrorCode;
+using broker::fail;
+using broker::Result;
+using Json = nlohmann::json;
+
+namespace {
+
+void printAnswer(Result<Json> result) {
+    Json answer = !result               ? Json{{"error", result.error().message}}
+                  : result->is_object() ? std::move(*result)
+                                        : Json::object();
+    answer["ok"] = result.has_value();
+    print(broker::control::toText(answer) + '\n');
+}
+
+/// What `samsa cluster status --json` prints, and the variables of `samsa cluster env`.
+Result<Json> statusAnswer(const ClusterStatus& cluster) {
+    Json answer = Json::parse(cluster.secure ? toJson(cluster, TRY(clusterAccess(cluster.name))) : toJson(cluster));
+    for (const auto& variable : TRY(clientEnvironment(cluster))) {
+        const auto equals = variable.find('=');
+        answer["environment"][variable.substr(0, equals)] = variable.substr(equals + 1);
+    }
+    return answer;
+}
+
+Result<Json> parseCall(const std::string& line) {
+    constexpr int depthMax = 8; // Copying and printing a value recurse.
+    bool tooDeep = false;
+    const auto watchDepth = [&tooDeep](int depth, Json::parse_event_t, const Json&) {
+        tooDeep = tooDeep || depth > depthMax;
+        return !tooDeep;
+    };
+    Json call = Json::parse(line, watchDepth, false);
+    if (tooDeep || !call.is_object() || !call["call"].is_string())
+        return fail(ErrorCode::InvalidArgument,
+                    "each line must be a JSON object that names a call, such as {\"call\":\"status\"}");
+    return call;
+}
+
+Result<Json> answerLine(AuditedLab& lab, const std::string& line) {
+    Json arguments = TRY(parseCall(line));
+    const std::string name = fieldText(arguments, "call");
+    arguments.erase("call");
+    if (name == "status")
+        return statusAnswer(TRY(clusterStatus(lab.cluster())));
+    if ((name == "fault" || name == "check-fault") && arguments.contains("rule")) {
+        if (arguments.contains("words"))
+            return fail(ErrorCode::InvalidArgument, "give a fault either as \"rule\" or as \"words\", not as both");
+        arguments["words"] = TRY(broker::faults::splitWords(fieldText(arguments, "rule")));
+    }
+    if (name == "advance" && arguments.contains("by"))
+        arguments["ms"] = broker::toMs(TRY(broker::faults::parseDuration(fieldText(arguments, "by"))));
+    if (name == "fault" || name == "script")
+        arguments.emplace("lease", true);
+    return lab.call(name, arguments);
+}
+
+int answerCalls(const Options& options, const ClusterStatus& cluster) {
+    const auto greeting = statusAnswer(cluster);
+    printAnswer(greeting);
+    if (!greeting)
+        return report(greeting.error());
+    AuditedLab lab(cluster.name, commandLine(options.words));
+    for (std::string line; std::getline(std::cin, line);)
+        if (line.find_first_not_of(" \t\r") != std::string::npos)
+            printAnswer(answerLine(lab, line));
+    return kOk;
+}
+
+/// The first line also tells a test suite why there is no cluster.
+int greetWithFailure(int code) {
+    printAnswer(fail(ErrorCode::Unavailable, lastReported()));
+    return code;
+}
+
+} // namespace
+
+int serveNew(const Options& options) {
+    bool started = false;
+    const int code = withTemporaryCluster(options, "serve", [&](const ClusterStatus& cluster) {
+        started = true;
+        return answerCalls(options, cluster);
+    });
+    return started ? code : greetWithFailure(code);
+}
+
+int serveRunning(const Options& options) {
+    auto client = ClusterClient::connect(options.name);
+    if (!client)
+        return greetWithFailure(report(client.error()));
+    const auto cluster = client->call({.action = Action::Status}, kAnswerTimeout);
+    return cluster ? answerCalls(options, *cluster) : greetWithFailure(report(cluster.error()));
+}
+
+} // namespace app::cli

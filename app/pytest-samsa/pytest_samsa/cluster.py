@@ -1,0 +1,156 @@
+"""A client of `samsa cluster serve`."""
+from __future__ import annotations
+
+import contextlib
+import datetime
+import json
+import os
+import subprocess
+import threading
+import warnings
+from typing import Any
+
+Json = dict[str, Any]
+
+
+class SamsaError(Exception):
+    """Samsa could not start, or it refused a call."""
+
+
+class CheckupWarning(UserWarning):
+    """A warning of the check-up, or a rule whose result is unknown."""
+
+
+class Cluster:
+    """A cluster that is removed when it is closed or when this process ends.
+
+    The arguments are those of `samsa cluster serve`, such as `"--brokers", "1"`. The name of a running cluster attaches
+    to that cluster and leaves it running. Calls from several threads take turns.
+    """
+
+    def __init__(self, *arguments: str) -> None:
+        program = os.environ.get("SAMSA") or "samsa"
+        try:
+            self._process = subprocess.Popen([program, "cluster", "serve", *arguments], stdin=subprocess.PIPE,
+                                             stdout=subprocess.PIPE, encoding="utf-8")
+        except OSError as error:
+            raise SamsaError(f"cannot run {program}: {error.strerror}; put samsa on the PATH or set SAMSA") from error
+        assert self._process.stdin and self._process.stdout
+        self._input, self._output = self._process.stdin, self._process.stdout
+        self._lock = threading.Lock()
+        self._owed = 1  # The answers that have not been read. The first line counts as one.
+        try:
+            greeting = self._answer()
+        except BaseException:
+            self.close()
+            raise
+        self.name: str = greeting["name"]
+        self.bootstrap_servers: str = greeting["bootstrapServers"]
+        self.environment: dict[str, str] = greeting["environment"]
+        self.schema_registry_url: str | None = self.environment.get("SCHEMA_REGISTRY_URL")
+
+    def __enter__(self) -> Cluster:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Returns when the cluster is gone."""
+        with contextlib.suppress(BrokenPipeError):
+            self._input.close()
+        # A forked child of this process may hold the pipe open, so the end of the input is not always enough.
+        try:
+            self._process.wait(30)
+        except subprocess.TimeoutExpired:
+            self._process.kill()
+            self._process.wait()
+        self._output.close()
+
+    def call(self, call: str, /, **arguments: object) -> Json:
+        """Makes any call of `samsa cluster serve`. Arguments that are None are left out."""
+        line = json.dumps({"call": call, **{key: value for key, value in arguments.items() if value is not None}})
+        with self._lock:
+            if self._input.closed:
+                raise SamsaError("the cluster is closed")
+            with contextlib.suppress(BrokenPipeError):  # Reading the answer reports it.
+                print(line, file=self._input, flush=True)
+            self._owed += 1
+            return self._answer()
+
+    def _answer(self) -> Json:
+        line = ""
+        while self._owed:  # A call that was interrupted, as by a test's timeout, has left its answer unread.
+            line = self._output.readline()
+            self._owed -= 1
+        if not line:
+            raise SamsaError(f"samsa exited with code {self._process.wait()}; the reason is on standard error")
+        answer: Json = json.loads(line)
+        if not answer.pop("ok"):
+            raise SamsaError(answer["error"])
+        return answer
+
+    def fault(self, rule: str) -> Json:
+        """Sets a fault such as `lose-response Produce --nth 3`, and returns when it is in force or has happened."""
+        return self.call("fault", rule=rule)
+
+    def faults(self) -> list[Json]:
+        """The faults in force, each with its `hits`."""
+        return list(self.call("faults")["faults"])
+
+    def heal(self, fault: Json | None = None) -> None:
+        """Ends a fault that `fault()` returned, or all faults."""
+        self.call("heal", id=None if fault is None else fault["id"])
+
+    def like_kafka(self, on: bool = True) -> None:
+        self.call("like-kafka", on=on)
+
+    def chaos(self, script: str | None = None, seed: int | None = None) -> int:
+        """Plays the text of a .faults file, or the default chaos, from the next client request on. Returns the seed."""
+        return int(self.call("script", text=script, seed=seed, waitForClient=True)["seed"])
+
+    def advance(self, by: str | datetime.timedelta) -> None:
+        """Ages the data, by "8d" for example, and returns when retention, compaction and expiry have run."""
+        if isinstance(by, str):
+            self.call("advance", by=by)
+        else:
+            self.call("advance", ms=by // datetime.timedelta(milliseconds=1))
+
+    def snapshot(self, tag: str) -> str:
+        """Returns NAME@TAG."""
+        self.call("snapshot", tag=tag)
+        return f"{self.name}@{tag}"
+
+    def rewind(self, tag: str) -> list[Json]:
+        """Returns the clients that need a restart."""
+        return list(self.call("rewind", tag=tag)["restart"])
+
+    def fork(self, tag: str) -> Cluster:
+        """Starts another temporary cluster from a snapshot of this one."""
+        return Cluster("--from", f"{self.name}@{tag}")
+
+    def observe(self) -> None:
+        """Starts watching the clients. The check-up knows only what happened afterwards."""
+        self.call("observe", on=True)
+
+    def checkup(self) -> list[Json]:
+        """The findings, each with its `rule`, `level`, `title` and `evidence`."""
+        return list(self.call("checkup")["findings"])
+
+    def assert_checkup_passes(self) -> None:
+        """Fails if the check-up finds an error. Warnings and unknown results become a CheckupWarning each."""
+        __tracebackhide__ = True
+        findings = self.checkup()
+        for finding in findings:
+            if finding["level"] in ("warning", "unknown"):
+                warnings.warn(_describe(finding), CheckupWarning, stacklevel=2)
+        if errors := [_describe(finding) for finding in findings if finding["level"] == "error"]:
+            raise AssertionError("\n".join(["Samsa's check-up found errors:", *errors]))
+
+
+def _describe(finding: Json) -> str:
+    lines = [f"{finding['level']}: {finding['title']} [{finding['rule']}]", finding["detail"],
+             *(f"- {evidence['text']}" for evidence in finding["evidence"])]
+    if finding.get("fix"):
+        lines.append(f"Fix: {finding['fix']}")
+    return "\n  ".join("".join(c if c.isprintable() else "\ufffd" for c in line) for line in lines)

@@ -1,0 +1,94 @@
+"""The plugin's tests. They need samsa and kcat."""
+import datetime
+import os
+import pathlib
+import subprocess
+import sys
+from collections.abc import Iterator
+
+import pytest
+
+from pytest_samsa import Cluster, SamsaError
+
+pytest_plugins = ["pytester"]
+
+
+def send(cluster: Cluster, *values: str) -> None:
+    subprocess.run(["kcat", "-P", "-b", cluster.bootstrap_servers, "-t", "orders", "-X", "enable.idempotence=true"],
+                   input="\n".join(values), text=True, check=True, timeout=60)
+
+
+def stored(cluster: Cluster) -> list[str]:
+    return subprocess.check_output(["kcat", "-C", "-q", "-e", "-b", cluster.bootstrap_servers, "-t", "orders", "-X",
+                                    "fetch.wait.max.ms=10"], text=True, timeout=60).split()
+
+
+@pytest.fixture(scope="session")
+def samsa_arguments() -> Iterator[list[str]]:
+    with Cluster("--brokers", "1") as template:
+        send(template, "seeded")
+        yield ["--from", template.snapshot("seeded")]
+
+
+@pytest.mark.parametrize("value", ["first", "second"])
+def test_each_test_gets_its_own_fork(samsa: Cluster, value: str) -> None:
+    send(samsa, value)
+    assert stored(samsa) == ["seeded", value]
+
+
+@pytest.mark.samsa("--brokers", 2)
+def test_the_marker_gives_a_fresh_cluster(samsa: Cluster) -> None:
+    assert len(samsa.bootstrap_servers.split(",")) == 2
+
+
+def test_faults_are_set_and_healed(samsa: Cluster) -> None:
+    fault = samsa.fault("delay 1ms --client 'rd*'")
+    send(samsa, "late")
+    assert [each["hits"] > 0 for each in samsa.faults()] == [True]
+    samsa.heal(fault)
+    with pytest.raises(SamsaError, match="lose-response"):
+        samsa.fault("explode")
+    assert samsa.faults() == []
+
+
+def test_rewind_and_the_clock(samsa: Cluster) -> None:
+    samsa.snapshot("before")
+    send(samsa, "undone")
+    assert samsa.rewind("before") == []
+    samsa.advance(datetime.timedelta(days=1))
+    assert stored(samsa) == ["seeded"]
+    samsa.advance("7d")
+    assert stored(samsa) == []
+
+
+def test_closing_removes_the_cluster() -> None:
+    with Cluster("--brokers", "1") as cluster:
+        directory = pathlib.Path(cluster.call("status")["dataDirectory"])
+        assert directory.exists()
+    assert not directory.exists()
+    with pytest.raises(SamsaError, match="closed"):
+        cluster.faults()
+
+
+def test_a_failed_start_says_why(monkeypatch: pytest.MonkeyPatch) -> None:
+    with pytest.raises(SamsaError, match="nowhere"):
+        Cluster("--from", "nowhere@tag")
+    monkeypatch.setenv("SAMSA", os.devnull + "/samsa")
+    with pytest.raises(SamsaError, match="set SAMSA"):
+        Cluster()
+
+
+def test_the_checkup_fails_the_test_that_stores_a_duplicate(pytester: pytest.Pytester) -> None:
+    pytester.makepyfile("""
+        import subprocess, pytest
+
+        @pytest.mark.samsa("--brokers", "1", checkup=True)
+        @pytest.mark.parametrize("idempotent", ["true", "false"])
+        def test_orders(samsa, idempotent):
+            samsa.fault("lose-response Produce --nth 1")
+            subprocess.run(["kcat", "-P", "-E", "-b", samsa.bootstrap_servers, "-t", "orders",
+                            "-X", "enable.idempotence=" + idempotent], input=b"one", check=True)
+    """)
+    result = pytester.run(sys.executable, "-m", "pytest")
+    result.assert_outcomes(passed=1, failed=1)
+    result.stdout.fnmatch_lines(["*no-idempotence*", "FAILED*test_orders?false?*"])

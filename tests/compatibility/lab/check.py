@@ -1,0 +1,100 @@
+#!/usr/bin/env python3
+"""Proves the lab with real clients. tests/compatibility/run --only lab prepares what it needs; see README.md."""
+import argparse
+import concurrent.futures
+import os
+import sys
+import tempfile
+import time
+import traceback
+
+import checkup
+import faults
+import history
+import isolation
+import libraries
+import reports
+import unused
+from rig import Rig
+
+ALL = ("java", "librdkafka", "franz-go")
+ONE = ("librdkafka",)
+# The experiment, its clients, and whether --core includes it.
+EXPERIMENTS = [
+    (unused.unused_lab, ALL, False),
+    (faults.lost_response, ALL, True),
+    (checkup.planted_producers, ALL, True),
+    (checkup.planted_churn, ALL, False),
+    (checkup.planted_consumers, ALL, True),
+    (checkup.planted_rebalances, ALL, False),
+    (checkup.planted_silence, ALL, False),
+    (checkup.correct_under_chaos, ALL, False),
+    (faults.cut_off_leader, ALL, True),
+    (history.snapshots_under_load, ALL, False),
+    (history.kafka_on_a_fork, ("java",), False),
+    (history.rewinds, ALL, True),
+    (history.killed_rewinds, ALL, False),
+    (history.clock, ALL, True),
+    (isolation.other_user, ONE, True),
+    (isolation.no_password_in_captures, ALL, True),
+    (isolation.killed_suites, ONE, True),
+    (reports.duplicates_after_timeouts, ONE, False),
+    (reports.lost_in_a_leader_change, ("java",), False),
+    (reports.unknown_member, ONE, False),
+    (reports.fenced_without_a_rival, ONE, False),
+    (reports.timed_out_despite_retries, ONE, False),
+    (reports.manual_has_the_recipes, ONE, True),
+    (libraries.pytest_plugin, ONE, True),
+    (libraries.junit_extension, ("java",), False),
+    (libraries.go_example, ("franz-go",), False),
+    (libraries.node_example, ("kafkajs",), False),
+]
+
+
+def run(experiment, kind, options):
+    """Prints the outcome, and returns whether it is a failure."""
+    name, began = f"{experiment.__name__} with {kind}", time.monotonic()
+    rig = Rig(kind, options)
+    try:
+        with rig:
+            note = experiment(rig)
+    except isolation.Skipped as reason:
+        print(f"SKIP {name}: {reason}\n", end="", flush=True)
+    except Exception:
+        words = "\n".join(client.last_words() for client in rig.clients[-4:])
+        print(f"FAIL {name}\n{traceback.format_exc()}{words}\n", end="", flush=True)
+        return name
+    else:
+        print(f"ok   {name} ({time.monotonic() - began:.0f} s){f': {note}' if note else ''}\n", end="", flush=True)
+    return None
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("names", nargs="*", metavar="NAME", help="an experiment or its module (default: all)")
+    parser.add_argument("--core", action="store_true", help="only the short experiments, with 2 rewinds")
+    parser.add_argument("--client", action="append", choices=ALL)
+    parser.add_argument("--seeds", type=int, nargs="+", default=range(1, 21), help="of the chaos (default: 1 to 20)")
+    parser.add_argument("--faults", type=int, default=4, help="how many faults each seed fires")
+    parser.add_argument("--snapshots", type=int, default=20)
+    parser.add_argument("--rewinds", type=int)
+    parser.add_argument("--requests", type=int, default=2000, help="over which an unused lab's cost is counted")
+    parser.add_argument("--jobs", type=int, default=3, help="how many experiments run at a time")
+    options = parser.parse_args()
+    options.rewinds = options.rewinds or (2 if options.core else 10)
+    known = {name for experiment, _, _ in EXPERIMENTS for name in (experiment.__name__, experiment.__module__)}
+    if unknown := set(options.names) - known:
+        parser.error(f"no experiment is named {', '.join(unknown)}; the choices are {', '.join(sorted(known))}")
+    chosen = [(experiment, kind) for experiment, kinds, core in EXPERIMENTS for kind in kinds
+              if (core or not options.core) and kind in (options.client or [kind])
+              and (not options.names or {experiment.__name__, experiment.__module__} & set(options.names))]
+    with tempfile.TemporaryDirectory(prefix="samsa-lab-", ignore_cleanup_errors=True) as home, \
+            concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
+        os.environ["SAMSA_HOME"] = home
+        failed = [name for name in pool.map(lambda each: run(*each, options), chosen) if name]
+    print(f"{len(failed)} of {len(chosen)} experiments failed{': ' if failed else ''}{', '.join(failed)}")
+    return 1 if failed or not chosen else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
