@@ -4,6 +4,7 @@
 
 #include "embedded-broker/base/error.h"
 #include "embedded-broker/base/ids.h"
+#include "embedded-broker/base/random.h"
 #include "embedded-broker/base/time.h"
 #include "embedded-broker/protocol/kafka_error.h"
 
@@ -57,11 +58,14 @@ struct Selector {
 };
 
 struct Trigger {
-    std::int64_t nth =
-        0; ///< Skips the first nth - 1 matches in the whole cluster, and fires once unless `times` is set.
+    /// Skips the first nth - 1 matches in the whole cluster, and fires once unless `times` is set.
+    std::int64_t nth = 0;
     std::int64_t times = 0; ///< Ends after this many hits.
     double chance = 1;
     Duration lasts{}; ///< --for. Zero means until it is healed.
+    std::optional<std::uint64_t> seed = {}; ///< Of `chance`.
+    /// Whether the supervisor has to count the matches.
+    [[nodiscard]] bool isCounted() const { return nth > 0 || times > 0; }
     bool operator==(const Trigger&) const = default;
 };
 
@@ -85,10 +89,21 @@ struct Rule {
     TopicPartition partition; ///< Of MoveLeader and LoseUnreplicated.
     std::string name;         ///< A group or a transactional ID.
     std::string member;       ///< Of Evict: a member ID, an instance ID or a client ID.
+    bool unrealistic = false;
+    bool likeKafka = false; ///< The cluster behaves like Kafka while this fault lasts.
 };
 
 /// InvalidArgument names the word that is wrong, and the choices.
 Result<Rule> parseRule(const std::vector<std::string>& words);
+
+/// Whether the brokers keep the rule and apply it to requests, links, disks or coordinators.
+bool isKeptByBrokers(const Rule& rule);
+/// Whether the fault can be healed: one that brokers keep, a kill or a pause.
+bool isLasting(const Rule& rule);
+/// Whether the rule injects an error that Kafka returns only to a producer with acks=all.
+bool needsAcksAll(const Rule& rule);
+/// Applies --chance to one match.
+bool drawsHit(const Trigger& trigger, Random& random);
 
 /// "200ms", "1.5s", "4m", "2h", "8d".
 Result<Duration> parseDuration(std::string_view text);
