@@ -2,9 +2,11 @@
 #include "embedded-broker/cluster/cluster_file.h"
 #include "embedded-broker/cluster/engine.h"
 #include "embedded-broker/cluster/files.h"
+#include "embedded-broker/cluster/fork.h"
 #include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/path_values.h"
 #include "embedded-broker/cluster/preflight.h"
+#include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/wire.h"
 
 #include <algorithm>
@@ -45,7 +47,7 @@ Result<UniqueFd> connectSocket(const ClusterPaths& paths, const std::string& nam
 }
 
 /// Starts samsa-supervisor with one end of a socket pair; the other end is the first client's connection.
-Result<UniqueFd> launchSupervisor(const ClusterPaths& paths) {
+Result<UniqueFd> launchSupervisor(const ClusterPaths& paths, const char* role = "--connection") {
     const std::string program = programPath("SAMSA_SUPERVISOR", "samsa-supervisor");
     int pair[2];
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair) != 0)
@@ -64,7 +66,7 @@ Result<UniqueFd> launchSupervisor(const ClusterPaths& paths) {
     ::sigemptyset(&none);
     ::posix_spawnattr_setsigmask(&attributes, &none);
     ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK);
-    const char* argv[] = {program.c_str(), "--directory", paths.directory.c_str(), "--connection", "3", nullptr};
+    const char* argv[] = {program.c_str(), "--directory", paths.directory.c_str(), role, "3", nullptr};
     pid_t pid = 0;
     const int failed = ::posix_spawn(&pid, program.c_str(), &actions, &attributes, const_cast<char**>(argv), environ);
     ::posix_spawn_file_actions_destroy(&actions);
@@ -81,16 +83,57 @@ Result<UniqueFd> launchSupervisor(const ClusterPaths& paths) {
 }
 
 /// Removes temporary clusters whose supervisor was killed together with the command that would have cleaned up. A
-/// supervisor holds its lock whenever its socket exists, so a socket without the lock was left by a dead one.
+/// temporary cluster's supervisor holds the lock from before there is a cluster.json.
 void removeAbandonedClusters() {
     for (const auto& name : clusterNames()) {
         const auto paths = pathsOf(name);
         const auto file = loadCluster(paths, name);
-        if (!file || !file->ephemeral || ::access((paths.directory + '/' + kSocketName).c_str(), F_OK) != 0)
+        if (!file || !file->ephemeral)
             continue;
         if (const auto lock = lockFile(paths.lock(), false))
             static_cast<void>(removeTree(paths.directory)); // a failure must not keep the new cluster from starting
     }
+}
+
+Result<void> saveNewCluster(const ClusterFile& file, const ClusterPaths& paths, UniqueFd allClusters,
+                            const Fork* fork) {
+    if (file.secure && fork == nullptr)
+        TRY(makeSecrets(paths));
+    TRY(saveCluster(paths, file));
+    if (fork == nullptr)
+        return {};
+    allClusters.reset(); // Its name and ports are claimed, and other forks need not wait for the copy.
+    return fork->fill(file, paths);
+}
+
+/// Returns the connection to the new cluster's supervisor. That of a temporary cluster or a fork starts first, and
+/// removes the directory if this process fails or is killed before it has written everything.
+Result<UniqueFd> createCluster(const ClusterSpec& spec, const ClusterPaths& paths, UniqueFd allClusters,
+                               const Fork* fork) {
+    if (fork != nullptr)
+        TRY(checkNameIsFree(spec.name));
+    auto file = TRY(planNewCluster(fork != nullptr ? fork->spec() : spec, paths));
+    if (fork != nullptr)
+        fork->adjust(file);
+    TRY(makePrivateDirectory(paths.directory));
+    if (!spec.ephemeral && fork == nullptr) {
+        TRY(saveNewCluster(file, paths, {}, nullptr));
+        return launchSupervisor(paths);
+    }
+    auto supervisor = launchSupervisor(paths, "--creator");
+    if (!supervisor) {
+        static_cast<void>(removeTree(paths.directory));
+        return supervisor;
+    }
+    if (const auto saved = saveNewCluster(file, paths, std::move(allClusters), fork); !saved) {
+        constexpr int kRemovalTimeoutMs = 30'000;
+        ::shutdown(supervisor->get(), SHUT_WR);
+        pollfd ended{.fd = supervisor->get(), .events = POLLIN, .revents = 0};
+        ::poll(&ended, 1, kRemovalTimeoutMs);
+        return std::unexpected(saved.error());
+    }
+    ::send(supervisor->get(), "\n", 1, MSG_NOSIGNAL); // If it has died, the first request says so.
+    return supervisor;
 }
 
 } // namespace
@@ -144,7 +187,10 @@ Result<ClusterClient> ClusterClient::start(const ClusterSpec& spec) {
                                     key, value));
     const auto paths = pathsOf(spec.name);
     TRY(checkPathWritable(paths.directory));
-    const auto all = TRY(lockAllClusters()); // until the end
+    std::optional<Fork> fork;
+    if (!spec.from.empty())
+        fork = TRY(Fork::open(spec));
+    auto all = TRY(lockAllClusters());
     if (spec.ephemeral)
         removeAbandonedClusters();
 
@@ -152,9 +198,13 @@ Result<ClusterClient> ClusterClient::start(const ClusterSpec& spec) {
     if (!existing && existing.error().code != ErrorCode::NoSuchCluster)
         return std::unexpected(existing.error());
     auto running = connectSocket(paths, spec.name);
-    TRY(existing ? reconcile(spec, paths, std::move(*existing), running.has_value()) : createCluster(spec, paths));
-    if (!running)
-        running = launchSupervisor(paths);
+    if (!existing || fork) {
+        running = createCluster(spec, paths, std::move(all), fork ? &*fork : nullptr);
+    } else {
+        TRY(reconcile(spec, paths, std::move(*existing), running.has_value()));
+        if (!running)
+            running = launchSupervisor(paths);
+    }
     if (!running)
         return std::unexpected(running.error());
     ClusterClient client(running->release());

@@ -285,7 +285,7 @@ Result<ClusterSpec> clusterSpec(const std::string& name);
 /// Gives a stopped cluster the settings and listeners of `spec`, without starting it. Refused as by
 /// ClusterClient::start, and then nothing changes. Busy: they are good, and the cluster runs.
 Result<void> changeCluster(const ClusterSpec& spec);
-/// Removes a stopped cluster's data; its name, ports and settings stay. Busy while it runs.
+/// Removes a stopped cluster's data; its name, ports, settings and snapshots stay. Busy while it runs.
 Result<void> resetCluster(const std::string& name);
 /// Removes a stopped cluster altogether. Busy while it runs.
 Result<void> removeCluster(const std::string& name);

@@ -94,6 +94,8 @@ Result<ClusterFile> loadCluster(const ClusterPaths& paths, const std::string& na
         file.registryPort = root.value("registryPort", std::uint16_t{0});
         file.logDirectories = root.value("logDirectories", 1);
         file.racks = root.value("racks", 0);
+        for (const auto& jump : root.value("clock", json::array()))
+            file.clock.jumps.push_back({jump.at("atMs").get<WallMs>(), jump.at("byMs").get<std::int64_t>()});
         if (const auto layout = checkLayout(file); !layout)
             return std::unexpected(corrupt(paths, layout.error().message));
         // Files of the first release do not say it: they started all nodes together, so where one has run all have.
@@ -130,20 +132,22 @@ Result<void> saveCluster(const ClusterPaths& paths, const ClusterFile& file) {
                              {"port", listener.port},
                              {"host", listener.host},
                              {"hostPort", listener.hostPort}});
-    const json root{{"version", kFileVersion},
-                    {"engine", toString(file.engine)},
-                    {"kafkaHome", file.kafkaHome},
-                    {"clusterId", file.clusterId},
-                    {"ephemeral", file.ephemeral},
-                    {"secure", file.secure},
-                    {"replicationFactor", file.replicationFactor},
-                    {"minInsyncReplicas", file.minInsyncReplicas},
-                    {"settings", settings},
-                    {"listeners", listeners},
-                    {"registryPort", file.registryPort},
-                    {"logDirectories", file.logDirectories},
-                    {"racks", file.racks},
-                    {"nodes", nodes}};
+    json root{{"version", kFileVersion},
+              {"engine", toString(file.engine)},
+              {"kafkaHome", file.kafkaHome},
+              {"clusterId", file.clusterId},
+              {"ephemeral", file.ephemeral},
+              {"secure", file.secure},
+              {"replicationFactor", file.replicationFactor},
+              {"minInsyncReplicas", file.minInsyncReplicas},
+              {"settings", settings},
+              {"listeners", listeners},
+              {"registryPort", file.registryPort},
+              {"logDirectories", file.logDirectories},
+              {"racks", file.racks},
+              {"nodes", nodes}};
+    for (const auto& jump : file.clock.jumps)
+        root["clock"].push_back({{"atMs", jump.atMs}, {"byMs", jump.byMs}});
     return replaceFile(paths.file(), root.dump(2, ' ', false, json::error_handler_t::replace) + '\n');
 }
 

@@ -67,6 +67,7 @@ struct ClusterPaths {
     std::string logFile(NodeId id) const { return node(id) + "/broker.log"; }
     std::string properties(NodeId id) const { return node(id) + "/broker.properties"; }
     std::string registryLog() const { return directory + "/registry.log"; }
+    std::string registryIds() const { return directory + "/registry-ids.json"; }
 };
 /// The socket's name within the directory. It is bound and connected through /proc/self/fd/N, so that a long path
 /// (sun_path holds 108 bytes) needs no second place.

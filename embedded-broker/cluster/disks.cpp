@@ -22,13 +22,6 @@ std::string unformattedDirectory(const ClusterFile& file, const ClusterPaths& pa
     return {};
 }
 
-/// The data are where a setting says, not in the cluster's directory: the node itself looks there.
-bool livesElsewhere(const ClusterFile& file) {
-    return std::ranges::any_of(file.settings, [](const auto& setting) {
-        return setting.first == "log.dirs" || setting.first == "log.dir" || setting.first == "metadata.log.dir";
-    });
-}
-
 /// It has the metadata and may vote.
 bool intact(const ClusterPaths& paths, NodeId node) {
     return has(paths, node, "meta.properties") && has(paths, node, "__cluster_metadata-0") &&
@@ -36,6 +29,12 @@ bool intact(const ClusterPaths& paths, NodeId node) {
 }
 
 } // namespace
+
+bool livesElsewhere(const ClusterFile& file) {
+    return std::ranges::any_of(file.settings, [](const auto& setting) {
+        return setting.first == "log.dirs" || setting.first == "log.dir" || setting.first == "metadata.log.dir";
+    });
+}
 
 bool hasRun(const ClusterPaths& paths, NodeId node) {
     constexpr std::size_t kLogBytesMax = 64U << 20;

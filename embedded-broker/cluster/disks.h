@@ -20,4 +20,7 @@ Result<void> mayReplaceDisk(const ClusterFile& file, NodeId node, const ClusterP
 /// The node after `changed` has been written down: it has served, or its disk is replaced.
 Result<void> savePlan(ClusterFile& file, const NodePlan& changed, const ClusterPaths& paths);
 
+/// Whether a setting puts the data outside the cluster's directory.
+bool livesElsewhere(const ClusterFile& file);
+
 } // namespace broker::cluster

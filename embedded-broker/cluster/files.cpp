@@ -78,6 +78,14 @@ Result<void> removeTree(const std::string& path) {
     return {};
 }
 
+Result<void> removeTreeInUse(const std::string& path) {
+    constexpr int kAttempts = 100;
+    auto removed = removeTree(path);
+    for (int attempt = 1; !removed && attempt < kAttempts; ++attempt)
+        removed = removeTree(path);
+    return removed;
+}
+
 Result<UniqueFd> lockFile(const std::string& path, bool wait) {
     UniqueFd fd(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
     if (!fd)

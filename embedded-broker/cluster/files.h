@@ -41,6 +41,8 @@ Result<void> replaceFile(const std::string& path, const std::string& text);
 /// With its parents, mode 0700.
 Result<void> makePrivateDirectory(const std::string& path);
 Result<void> removeTree(const std::string& path);
+/// The same for a tree in which another process may still be creating files.
+Result<void> removeTreeInUse(const std::string& path);
 /// An exclusive flock; Busy when `wait` is false and somebody else holds it. Held until the descriptor closes.
 Result<UniqueFd> lockFile(const std::string& path, bool wait);
 /// May 127.0.0.1:port be listened on now? Busy when not.

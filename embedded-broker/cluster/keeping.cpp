@@ -6,6 +6,7 @@
 #include "embedded-broker/cluster/disks.h"
 #include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/preflight.h"
+#include "embedded-broker/cluster/rewind_commit.h"
 #include "embedded-broker/cluster/secrets.h"
 
 #include <algorithm>
@@ -52,9 +53,10 @@ Result<ClusterAccess> clusterAccess(const std::string& name) {
 
 Result<void> replaceDisk(const std::string& name, NodeId node) {
     return whileDown(name, [node](const ClusterPaths& paths, const ClusterFile& file) -> Result<void> {
-        TRY(mayReplaceDisk(file, node, paths));
         auto changed = file;
-        auto plan = *std::ranges::find(file.nodes, node, &NodePlan::id);
+        TRY(finishRewind(paths, changed));
+        TRY(mayReplaceDisk(changed, node, paths));
+        auto plan = *std::ranges::find(changed.nodes, node, &NodePlan::id);
         plan.replaceDisk = true;
         return savePlan(changed, plan, paths);
     });
@@ -97,10 +99,12 @@ Result<void> changeCluster(const ClusterSpec& spec) {
 
 Result<void> resetCluster(const std::string& name) {
     return whileDown(name, [](const ClusterPaths& paths, const ClusterFile& file) -> Result<void> {
+        ClusterFile fresh = file;
+        TRY(finishRewind(paths, fresh)); // Otherwise the next start would.
         for (const auto& node : file.nodes)
             TRY(removeTree(paths.node(node.id)));
         // Without its data it is another cluster: clients that remember the old one must notice.
-        ClusterFile fresh = file;
+        fresh.clock = {};
         fresh.clusterId = Uuid::random(*makeSystemRandom()).toString();
         for (auto& node : fresh.nodes)
             node.formatted = node.replaceDisk = false;

@@ -114,7 +114,7 @@ Result<void> checkConfirmed(const ClusterSpec& spec, const ClusterFile& file, co
 
 } // namespace
 
-Result<void> createCluster(const ClusterSpec& spec, const ClusterPaths& paths) {
+Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& paths) {
     TRY(checkEngine(spec.engine.value_or(Engine::Samsa), spec.kafkaHome));
     std::uint16_t first = 0;
     if (spec.firstPort) {
@@ -138,10 +138,7 @@ Result<void> createCluster(const ClusterSpec& spec, const ClusterPaths& paths) {
     }
     TRY(checkConfirmed(spec, file, nullptr));
     TRY(checkSettings(file, paths));
-    TRY(makePrivateDirectory(paths.directory));
-    if (file.secure)
-        TRY(makeSecrets(paths));
-    return saveCluster(paths, file);
+    return file;
 }
 
 Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, ClusterFile file, bool running) {

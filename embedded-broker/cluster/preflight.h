@@ -7,8 +7,9 @@
 
 namespace broker::cluster {
 
-/// Writes a new cluster down. The caller holds the lock of all clusters.
-Result<void> createCluster(const ClusterSpec& spec, const ClusterPaths& paths);
+/// Checks a new cluster and chooses its ports. It writes nothing. The caller holds the lock of all clusters until it
+/// has saved the result.
+Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& paths);
 /// Of a cluster that exists: is this still it? Settings may be given anew while it is down.
 Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, ClusterFile file, bool running);
 

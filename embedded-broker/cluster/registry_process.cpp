@@ -53,7 +53,7 @@ Result<Command> registryCommand(const ClusterFile& file, const ClusterPaths& pat
                     "--replicas",
                     std::to_string(file.replicationFactor),
                     "--id-file",
-                    paths.directory + "/registry-ids.json",
+                    paths.registryIds(),
                     "--ready-fd",
                     "3",
                     "--listen",

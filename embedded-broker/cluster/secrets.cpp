@@ -1,5 +1,6 @@
 #include "embedded-broker/cluster/secrets.h"
 
+#include "embedded-broker/base/file_copy.h"
 #include "embedded-broker/cluster/files.h"
 #include "embedded-broker/cluster/listeners.h"
 #include "embedded-broker/cluster/path_values.h"
@@ -63,6 +64,17 @@ Result<void> makeSecrets(const ClusterPaths& cluster) {
     files.emplace_back(paths.users(), root.dump(2) + '\n');
     for (const auto& [path, text] : files)
         TRY(replaceFile(path, text));
+    return {};
+}
+
+Result<void> copySecrets(const ClusterPaths& from, const ClusterPaths& to) {
+    const SecretPaths paths{to.directory};
+    TRY(copyTree(SecretPaths{from.directory}.security(), paths.security()));
+    const auto secrets = TRY(loadSecrets(to));
+    for (const auto& user : secrets.users) {
+        TRY(replaceFile(paths.javaSettings(user.name), clientSettings(paths, user, true)));
+        TRY(replaceFile(paths.librdkafkaSettings(user.name), clientSettings(paths, user, false)));
+    }
     return {};
 }
 

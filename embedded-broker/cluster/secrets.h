@@ -35,6 +35,8 @@ struct ClusterSecrets {
 
 /// For a new secure cluster.
 Result<void> makeSecrets(const ClusterPaths& paths);
+/// For a fork: the same CA and users, with client settings that name the new place.
+Result<void> copySecrets(const ClusterPaths& from, const ClusterPaths& to);
 /// Of a secure cluster. Corrupt when the file is not what it should be.
 Result<ClusterSecrets> loadSecrets(const ClusterPaths& paths);
 /// A certificate that names the hosts which clients elsewhere are told; made anew when they change. Its authority is

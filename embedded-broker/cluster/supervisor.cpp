@@ -33,6 +33,7 @@ Supervisor::Supervisor(ClusterPaths paths, ClusterFile file, UniqueFd lock, int 
     addFaults(*m_lab);
     addInspectors(*m_lab);
     addClock(*m_lab);
+    addSnapshotCalls();
     if (firstConnection >= 0) {
         // Whoever started us is answerable for us until a Start says otherwise: if it dies before, nothing is left.
         Client first;
@@ -117,6 +118,7 @@ int Supervisor::run() {
                 m_lab->addClient(std::move(it->second.fd));
             m_clients.erase(it);
             std::erase_if(m_waiting, [fd](const Waiting& waiting) { return waiting.client == fd; });
+            std::erase_if(m_postponed, [fd](const auto& postponed) { return postponed.first == fd; });
             if (lease)
                 leaseEnded();
         }
@@ -356,6 +358,14 @@ void Supervisor::begin(int clientFd, const IncomingRequest& request) {
     const auto refuse = [&](ErrorCode code, std::string message) { answer(clientFd, {request.id, fail(code, std::move(message))}); };
     if (m_stopping)
         return refuse(ErrorCode::Busy, "the cluster is shutting down; try again once it has stopped");
+    if (m_hold) {
+        m_postponed.emplace_back(clientFd, request);
+        return;
+    }
+    if (const auto finished = completeRewind(); !finished) {
+        refuse(finished.error().code, finished.error().message);
+        return finishStart({clientFd, request, !m_everServed, {}, {}}, false);
+    }
 
     Waiting waiting{clientFd, request, !m_everServed, {}, {}};
     if (request.request.action == Action::Start) {
@@ -490,7 +500,7 @@ Result<bool> Supervisor::settled(const Waiting& waiting) {
         for (const auto& one : m_nodes) {
             if (one->pid == 0 && std::ranges::find(waiting.started, one->plan.id) != waiting.started.end())
                 return failedStart(*one);
-            all = all && (one->served ||
+            all = all && ((one->served && !one->startAgain) ||
                           (one->pid == 0 && !waiting.lost.empty() && !lostDisk(m_file, one->plan, m_paths).empty()));
         }
         return all ? registrySettled() : Result<bool>(false);
@@ -516,6 +526,7 @@ Result<bool> Supervisor::settled(const Waiting& waiting) {
 }
 
 void Supervisor::settleAll() {
+    settleHold();
     for (std::size_t i = 0; i < m_waiting.size();) {
         const auto done = settled(m_waiting[i]);
         if (done && !*done) {
@@ -551,7 +562,7 @@ void Supervisor::finishStart(const Waiting& waiting, bool succeeded) {
 
 void Supervisor::cleanUp() {
     if (m_file.ephemeral)
-        if (const auto removed = removeTree(m_paths.directory); !removed)
+        if (const auto removed = removeTreeInUse(m_paths.directory); !removed)
             log::error("supervisor", "{}", removed.error().message);
     // Last answers may still be in buffers of ours; clients read until the end of the connection.
     m_lock.reset();

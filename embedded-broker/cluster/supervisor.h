@@ -25,6 +25,9 @@ public:
     int run();
 
 private:
+    /// How far a snapshot has stopped a node. Nobody is told of it, unlike of a pause.
+    enum class Freeze { None, Signalled, Standing };
+    struct Hold;
     struct Node {
         NodePlan plan;
         NodeState state = NodeState::Stopped;
@@ -33,6 +36,7 @@ private:
         std::string readyText;   ///< what came through `ready` and is no whole line yet
         bool formatting = false; ///< Apache: the process is StorageTool
         bool served = false;     ///< since this start: where Paused goes back to
+        Freeze freeze = Freeze::None;
         bool killWanted = false;
         bool startAgain = false; ///< a restart: start when dead
         WallMs sinceMs = 0;
@@ -102,7 +106,16 @@ private:
     void enter(Node& node, NodeState state, std::optional<EventKind> event);
     void reap();
     void died(Node& node, int status);
+    void startAgainIfWanted(Node& node);
     void stopAll();
+    void addSnapshotCalls();
+    void freezeNodes();
+    void stopForRewind();
+    void settleHold();
+    /// Does nothing if there is no hold. `done` runs when the brokers serve again.
+    void releaseHold(std::function<void(Result<void>)> done = {});
+    /// Finishes a rewind that was committed, here or before a crash.
+    Result<void> completeRewind();
     Result<void> startRegistry();
     void stopRegistry();
     void tryRegistry();
@@ -134,12 +147,17 @@ private:
     /// The lab's requests that are waiting for an answer. They have negative numbers in place of a descriptor.
     std::map<int, std::function<void(Result<void>)>> m_labRequests;
     int m_lastLabRequest = -1;
+    std::shared_ptr<Hold> m_hold; ///< While a snapshot or a rewind needs the nodes' files to itself.
+    bool m_heldStopped = false;   ///< The hold is a rewind's, for which all processes end.
+    std::vector<std::pair<int, IncomingRequest>> m_postponed; ///< Until the hold ends; with the client's descriptor.
     bool m_keep = false;      ///< outlives its clients
     bool m_everServed = false;
     bool m_stopping = false;
 };
 
-/// `samsa-supervisor --directory DIR [--connection FD]`: takes the lock, detaches, runs.
+/// `samsa-supervisor --directory DIR [--connection FD | --creator FD]`: takes the lock, detaches, runs. A creator is
+/// still writing the directory and sends one byte when it has finished. If it goes away instead, the directory goes
+/// too.
 int supervisorMain(int argc, char** argv);
 
 } // namespace broker::cluster

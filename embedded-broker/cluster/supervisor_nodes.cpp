@@ -132,7 +132,8 @@ Result<void> Supervisor::addNode(const IncomingRequest&) {
 
 void Supervisor::stopNode(Node& one) {
     const bool paused = one.state == NodeState::Paused;
-    ::sigqueue(one.pid, one.formatting ? SIGKILL : SIGTERM, sigval{.sival_int = m_stopping ? kWholeClusterStops : 0});
+    ::sigqueue(one.pid, one.formatting ? SIGKILL : SIGTERM,
+               sigval{.sival_int = m_stopping || m_heldStopped ? kWholeClusterStops : 0});
     if (paused)
         ::kill(one.pid, SIGCONT);
     one.deadline = monotonic() + kStopTimeout;
@@ -148,6 +149,7 @@ void Supervisor::stopAll() {
     if (m_stopping)
         return;
     m_stopping = true;
+    releaseHold();
     // From here on a new 'up' finds nobody and starts a supervisor of its own, which waits for our lock.
     m_listener.reset();
     const UniqueFd directory(::open(m_paths.directory.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
@@ -237,7 +239,9 @@ void Supervisor::reap() {
         if (it == m_nodes.end())
             continue;
         Node& one = **it;
-        if (WIFSTOPPED(status)) {
+        if (WIFSTOPPED(status) && one.freeze != Freeze::None) {
+            one.freeze = Freeze::Standing;
+        } else if (WIFSTOPPED(status)) {
             one.deadline = {};
             if (one.state != NodeState::Stopping)
                 enter(one, NodeState::Paused, EventKind::NodePaused);
@@ -254,6 +258,7 @@ void Supervisor::died(Node& one, int status) {
     if (one.ready)
         readReady(one); // a "ready" that it wrote with its last breath is still news
     one.pid = 0;
+    one.freeze = Freeze::None;
     one.ready.reset();
     one.deadline = {};
     one.served = false;
@@ -295,8 +300,11 @@ void Supervisor::died(Node& one, int status) {
     }
     one.sinceMs = wallMs();
     publish(std::move(event));
+    startAgainIfWanted(one);
+}
 
-    if (one.startAgain && !m_stopping) {
+void Supervisor::startAgainIfWanted(Node& one) {
+    if (one.startAgain && one.pid == 0 && !m_stopping && !m_hold) {
         if (const auto started = startNode(one); !started) {
             one.startAgain = false;
             one.lastTail = started.error().message;

@@ -17,12 +17,14 @@ namespace broker::cluster {
 int supervisorMain(int argc, char** argv) {
     std::string directory;
     int connection = -1;
+    bool awaitsCreator = false;
     for (int i = 1; i + 1 < argc; i += 2) {
         const std::string_view option = argv[i];
         if (option == "--directory")
             directory = argv[i + 1];
-        else if (option == "--connection")
+        else if (option == "--connection" || option == "--creator")
             connection = std::atoi(argv[i + 1]);
+        awaitsCreator = awaitsCreator || option == "--creator";
     }
     if (directory.empty()) {
         fmt::print(
@@ -30,6 +32,12 @@ int supervisorMain(int argc, char** argv) {
             "samsa-supervisor: samsa starts this program, once per cluster: --directory DIR [--connection FD]\n");
         return 2;
     }
+    const ClusterPaths paths{directory};
+    // A temporary cluster whose lock is free counts as abandoned, so a new one has it before its creator continues.
+    UniqueFd earlyLock;
+    if (awaitsCreator)
+        if (const auto taken = lockFile(paths.lock(), false))
+            earlyLock.reset(::fcntl(taken->get(), F_DUPFD_CLOEXEC, STDERR_FILENO + 1));
     // Detached: no terminal's Ctrl+C, no window's death by process group reaches us. The one who started us waits for
     // this first process only.
     if (const pid_t child = ::fork(); child != 0)
@@ -37,7 +45,6 @@ int supervisorMain(int argc, char** argv) {
     ::setsid();
     ::umask(0077);
 
-    const ClusterPaths paths{directory};
     {
         const UniqueFd out(::open(paths.supervisorLog().c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
         const UniqueFd in(::open("/dev/null", O_RDONLY | O_CLOEXEC));
@@ -63,11 +70,13 @@ int supervisorMain(int argc, char** argv) {
     wake.sa_handler = [](int) {};
     ::sigaction(SIGALRM, &wake, nullptr);
     ::alarm(60);
-    auto lock = lockFile(paths.lock(), true);
+    auto lock = earlyLock ? Result<UniqueFd>(std::move(earlyLock)) : lockFile(paths.lock(), true);
     ::alarm(0);
     if (!lock)
         return refuse({ErrorCode::Busy,
                        fmt::format("another supervisor still holds {}; see {}", directory, paths.supervisorLog())});
+    if (char finished = 0; awaitsCreator && ::read(connection, &finished, 1) != 1)
+        return removeTreeInUse(directory) ? 0 : 1;
     auto file = loadCluster(paths, directory.substr(directory.rfind('/') + 1));
     if (!file)
         return refuse(file.error());

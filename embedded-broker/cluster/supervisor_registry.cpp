@@ -107,7 +107,7 @@ void Supervisor::registryDied(int status) {
     if (one.state == NodeState::Stopping) {
         one.lastExit.clear();
         enterRegistry(NodeState::Stopped);
-        if (!m_stopping && m_file.registryPort != 0) // at another port
+        if (!m_stopping && !m_heldStopped && m_file.registryPort != 0) // at another port
             tryRegistry();
         return;
     }

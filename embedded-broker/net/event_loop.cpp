@@ -49,7 +49,19 @@ EventLoop::~EventLoop() {
     ::close(m_epoll);
 }
 
-void EventLoop::readClock() { m_now = monotonicNow(); }
+Instant EventLoop::clock() const {
+    return monotonicNow() - m_stoppedFor;
+}
+
+void EventLoop::readClock() {
+    m_now = clock();
+}
+
+void EventLoop::withClockStopped(Task task) {
+    const Instant start = monotonicNow();
+    task();
+    m_stoppedFor += monotonicNow() - start;
+}
 
 WallMs EventLoop::wallNow() const {
     timespec ts{};
@@ -171,10 +183,10 @@ void EventLoop::runPosted() {
     std::vector<Task> tasks;
     tasks.swap(m_posted); // what these post runs in the next turn
     // Not from the start of the turn: busy sockets must not leave them one task a turn.
-    const Instant until = tasks.size() > 1 ? monotonicNow() + kPostedTimeMax : Instant{};
+    const Instant until = tasks.size() > 1 ? clock() + kPostedTimeMax : Instant{};
     for (auto task = tasks.begin(); task != tasks.end();) {
         (*task++)();
-        if (task != tasks.end() && !m_stop && monotonicNow() > until) {
+        if (task != tasks.end() && !m_stop && clock() > until) {
             m_posted.insert(m_posted.begin(), std::make_move_iterator(task), std::make_move_iterator(tasks.end()));
             return;
         }
@@ -211,7 +223,7 @@ Duration EventLoop::untilNextTimer(Duration timeoutMax) const {
         return Duration::zero();
     if (m_timers.empty())
         return timeoutMax;
-    return std::clamp(m_timers.begin()->first - monotonicNow(), Duration::zero(), timeoutMax);
+    return std::clamp(m_timers.begin()->first - clock(), Duration::zero(), timeoutMax);
 }
 
 void EventLoop::turn(Duration timeoutMax) {
@@ -227,11 +239,11 @@ void EventLoop::turn(Duration timeoutMax) {
     }
     runPosted();
     // Many a task posts the next one, and to look at the sockets between them costs more than they do.
-    for (int round = 1; round < kRoundsMax && !m_posted.empty() && monotonicNow() - m_now < kShortTurn; ++round)
+    for (int round = 1; round < kRoundsMax && !m_posted.empty() && clock() - m_now < kShortTurn; ++round)
         runPosted();
     runTimers();
     runEndOfTurn();
-    m_turnEnded = monotonicNow();
+    m_turnEnded = clock();
 }
 
 void EventLoop::run() {

@@ -52,6 +52,8 @@ public:
 
     /// Runs once, after the timers of this turn.
     void atEndOfTurn(Task task);
+    /// Runs a task that blocks. The time that it takes does not count for now() and the timers.
+    void withClockStopped(Task task);
 
     void watch(int descriptor, std::uint32_t events, Pollable* pollable);
     void rewatch(int descriptor, std::uint32_t events, Pollable* pollable);
@@ -78,12 +80,14 @@ private:
     void runTimers();
     void runEndOfTurn();
     [[nodiscard]] Duration untilNextTimer(Duration timeoutMax) const;
+    [[nodiscard]] Instant clock() const;
     void readClock();
 
     int m_epoll = -1;
     int m_wakeup = -1; ///< eventfd
     Instant m_now;
     Instant m_turnEnded;
+    Duration m_stoppedFor{0}; ///< How far the loop's clock is behind the system's.
     std::uint64_t m_turns = 0;
     bool m_pwait2 = true; ///< false on kernels before 5.11
     std::vector<Task> m_posted;

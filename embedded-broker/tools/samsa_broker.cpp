@@ -4,6 +4,7 @@
 //                [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties
 //   samsa-broker --upgrade-features FILE.properties
 //   samsa-broker --enforce-settings NAMES FILE.properties
+//   samsa-broker [--die-with-parent] --snapshot-job FILE.json
 //
 // Formats unformatted log.dirs when --cluster-id is given; a new cluster begins with the SCRAM users of that file. With
 // --formatted the node has run before, and an unformatted directory is refused: its disk is missing. --replace-disk
@@ -18,6 +19,7 @@
 // for a node that is already running.
 //
 // --control-fd is an inherited socket through which the supervisor controls the lab (control/README.md).
+// --snapshot-job starts no node: it works on log directories (lab/snapshot_job.h) and prints the result as JSON.
 
 #include "embedded-broker/base/descriptor_budget.h"
 #include "embedded-broker/base/disk.h"
@@ -25,6 +27,7 @@
 #include "embedded-broker/base/no_dump.h"
 #include "embedded-broker/base/stop_signal.h"
 #include "embedded-broker/lab/lab.h"
+#include "embedded-broker/lab/snapshot_job.h"
 #include "embedded-broker/net/disk_pool.h"
 #include "embedded-broker/net/event_loop.h"
 #include "embedded-broker/net/tcp_network.h"
@@ -71,6 +74,7 @@ struct Options {
     int controlDescriptor = -1;
     bool dieWithParent = false;
     bool upgradeFeatures = false;
+    bool snapshotJob = false;
     bool checkOnly = false;     ///< whether a node could start with the file
     bool printSettings = false; ///< the reference of all settings, and nothing else
     node::Unformatted unformatted = node::Unformatted::New;
@@ -82,6 +86,7 @@ constexpr const char* kUsage =
     "--replace-disk]] [--ready-fd N] [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties\n"
     "       samsa-broker --enforce-settings NAMES FILE.properties\n"
     "       samsa-broker --upgrade-features FILE.properties\n"
+    "       samsa-broker --snapshot-job FILE.json\n"
     "       samsa-broker --check FILE.properties\n"
     "       samsa-broker --settings";
 
@@ -115,6 +120,8 @@ Result<Options> parseArguments(int argc, char** argv) {
             options.unformatted = node::Unformatted::Lost;
         } else if (argument == "--replace-disk") {
             options.unformatted = node::Unformatted::Replaced;
+        } else if (argument == "--snapshot-job") {
+            options.snapshotJob = true;
         } else if (argument == "--upgrade-features") {
             options.upgradeFeatures = true;
         } else if (!argument.starts_with("--") && options.file.empty()) {
@@ -233,6 +240,10 @@ Result<void> run(const Options& options) {
     }
     const auto disk = tools::makeBrokerDisk();
     const auto text = TRY(readWholeFile(*disk, options.file, 1U << 20));
+    if (options.snapshotJob) {
+        fmt::print("{}\n", lab::runSnapshotJob(text));
+        return {};
+    }
     auto config = node::BrokerConfig::parse(text, options.checkOnly ? node::ConfigMistakes::Refused
                                                                     : node::ConfigMistakes::Noted);
     if (!config)

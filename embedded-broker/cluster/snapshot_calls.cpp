@@ -1,0 +1,324 @@
+// The lab's calls for snapshots, rewinds and forks. They copy in the caller's process. A running cluster's supervisor
+// holds the brokers meanwhile (supervisor_snapshots.cpp); a stopped cluster is held by its lock.
+#include "embedded-broker/base/file_copy.h"
+#include "embedded-broker/cluster/clocks.h"
+#include "embedded-broker/cluster/fork.h"
+#include "embedded-broker/cluster/home.h"
+#include "embedded-broker/cluster/lab_client.h"
+#include "embedded-broker/cluster/rewind_commit.h"
+#include "embedded-broker/cluster/snapshot_copy.h"
+#include "embedded-broker/control/channel.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+#include <sys/stat.h>
+
+namespace broker::cluster {
+
+using control::Json;
+
+namespace {
+
+/// The supervisor gives up on a broker that does not stop or start before this.
+constexpr Duration kSnapshotStepTimeout = seconds(300);
+
+struct SnapshotTarget {
+    ClusterPaths paths;
+    ClusterFile file;
+};
+
+Result<SnapshotTarget> snapshotTarget(const LabClient& lab) {
+    TRY(checkName(lab.cluster()));
+    const auto paths = pathsOf(lab.cluster());
+    return SnapshotTarget{paths, TRY(loadCluster(paths, lab.cluster()))};
+}
+
+Result<std::string> textArgument(const Json& arguments, const char* name) {
+    const auto found = arguments.find(name);
+    if (found == arguments.end() || !found->is_string())
+        return fail(ErrorCode::InvalidArgument, fmt::format("the call needs '{}' as text", name));
+    return found->get<std::string>();
+}
+
+Json snapshotJson(const Snapshot& snapshot) {
+    Json value{{"tag", snapshot.tag}, {"atMs", snapshot.atMs}, {"bytes", snapshot.bytes}};
+    if (snapshot.damaged)
+        value["damaged"] = true;
+    return value;
+}
+
+/// Keeps the brokers of a cluster from writing, until release() or its own end.
+class BrokerHold {
+public:
+    BrokerHold(LabClient& lab, SnapshotTarget& target)
+        : m_lab(lab)
+        , m_target(target)
+        , m_stopped(lockFile(target.paths.lock(), false)) {}
+    ~BrokerHold() {
+        if (m_held)
+            static_cast<void>(release(Json::object()));
+    }
+    BrokerHold(const BrokerHold&) = delete;
+    BrokerHold& operator=(const BrokerHold&) = delete;
+
+    [[nodiscard]] bool isRunning() const { return !m_stopped; }
+
+    /// Freezes the brokers, or stops them, and reads the cluster's file again.
+    Result<void> take(bool stop) {
+        if (!m_stopped && m_stopped.error().code != ErrorCode::Busy)
+            return std::unexpected(m_stopped.error());
+        m_held = isRunning(); // Also if the answer never comes.
+        if (m_held)
+            TRY(m_lab.askSupervisor("hold-brokers", {{"stop", stop}}, kSnapshotStepTimeout));
+        m_target.file = TRY(loadCluster(m_target.paths, m_lab.cluster()));
+        return isRunning() ? Result<void>() : finishRewind(m_target.paths, m_target.file);
+    }
+
+    /// Fails if the supervisor has let the brokers go before.
+    Result<void> release(const Json& arguments) {
+        if (std::exchange(m_held, false))
+            TRY(m_lab.askSupervisor("release-brokers", arguments, kSnapshotStepTimeout));
+        return {};
+    }
+
+private:
+    LabClient& m_lab;
+    SnapshotTarget& m_target;
+    Result<UniqueFd> m_stopped;
+    bool m_held = false;
+};
+
+Result<void> checkNewTag(const SnapshotTarget& target, const std::string& tag) {
+    if (!checkName(tag))
+        return fail(ErrorCode::InvalidArgument,
+                    fmt::format("'{}' is not a valid tag: use 1 to 64 letters, digits, '.', '_' or '-', beginning with "
+                                "a letter, a digit or '_'",
+                                tag));
+    if (tag == kBeforeRewindTag)
+        return fail(ErrorCode::InvalidArgument,
+                    fmt::format("the tag '{}' is kept for the state that a rewind abandons; choose another", tag));
+    if (!pathExists(snapshotPaths(target.paths, tag).directory))
+        return {};
+    std::string taken;
+    for (const auto& snapshot : listSnapshots(target.paths))
+        taken += (taken.empty() ? "" : ", ") + snapshot.tag;
+    return fail(ErrorCode::AlreadyExists,
+                fmt::format("the cluster '{}' already has a snapshot '{}'; delete it, or choose a tag other than: {}",
+                            target.file.name, tag, taken));
+}
+
+Result<Json> takeSnapshotCall(LabClient& lab, const Json& arguments) {
+    const auto tag = TRY(textArgument(arguments, "tag"));
+    auto target = TRY(snapshotTarget(lab));
+    TRY(checkSnapshotsPossible(target.file));
+    const auto lock = TRY(lockSnapshots(target.paths, false));
+    TRY(checkNewTag(target, tag));
+    const auto work = TRY(SnapshotWork::create(target.paths));
+    const ClusterPaths copy{work.directory() + "/copy"};
+    Snapshot snapshot{.tag = tag, .paths = {work.directory() + "/snapshot"}};
+    TRY(makeOneDirectory(copy.directory));
+    TRY(makeOneDirectory(snapshot.paths.directory));
+    bool running = false;
+    {
+        BrokerHold hold(lab, target);
+        running = hold.isRunning();
+        NodeCopy nodes(target.paths, copy);
+        if (running)
+            nodes.copyAhead(target.file);
+        TRY(hold.take(false));
+        snapshot.atMs = wallMs();
+        TRY(nodes.finish(target.file));
+        TRY(copyClusterFiles(target.paths, snapshot.paths));
+        TRY(hold.release(Json::object()));
+    }
+    snapshot.dynamicQuorum = TRY(settleCopy(target.file, copy, snapshot.paths.directory));
+    TRY(removeTree(copy.directory)); // Before the sync, which would write it to the disk.
+    snapshot.bytes = bytesBelow(snapshot.paths.directory);
+    TRY(writeSnapshotFile(snapshot));
+    TRY(syncForCluster(target.file, work.directory()));
+    TRY(movePath(snapshot.paths.directory, snapshotPaths(target.paths, tag).directory));
+    if (!target.file.ephemeral)
+        ::fsync(lock.get()); // The lock is the directory of the snapshots.
+    if (running)
+        static_cast<void>(lab.askSupervisor("note-snapshot", {{"tag", tag}}, kSnapshotStepTimeout));
+    return snapshotJson(snapshot);
+}
+
+Result<Json> listSnapshotsCall(LabClient& lab, const Json&) {
+    Json all = Json::array();
+    for (const auto& snapshot : listSnapshots(TRY(snapshotTarget(lab)).paths))
+        all.push_back(snapshotJson(snapshot));
+    return Json{{"snapshots", std::move(all)}};
+}
+
+Result<Json> deleteSnapshotCall(LabClient& lab, const Json& arguments) {
+    const auto tag = TRY(textArgument(arguments, "tag"));
+    const auto target = TRY(snapshotTarget(lab));
+    const auto lock = TRY(lockSnapshots(target.paths, false));
+    const auto snapshot = TRY(findSnapshot(target.paths, lab.cluster(), tag));
+    // It needs no new directory, so it also works on a full disk.
+    const auto trash = fmt::format("{}/.trash-{}", snapshotsDirectory(target.paths), monotonic().sinceStart.count());
+    TRY(movePath(snapshot.paths.directory, trash));
+    TRY(removeTree(trash));
+    return Json::object();
+}
+
+/// Returns an empty text for a client that carries on by itself.
+std::string reasonToRestart(const Json& client, bool schemasChanged) {
+    const auto name = client.value("name", std::string());
+    if (name.contains("-StreamThread-") || name.contains("-GlobalStreamThread"))
+        return "It runs Kafka Streams, whose local state is ahead of the snapshot. Delete its state directory first.";
+    if (const auto ids = client.value("transactionalIds", std::vector<std::string>()); !ids.empty())
+        return fmt::format("It uses the transactional ID {}, and the rewind ends its producer's session.", ids.front());
+    const Json rate = client.value("writesPerSecond", Json());
+    const bool mayWrite = client.value("groups", Json::array()).empty() || (rate.is_number() && rate > 0);
+    if (schemasChanged && mayWrite)
+        return "Schemas were registered after the snapshot. If it has cached one of their IDs, its messages cannot be "
+               "decoded.";
+    return {};
+}
+
+/// Adds `restart`, and `unheard` if some brokers could not name their clients.
+void findClientsToRestart(LabClient& lab, const SnapshotTarget& target, const Snapshot& snapshot, Json& result) {
+    const auto answer = lab.askSupervisor("clients", Json::object(), kSnapshotStepTimeout);
+    if (!answer) {
+        for (const auto& node : target.file.nodes)
+            result["unheard"].push_back(node.id);
+        return;
+    }
+    if (const Json unheard = answer->value("unheard", Json::array()); !unheard.empty())
+        result["unheard"] = unheard;
+    const auto idsIn = [](const ClusterPaths& paths) { return readFile(paths.registryIds(), 1 << 20).value_or(""); };
+    const bool schemasChanged = idsIn(target.paths) != idsIn(snapshot.paths);
+    std::set<std::pair<Json, std::string>> named;
+    for (const auto& client : answer->value("clients", Json::array())) {
+        const std::string why = reasonToRestart(client, schemasChanged);
+        const Json pid = client.value("pid", Json());
+        if (why.empty() || (!pid.is_null() && !named.emplace(pid, why).second))
+            continue;
+        Json entry{{"client", client.value("name", std::string())}, {"why", why}};
+        if (!pid.is_null())
+            entry["pid"] = pid;
+        result["restart"].push_back(std::move(entry));
+    }
+}
+
+/// No broker can start while it is cut off from the others or its disk fails.
+void healWhatPreventsAStart(LabClient& lab) {
+    const Json answer = lab.askSupervisor("faults", Json::object(), kSnapshotStepTimeout).value_or(Json::object());
+    for (const auto& fault : answer.value("faults", Json::array())) {
+        const auto verb = fault.value("verb", std::string());
+        if (verb == "disk" || (verb == "cut" && !fault.value("peers", Json::array()).empty()))
+            static_cast<void>(lab.askSupervisor("heal", {{"id", fault.at("id")}}, kSnapshotStepTimeout));
+    }
+}
+
+/// A rewind swaps directories by renaming them, which cannot replace a link or a mounted disk.
+Result<void> checkDataIsMovable(const SnapshotTarget& target) {
+    struct stat home{};
+    ::stat(target.paths.directory.c_str(), &home);
+    for (const auto& node : target.file.nodes) {
+        auto directories = target.paths.logDirectories(node.id, target.file.logDirectories);
+        directories.push_back(target.paths.node(node.id));
+        for (const auto& directory : directories)
+            if (struct stat info{};
+                ::lstat(directory.c_str(), &info) == 0 && (!S_ISDIR(info.st_mode) || info.st_dev != home.st_dev))
+                return fail(ErrorCode::Unsupported,
+                            fmt::format("a rewind cannot replace {}, which is a link, a file or another file system; "
+                                        "fork the snapshot instead",
+                                        directory));
+    }
+    return {};
+}
+
+bool hasDataToKeep(const SnapshotTarget& target) {
+    return std::ranges::any_of(target.file.nodes, [&target](const NodePlan& node) {
+        return pathExists(target.paths.logDirectory(node.id) + "/__cluster_metadata-0");
+    });
+}
+
+/// Lays out what rewind_commit.h describes.
+Result<void> prepareRewind(const SnapshotTarget& target, const Snapshot& snapshot, const SnapshotWork& work) {
+    TRY(stageSnapshot(snapshot, target.file, work.directory(), &target.paths));
+    const ClusterPaths staged{work.directory() + "/new"};
+    Snapshot kept{.tag = kBeforeRewindTag, .paths = {staged.directory + "/old"}, .atMs = wallMs()};
+    kept.dynamicQuorum = snapshot.dynamicQuorum;
+    TRY(makeOneDirectory(kept.paths.directory));
+    for (const auto& node : target.file.nodes) {
+        TRY(makeOneDirectory(kept.paths.node(node.id)));
+        for (const auto& directory : target.paths.logDirectories(node.id, target.file.logDirectories))
+            kept.bytes += bytesBelow(directory);
+    }
+    if (hasDataToKeep(target)) {
+        TRY(copyClusterFiles(target.paths, kept.paths));
+        TRY(writeSnapshotFile(kept));
+    }
+    TRY(copyFile(snapshot.paths.file(), staged.file()));
+    return syncForCluster(target.file, work.directory());
+}
+
+Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
+    const auto tag = TRY(textArgument(arguments, "tag"));
+    const bool dryRun = arguments.value("dryRun", false);
+    auto target = TRY(snapshotTarget(lab));
+    TRY(checkSnapshotsPossible(target.file));
+    const auto lock = TRY(lockSnapshots(target.paths, dryRun));
+    auto snapshot = TRY(findSnapshot(target.paths, lab.cluster(), tag));
+    TRY(clusterOfSnapshot(snapshot, lab.cluster()));
+    TRY(checkDataIsMovable(target));
+    Json result{{"snapshot", snapshotJson(snapshot)}, {"restart", Json::array()}};
+    if (hasDataToKeep(target))
+        result["kept"] = kBeforeRewindTag;
+    if (ClusterClient::connect(lab.cluster()))
+        findClientsToRestart(lab, target, snapshot, result);
+    if (dryRun)
+        return result;
+
+    const auto work = TRY(SnapshotWork::create(target.paths));
+    BrokerHold hold(lab, target);
+    if (hold.isRunning())
+        healWhatPreventsAStart(lab);
+    TRY(hold.take(true));
+    if (const auto prepared = prepareRewind(target, snapshot, work); !prepared)
+        return fail(prepared.error().code, prepared.error().message + ". The cluster keeps its data");
+    if (hold.isRunning()) {
+        TRY(hold.release({{"rewind", work.name()}, {"tag", tag}}));
+    } else {
+        TRY(commitRewind(target.paths, work.name()));
+        TRY(finishRewind(target.paths, target.file));
+    }
+    return result;
+}
+
+Result<Json> forkCall(LabClient& lab, const Json& arguments) {
+    ClusterSpec spec;
+    spec.name = TRY(textArgument(arguments, "name"));
+    spec.from = lab.cluster() + '@' + TRY(textArgument(arguments, "tag"));
+    if (arguments.value("dryRun", false)) {
+        TRY(Fork::open(spec));
+        return Json{{"name", spec.name}, {"bootstrapServers", ""}};
+    }
+    auto client = TRY(ClusterClient::start(spec));
+    const auto status = client.call({.action = Action::Start}, kSnapshotStepTimeout);
+    if (!status)
+        return fail(status.error().code,
+                    fmt::format("the fork '{}' was created, but did not start: {}", spec.name, status.error().message));
+    return Json{{"name", spec.name}, {"bootstrapServers", status->bootstrapServers}};
+}
+
+} // namespace
+
+LocalCall snapshotCall(std::string_view name) {
+    constexpr std::array<std::pair<std::string_view, LocalCall>, 5> kCalls{{{"snapshot", takeSnapshotCall},
+                                                                            {"snapshots", listSnapshotsCall},
+                                                                            {"delete-snapshot", deleteSnapshotCall},
+                                                                            {"rewind", rewindCall},
+                                                                            {"fork", forkCall}}};
+    for (const auto& [known, call] : kCalls)
+        if (known == name)
+            return call;
+    return nullptr;
+}
+
+} // namespace broker::cluster

@@ -1,0 +1,151 @@
+// The supervisor's share of snapshots and rewinds: it keeps the brokers from writing while a client copies their files
+// (snapshot_calls.cpp). A hold ends when its client goes away or takes too long. Requests for nodes wait meanwhile.
+//
+//   hold-brokers     Freezes them, or with `stop` stops them and the registry. Answers when none can write.
+//   release-brokers  Thaws them, or starts all of them and answers when they serve. With `rewind`, the name of the
+//                    directory in which one was prepared, and `tag`, it commits that first.
+//   note-snapshot    Puts the snapshot `tag` on the timeline.
+#include "embedded-broker/cluster/lab_hub.h"
+#include "embedded-broker/cluster/rewind_commit.h"
+#include "embedded-broker/cluster/supervisor.h"
+
+#include <algorithm>
+#include <csignal>
+#include <fmt/format.h>
+
+namespace broker::cluster {
+
+namespace {
+
+/// A broker that has not stopped its clock by then is frozen all the same.
+constexpr Duration kFreezeAnswerTimeout = seconds(3);
+constexpr Duration kFreezeMax = seconds(120);
+constexpr Duration kStoppedHoldMax = seconds(1800);
+
+} // namespace
+
+struct Supervisor::Hold {
+    LabHub::ClientId client = 0;
+    control::Reply reply; ///< Empty once the client has been answered.
+    LabHub::Timer timer = 0;
+    bool signalled = false;
+};
+
+void Supervisor::addSnapshotCalls() {
+    m_lab->onCall("hold-brokers", [this](const Json& arguments, LabHub::ClientId client, const control::Reply& reply) {
+        const bool stop = arguments.value("stop", false);
+        if (m_stopping)
+            return reply(fail(ErrorCode::Busy, "the cluster is shutting down; try again once it has stopped"));
+        // Callers take turns by a lock, so the last one is dead, and its connection is about to be seen closed.
+        releaseHold();
+        if (const auto finished = completeRewind(); !finished)
+            return reply(std::unexpected(finished.error()));
+        m_hold = std::make_shared<Hold>(Hold{.client = client, .reply = reply});
+        m_hold->timer = m_lab->after(stop ? kStoppedHoldMax : kFreezeMax, [this] { releaseHold(); });
+        stop ? stopForRewind() : freezeNodes();
+    });
+    m_lab->onCall("release-brokers",
+                  [this](const Json& arguments, LabHub::ClientId client, const control::Reply& reply) {
+                      if (!m_hold || m_hold->client != client)
+                          return reply(fail(ErrorCode::TimedOut,
+                                            "the cluster was stopped or the copy took too long; nothing changed"));
+                      const auto work = arguments.value("rewind", std::string());
+                      const auto tag = arguments.value("tag", std::string());
+                      const bool rewinds = !work.empty() && m_heldStopped && !m_hold->reply;
+                      const auto committed = rewinds ? commitRewind(m_paths, work) : Result<void>();
+                      if (rewinds && committed)
+                          m_lab->record({{"kind", "snapshot"},
+                                         {"text", fmt::format("Rewound to the snapshot {}", tag)},
+                                         {"tag", tag},
+                                         {"rewound", true}});
+                      releaseHold([reply, committed, rewinds](const Result<void>& started) {
+                          if (!committed)
+                              return reply(std::unexpected(committed.error()));
+                          if (!started && rewinds)
+                              return reply(fail(started.error().code, "the cluster was rewound, but did not start: " +
+                                                                          started.error().message));
+                          reply(started ? Result<Json>(Json::object()) : std::unexpected(started.error()));
+                      });
+                  });
+    m_lab->onCall("note-snapshot", [this](const Json& arguments, LabHub::ClientId, const control::Reply& reply) {
+        const auto tag = arguments.at("tag").get<std::string>();
+        m_lab->record({{"kind", "snapshot"}, {"text", fmt::format("Took the snapshot {}", tag)}, {"tag", tag}});
+        reply(Json::object());
+    });
+    m_lab->onClientGone([this](LabHub::ClientId client) {
+        if (m_hold && m_hold->client == client)
+            releaseHold();
+    });
+}
+
+void Supervisor::freezeNodes() {
+    // Each broker first stops its own clock. The signal then also stops the threads that write.
+    m_lab->askAll("freeze", Json::object(), kFreezeAnswerTimeout, [this, hold = m_hold](const LabHub::Answers&) {
+        if (m_hold != hold)
+            return;
+        reap(); // A pause or a resume may be on its way.
+        for (auto& one : m_nodes)
+            if (one->pid != 0 && one->state != NodeState::Paused && ::kill(one->pid, SIGSTOP) == 0)
+                one->freeze = Freeze::Signalled;
+        hold->signalled = true;
+        settleHold();
+    });
+}
+
+void Supervisor::stopForRewind() {
+    m_heldStopped = m_hold->signalled = true;
+    stopRegistry();
+    for (auto& one : m_nodes) {
+        one->startAgain = false;
+        if (one->pid != 0 && one->state != NodeState::Stopping)
+            stopNode(*one);
+    }
+    settleHold();
+}
+
+void Supervisor::settleHold() {
+    if (!m_hold || !m_hold->reply || !m_hold->signalled)
+        return;
+    const auto mayWrite = [this](const auto& one) {
+        return one->pid != 0 && (m_heldStopped || one->freeze == Freeze::Signalled);
+    };
+    if (std::ranges::none_of(m_nodes, mayWrite) && (!m_heldStopped || m_registry.pid == 0))
+        std::exchange(m_hold->reply, {})(Json::object());
+}
+
+void Supervisor::releaseHold(std::function<void(Result<void>)> done) {
+    const auto hold = std::exchange(m_hold, nullptr);
+    if (!hold)
+        return;
+    m_lab->cancel(hold->timer);
+    if (hold->reply)
+        hold->reply(fail(ErrorCode::Unavailable, "the brokers could not be held still; nothing changed"));
+    if (!done)
+        done = [](const Result<void>&) {};
+    if (std::exchange(m_heldStopped, false)) {
+        for (auto& one : m_nodes)
+            one->startAgain = one->pid != 0 && !m_stopping; // It is still stopping.
+        act({.action = Action::Start}, std::move(done));
+    } else {
+        m_lab->tellAll("thaw", Json::object());
+        m_lab->tellAll("begin", Json::object());
+        for (auto& one : m_nodes) {
+            if (std::exchange(one->freeze, Freeze::None) != Freeze::None && one->pid != 0)
+                ::kill(one->pid, SIGCONT);
+            startAgainIfWanted(*one);
+        }
+        done({});
+    }
+    for (const auto& [client, request] : std::exchange(m_postponed, {}))
+        begin(client, request);
+    m_lab->after({}, [this] { settleAll(); });
+}
+
+Result<void> Supervisor::completeRewind() {
+    TRY(finishRewind(m_paths, m_file));
+    for (std::size_t i = 0; i < m_nodes.size(); ++i)
+        m_nodes[i]->plan = m_file.nodes[i];
+    return {};
+}
+
+} // namespace broker::cluster

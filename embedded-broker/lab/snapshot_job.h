@@ -1,0 +1,22 @@
+#pragma once
+// The work on log directories that snapshots, rewinds and forks need: `samsa-broker --snapshot-job`. It runs while no
+// broker uses those directories, writes only below the directory that it is given, and syncs nothing. Its caller
+// (cluster/snapshot_store.h) syncs the result and publishes it by renaming.
+//
+// "settle" takes `nodes`, each with `id` and `directories`, which are copies that it uses up. It recovers them as a
+// start would, and keeps the best replica of each partition in `into`/logs, a cleanly stopped log directory.
+// `into`/layout.json says where each node had its replicas. It returns `dynamicQuorum`.
+//
+// "restore" takes such a `snapshot`, a directory to `work` in, a `clusterId`, and `nodes`, each with `id`,
+// `controller`, `listeners` and the `directories` to create. Every replica gets the same files, so the brokers start
+// in sync. For a rewind it also takes `marks` and the `abandoned` nodes, and returns the new marks.
+
+#include <string>
+#include <string_view>
+
+namespace broker::lab {
+
+/// Takes and returns JSON. A failure has `error` and `code`.
+std::string runSnapshotJob(std::string_view job);
+
+} // namespace broker::lab

@@ -1,0 +1,339 @@
+// Makes the log directories of all nodes from a settled snapshot. Data goes back and counters go forward.
+#include "embedded-broker/lab/snapshot_logs.h"
+
+#include "embedded-broker/base/file_copy.h"
+#include "embedded-broker/control/channel.h"
+#include "embedded-broker/metadata/bootstrap.h"
+#include "embedded-broker/metadata/image_records.h"
+#include "embedded-broker/raft/election_store.h"
+#include "embedded-broker/raft/storage_raft_log.h"
+#include "embedded-broker/raft/wire.h"
+#include "embedded-broker/storage/producer_state.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <thread>
+
+namespace broker::lab {
+
+using control::Json;
+
+namespace {
+
+/// Added to the marks if some of the abandoned history cannot be read, which must not prevent a rewind.
+constexpr RewindMarks kMarginForDamage{.leaderEpoch = 10'000, .nextProducerId = 1'000'000, .generation = 10'000};
+constexpr std::size_t kRestoredRecordsPerBatch = 500;
+
+struct RestoredNode {
+    NodeId id = kNoNode;
+    bool controller = false;
+    std::vector<protocol::RegisterBrokerRecord::BrokerEndpoint> endpoints;
+    std::vector<std::string> directories;
+    std::vector<Uuid> directoryIds;
+    std::map<std::string, std::size_t> placement; ///< Of the partitions that are not in the first directory.
+    BrokerEpoch epoch = -1;                       ///< Of its registration, if it has one.
+
+    [[nodiscard]] std::size_t indexOf(const TopicPartition& partition) const {
+        const auto found = placement.find(storage::directoryName(partition));
+        return found == placement.end() || found->second >= directories.size() ? 0 : found->second;
+    }
+};
+
+RestoredNode restoredNode(const Json& given, const Json& layouts, Random& random) {
+    constexpr std::array<std::string_view, 4> kProtocols{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"};
+    RestoredNode node;
+    node.id = given.at("id").get<NodeId>();
+    node.controller = given.at("controller").get<bool>();
+    node.directories = given.at("directories").get<std::vector<std::string>>();
+    for (const auto& listener : given.at("listeners")) {
+        auto& endpoint = node.endpoints.emplace_back();
+        endpoint.name = listener.at("name").get<std::string>();
+        endpoint.host = listener.at("host").get<std::string>();
+        endpoint.port = listener.at("port").get<std::uint16_t>();
+        const auto* protocol = std::ranges::find(kProtocols, listener.at("protocol").get<std::string>());
+        endpoint.securityProtocol = static_cast<std::int16_t>((protocol - kProtocols.begin()) % std::ssize(kProtocols));
+    }
+    // A node that was added after the snapshot has no layout, and starts without partitions.
+    const Json layout = layouts.value(std::to_string(node.id), Json::object());
+    node.placement = layout.value("partitions", node.placement);
+    for (const auto& id : layout.value("directoryIds", std::vector<std::string>()))
+        node.directoryIds.push_back(Uuid::parse(id).value_or(Uuid()));
+    node.directoryIds.resize(node.directories.size());
+    for (auto& id : node.directoryIds)
+        if (id.isZero())
+            id = storage::newDirectoryId(random);
+    return node;
+}
+
+/// Recovers a copy of the logs that hold marks, because the abandoned files themselves must not change.
+Result<std::vector<std::string>> recoverMarkedLogs(const std::vector<std::string>& directories,
+                                                   const std::string& scratch) {
+    std::vector<std::string> copies;
+    for (const auto& directory : directories) {
+        copies.push_back(fmt::format("{}-{}", scratch, copies.size()));
+        TRY(copyTree(directory, copies.back(), [&directory](const std::string& from, const std::string&) {
+            const auto name = std::string_view(from).substr(directory.size() + 1);
+            if (name.contains('/'))
+                return true;
+            const auto partition = storage::parseDirectoryName(name);
+            return name.starts_with(".samsa-journal") ||
+                   (partition ? partition->topic == kStoredOffsetsTopic || partition->topic == raft::kMetadataTopic
+                              : !name.ends_with("-delete") && !name.ends_with("-future") && !name.ends_with("-stray"));
+        }));
+    }
+    OfflineLogs open(copies);
+    TRY(open.logs.open());
+    TRY(open.logs.shutdown(-1));
+    return copies;
+}
+
+Result<void> raiseMarksToNode(std::vector<std::string> directories, const std::string& scratch, RewindMarks& marks) {
+    std::erase_if(directories, [](const std::string& each) { return !pathExists(each + "/meta.properties"); });
+    const auto crashed = [](const std::string& each) { return !pathExists(each + "/.kafka_cleanshutdown"); };
+    if (std::ranges::any_of(directories, crashed))
+        directories = TRY(recoverMarkedLogs(directories, scratch));
+    for (const auto& directory : directories) {
+        if (pathExists(directory + kMetadataDirectory))
+            marks.raiseTo(TRY(readStoredMetadata(directory + kMetadataDirectory, true)).marks);
+        const auto entries = TRY(unsyncedDisk().list(directory));
+        for (const auto& entry : entries)
+            if (const auto partition = storage::parseDirectoryName(entry.name);
+                partition && partition->topic == kStoredOffsetsTopic)
+                marks.raiseTo({.generation = TRY(readStoredGroups(directory + '/' + entry.name)).highestGeneration});
+    }
+    return {};
+}
+
+Result<RewindMarks> abandonedMarks(const Json& job) {
+    const Json& kept = job.at("marks");
+    RewindMarks marks{kept.value("leaderEpoch", LeaderEpoch{0}), kept.value("nextProducerId", ProducerId{0}),
+                      kept.value("generation", 0)};
+    bool damaged = false;
+    for (const auto& node : job.at("abandoned")) {
+        const auto scratch = fmt::format("{}/marks-{}", job.at("work").get<std::string>(), node.at("id").get<NodeId>());
+        const auto raised = raiseMarksToNode(node.at("directories").get<std::vector<std::string>>(), scratch, marks);
+        if (!raised && raised.error().code == ErrorCode::NoSpace)
+            return std::unexpected(raised.error());
+        damaged = damaged || !raised;
+    }
+    if (damaged) {
+        marks.leaderEpoch += kMarginForDamage.leaderEpoch;
+        marks.nextProducerId += kMarginForDamage.nextProducerId;
+        marks.generation += kMarginForDamage.generation;
+    }
+    return marks;
+}
+
+/// All replicas get the same log, so all are in sync. Those that a reassignment is adding still have to join, because
+/// that completes it.
+void resetPartition(protocol::PartitionRecord& record, const TopicPartition& partition, LeaderEpoch epoch,
+                    const std::map<NodeId, RestoredNode>& nodes) {
+    const auto before = std::exchange(record.isr, {});
+    record.directories.resize(record.replicas.size());
+    for (std::size_t i = 0; i < record.replicas.size(); ++i) {
+        const NodeId replica = record.replicas[i];
+        const auto node = nodes.find(replica);
+        if (node == nodes.end() || node->second.epoch < 0)
+            continue;
+        if (std::ranges::count(record.addingReplicas, replica) == 0 || std::ranges::count(before, replica) > 0)
+            record.isr.push_back(replica);
+        if (!record.directories[i].isZero())
+            record.directories[i] = node->second.directoryIds[node->second.indexOf(partition)];
+    }
+    if (std::ranges::count(record.isr, record.leader) == 0)
+        record.leader = record.isr.empty() ? metadata::kNoLeader : record.isr.front();
+    record.eligibleLeaderReplicas.reset();
+    record.lastKnownElr.reset();
+    record.leaderRecoveryState = metadata::kRecovered;
+    record.leaderEpoch = epoch;
+    ++record.partitionEpoch;
+}
+
+/// Registers the brokers at the addresses that they will have, and gives every partition the new leader epoch.
+std::vector<metadata::Record> forwardRecords(const metadata::MetadataImage& image, const RewindMarks& marks,
+                                             std::map<NodeId, RestoredNode>& nodes) {
+    std::vector<metadata::Record> records;
+    for (auto& record : metadata::imageRecords(image)) { // Brokers come before partitions.
+        if (auto* broker = std::get_if<protocol::RegisterBrokerRecord>(&record.body)) {
+            const auto node = nodes.find(broker->brokerId);
+            if (node == nodes.end()) { // It joined from outside. A fork must not dial it.
+                protocol::UnregisterBrokerRecord gone;
+                gone.brokerId = broker->brokerId;
+                gone.brokerEpoch = broker->brokerEpoch;
+                records.emplace_back(std::move(gone));
+                continue;
+            }
+            broker->brokerEpoch = node->second.epoch = image.offset() + 1 + std::ssize(records);
+            broker->endPoints = node->second.endpoints;
+            broker->logDirs = node->second.directoryIds;
+            std::ranges::sort(broker->logDirs);
+            broker->fenced = broker->inControlledShutdown = false;
+            records.push_back(std::move(record));
+        } else if (auto* partition = std::get_if<protocol::PartitionRecord>(&record.body)) {
+            resetPartition(*partition, {image.topic(partition->topicId)->name, partition->partitionId},
+                           marks.leaderEpoch, nodes);
+            records.push_back(std::move(record));
+        }
+    }
+    if (marks.nextProducerId > image.nextProducerId()) { // Apache Kafka refuses a record that does not raise it.
+        protocol::ProducerIdsRecord ids;
+        ids.brokerId = -1;
+        ids.brokerEpoch = -1;
+        ids.nextProducerId = marks.nextProducerId;
+        records.emplace_back(std::move(ids));
+    }
+    return records;
+}
+
+/// Appends the records, and writes a snapshot after them, so that no start passes through the old addresses.
+Result<void> appendMetadata(OfflineLogs& open, const StoredMetadata& stored,
+                            const std::vector<metadata::Record>& records, const std::vector<NodeId>& staticVoters) {
+    const auto log = open.logs.log({std::string(raft::kMetadataTopic), 0});
+    if (!log)
+        return fail(ErrorCode::Corrupt, "the snapshot has no metadata log");
+    raft::StorageRaftLog raftLog(log, unsyncedDisk(), open.pool, open.loop);
+    TRY(raftLog.loadSnapshot());
+    if (raftLog.endOffset() != stored.image->offset() + 1)
+        return fail(ErrorCode::Corrupt, "the snapshot's metadata log is damaged");
+    const WallMs now = open.loop.wallNow();
+    const QuorumEpoch epoch = raftLog.lastEpoch();
+    const auto values = metadata::encodeRecords(records);
+    for (std::span rest(values); !rest.empty();) {
+        const auto batch = rest.first(std::min(rest.size(), kRestoredRecordsPerBatch));
+        TRY(raftLog.append(epoch, now, {batch.begin(), batch.end()}));
+        rest = rest.subspan(batch.size());
+    }
+    metadata::MetadataDelta delta(stored.image);
+    for (const auto& record : records)
+        delta.apply(record);
+    const raft::OffsetAndEpoch end{epoch, raftLog.endOffset()};
+    const auto image = delta.finish(end.offset - 1, epoch);
+    TRY(writeFileAtomically(
+        unsyncedDisk(), log->directory() + '/' + raft::snapshotName(end),
+        raft::buildSnapshot(end, now, now, metadata::encodeRecords(metadata::imageRecords(*image)), stored.voters)));
+    return writeFileAtomically(
+        unsyncedDisk(), log->directory() + "/quorum-state",
+        raft::printElectionState({.epoch = epoch, .dynamic = !stored.voters.empty()}, staticVoters));
+}
+
+/// An unknown producer may start at any sequence. The empty producer snapshot begins a segment, so it is kept.
+Result<void> forgetStoredProducers(const std::string& directory, Offset end) {
+    const auto entries = TRY(unsyncedDisk().list(directory));
+    for (const auto& entry : entries)
+        if (entry.name.ends_with(".snapshot") || entry.name.ends_with(".producers"))
+            TRY(unsyncedDisk().remove(directory + '/' + entry.name));
+    return writeFileAtomically(unsyncedDisk(), fmt::format("{}/{:020}.snapshot", directory, end),
+                               storage::ProducerStates().encodeSnapshot());
+}
+
+/// Changes the single copy of each log in `logs`.
+Result<void> advanceLogs(const std::string& logs, const StoredMetadata& stored, std::map<NodeId, RestoredNode>& nodes,
+                         RewindMarks& marks, bool rewinds) {
+    const auto expected = StoredOffsets::read(logs).ends;
+    OfflineLogs open({logs});
+    TRY(open.logs.open());
+    for (const auto& [partition, end] : expected)
+        if (const auto log = open.logs.log(partition); !log || log->logEndOffset() != end)
+            return fail(ErrorCode::Corrupt, fmt::format("the snapshot is damaged: it lacks records of {}",
+                                                        storage::directoryName(partition)));
+    for (const auto& [name, topic] : stored.image->topics())
+        for (PartitionIndex index = 0; index < std::ssize(topic->partitions); ++index)
+            if (!open.logs.log({name, index}))
+                TRY(open.logs.createLog({name, index}, topic->id, {}));
+    TRY(endSessions(open, marks.leaderEpoch, rewinds ? &marks : nullptr));
+    std::vector<NodeId> voters;
+    for (const auto& [id, node] : nodes)
+        if (node.controller)
+            voters.push_back(id);
+    TRY(appendMetadata(open, stored, forwardRecords(*stored.image, marks, nodes), voters));
+    std::map<std::string, Offset> withProducers;
+    for (const auto& log : open.logs.logs()) {
+        if (!rewinds || log->activeProducers(0).empty())
+            continue;
+        TRY(log->roll());
+        withProducers.emplace(log->directory(), log->logEndOffset());
+    }
+    TRY(open.logs.shutdown(-1));
+    for (const auto& [directory, end] : withProducers)
+        TRY(forgetStoredProducers(directory, end));
+    return {};
+}
+
+struct RestoredSource {
+    std::string logs;
+    std::string clusterId;
+    metadata::ImagePtr image;
+    StoredOffsets offsets;
+};
+
+/// With `move` it takes the source's directories instead of copying them.
+Result<void> fillNode(const RestoredNode& node, const RestoredSource& source, bool move) {
+    const auto place = [&](const std::string& name, const std::string& directory) {
+        return move ? movePath(source.logs + name, directory + name) : copyTree(source.logs + name, directory + name);
+    };
+    for (std::size_t i = 0; i < node.directories.size(); ++i)
+        TRY(storage::formatDirectory(unsyncedDisk(), node.directories[i],
+                                     {source.clusterId, node.id, node.directoryIds[i]}));
+    TRY(place(kMetadataDirectory, node.directories.front()));
+    if (const auto bootstrap = fmt::format("/{}", metadata::kBootstrapFile); pathExists(source.logs + bootstrap))
+        TRY(copyFile(source.logs + bootstrap, node.directories.front() + bootstrap));
+    std::vector<StoredOffsets> offsets(node.directories.size());
+    for (const auto& [name, topic] : source.image->topics()) {
+        for (std::size_t index = 0; index < topic->partitions.size(); ++index) {
+            if (!topic->partitions[index]->hasReplica(node.id))
+                continue;
+            const TopicPartition partition{name, static_cast<PartitionIndex>(index)};
+            const std::size_t directory = node.indexOf(partition);
+            TRY(place('/' + storage::directoryName(partition), node.directories[directory]));
+            offsets[directory].take(source.offsets, partition);
+        }
+    }
+    for (std::size_t i = 0; i < node.directories.size(); ++i)
+        TRY(offsets[i].write(node.directories[i], node.epoch));
+    return {};
+}
+
+Result<void> fillNodes(const std::map<NodeId, RestoredNode>& nodes, const RestoredSource& source) {
+    std::vector<Result<void>> results(nodes.size());
+    {
+        std::vector<std::jthread> threads;
+        threads.reserve(nodes.size());
+        for (auto node = std::next(nodes.begin()); node != nodes.end(); ++node)
+            threads.emplace_back(
+                [&source, node, &result = results[threads.size()]] { result = fillNode(node->second, source, false); });
+    }
+    for (const auto& result : results)
+        TRY(result);
+    return fillNode(nodes.begin()->second, source, true);
+}
+
+} // namespace
+
+Result<Json> restoreSnapshot(const Json& job) {
+    const auto snapshot = job.at("snapshot").get<std::string>();
+    const bool rewinds = job.contains("abandoned");
+    const auto stored = TRY(readStoredMetadata(snapshot + "/logs" + kMetadataDirectory, false));
+    if (!rewinds && !stored.voters.empty())
+        return fail(ErrorCode::Unsupported, "a cluster with a dynamic quorum cannot be forked");
+    RewindMarks marks = stored.marks;
+    if (rewinds)
+        marks.raiseTo(TRY(abandonedMarks(job)));
+    ++marks.leaderEpoch;
+
+    const Json layouts = Json::parse(TRY(readWholeFile(unsyncedDisk(), snapshot + "/layout.json")));
+    const auto random = makeSystemRandom();
+    std::map<NodeId, RestoredNode> nodes;
+    for (const auto& node : job.at("nodes"))
+        nodes.emplace(node.at("id").get<NodeId>(), restoredNode(node, layouts, *random));
+    if (nodes.empty())
+        return fail(ErrorCode::InvalidArgument, "there is no node to restore");
+
+    const std::string logs = job.at("work").get<std::string>() + "/logs";
+    TRY(copyTree(snapshot + "/logs", logs));
+    TRY(advanceLogs(logs, stored, nodes, marks, rewinds));
+    TRY(fillNodes(nodes, {logs, job.at("clusterId").get<std::string>(), stored.image, StoredOffsets::read(logs)}));
+    return Json{
+        {"leaderEpoch", marks.leaderEpoch}, {"nextProducerId", marks.nextProducerId}, {"generation", marks.generation}};
+}
+
+} // namespace broker::lab
