@@ -242,7 +242,7 @@ private slots:
         LAB_OK(write("b"));
         LAB_OK(m_rig->act(Action::PauseNode, 2));
         LAB_OK(snapshot("broken"));
-        QCOMPARE(LAB_VALUE(m_rig->status()).nodes.at(1).state, broker::cluster::NodeState::Paused);
+        QVERIFY(LAB_VALUE(m_rig->status()).nodes.at(1).state == broker::cluster::NodeState::Paused);
         LAB_OK(rewind("broken"));
         QVERIFY(LAB_VALUE(m_rig->status()).serving());
         QCOMPARE(LAB_VALUE(m_rig->client().describe(m_tp)).isr.size(), 3U);
