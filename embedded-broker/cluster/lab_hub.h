@@ -117,6 +117,7 @@ private:
 };
 
 // The parts. Each is implemented in the lab_*.cpp that has its name.
+void addEndpoints(LabHub& hub);
 void addFaults(LabHub& hub);
 void addInspectors(LabHub& hub);
 void addClock(LabHub& hub);

@@ -8,4 +8,4 @@ if(NOT SAMSA_SANITIZE)
 endif()
 
 add_executable(samsa-dump-log samsa_dump_log.cpp)
-target_link_libraries(samsa-dump-log PRIVATE project_warnings broker_protocol fmt::fmt)
+target_link_libraries(samsa-dump-log PRIVATE project_warnings broker_inspect broker_protocol fmt::fmt)

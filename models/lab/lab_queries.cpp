@@ -91,8 +91,8 @@ Answer labAnswer(const QJsonObject& result, QList<Section> sections) {
         certainty = Certainty::atLeast(LabText::tr("%1 did not answer").arg(brokerListText(result[u"unheard"])));
     else if (result[u"dropped"].toInteger() > 0)
         certainty = Certainty::atLeast(LabText::tr("the lab could not keep everything"));
-    else if (result[u"partial"].toBool())
-        certainty = Certainty::atLeast(LabText::tr("the newest batches may not be in the files yet"));
+    else if (result[u"partial"].isString())
+        certainty = Certainty::atLeast(result[u"partial"].toString());
     for (auto& section : sections)
         section.certainty = certainty;
     return {sections};
