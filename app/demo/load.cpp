@@ -47,18 +47,23 @@ public:
 
     Result<Progress> run() {
         m_begin = Clock::now();
-        TRY(makeProducer());
+        m_producer = TRY(makeProducer(Role::General));
         TRY(mayLoad());
         TRY(makeTopics());
+        if (m_options.local)
+            m_checkout = TRY(makeProducer(Role::Checkout));
         TRY(joinGroups());
         m_begin = Clock::now();
-        produceUntilStopped();
+        TRY(produceUntilStopped());
         for (auto& member : m_billing)
             member->requestStop();
         for (auto& member : m_warehouse)
             member->requestStop();
-        if (rd_kafka_flush(m_producer.get(), 10'000) != RD_KAFKA_RESP_ERR_NO_ERROR)
-            m_failed = m_produced - m_acknowledged; // nobody waits any longer
+        const auto deadline = Clock::now() + std::chrono::seconds(10);
+        for (rd_kafka_t* producer : {m_producer.get(), m_checkout.get()})
+            if (producer != nullptr)
+                rd_kafka_flush(producer, static_cast<int>(std::max<std::int64_t>(0, toMs(deadline - Clock::now()))));
+        m_failed = m_produced - m_acknowledged; // What is still unacknowledged is given up.
         const Progress last = progress();
         m_billing.clear();
         m_warehouse.clear();
@@ -68,6 +73,10 @@ public:
     }
 
 private:
+    /// On a local cluster, a producer of its own writes the orders. It is not idempotent, so that a lost response
+    /// leaves a duplicate for the lab to find. Elsewhere, the general producer writes everything.
+    enum class Role { General, Checkout };
+
     common::Properties common() const {
         return {{"bootstrap.servers", m_options.bootstrapServers},
                 {"client.id", "samsa-demo"},
@@ -79,12 +88,14 @@ private:
                 {"log_level", "4"}};
     }
 
-    Result<void> makeProducer() {
+    Result<common::Handle> makeProducer(Role role) {
         // Event Hubs refuses lz4, and before Kafka 2.8 idempotence needs an ACL of its own.
-        const common::Properties own{{"enable.idempotence", m_options.local ? "true" : "false"},
-                                     {"acks", "all"},
-                                     {"linger.ms", "5"},
-                                     {"compression.type", m_options.local ? "lz4" : "none"}};
+        common::Properties own{{"enable.idempotence", m_options.local && role == Role::General ? "true" : "false"},
+                               {"acks", "all"},
+                               {"linger.ms", "5"},
+                               {"compression.type", m_options.local ? "lz4" : "none"}};
+        if (m_options.local)
+            own.emplace_back("client.id", role == Role::Checkout ? "checkout" : "fulfillment");
         const common::Properties shared = common();
         auto conf = TRY(common::makeConf({&shared, &own, &m_options.properties}));
         rd_kafka_conf_set_opaque(conf.get(), this);
@@ -95,8 +106,17 @@ private:
         rd_kafka_conf_set_error_cb(conf.get(), [](rd_kafka_t*, int, const char* reason, void* self) {
             static_cast<Load*>(self)->notice(reason); // from rd_kafka_poll: on our own thread
         });
-        auto producer = TRY(common::makeClient(RD_KAFKA_PRODUCER, std::move(conf)));
-        m_producer = std::move(producer);
+        return common::makeClient(RD_KAFKA_PRODUCER, std::move(conf));
+    }
+
+    /// An idempotent producer gives up when the cluster contradicts what it was told, as after a loss of data.
+    Result<void> replaceIfFatal(common::Handle& producer, Role role) {
+        if (!producer || rd_kafka_fatal_error(producer.get(), nullptr, 0) == RD_KAFKA_RESP_ERR_NO_ERROR)
+            return {};
+        rd_kafka_purge(producer.get(), RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
+        rd_kafka_poll(producer.get(), 0); // Counts the purged messages as failed.
+        producer = TRY(makeProducer(role));
+        notice("replaced a producer that had a fatal error");
         return {};
     }
 
@@ -192,7 +212,7 @@ private:
         return GroupMember::start(std::move(consumer), std::move(topics), std::move(capacity), name);
     }
 
-    void produceUntilStopped() {
+    Result<void> produceUntilStopped() {
         const auto opened = Clock::now(); // making the topics took its time
         auto before = opened;
         auto nextReport = m_begin + milliseconds(1000);
@@ -200,9 +220,13 @@ private:
         while (!m_stop.load(std::memory_order_relaxed)) {
             // Waiting and serving the acknowledgements are one call, which returns early when some were served.
             rd_kafka_poll(m_producer.get(), 5);
+            if (m_checkout)
+                rd_kafka_poll(m_checkout.get(), 0);
+            TRY(replaceIfFatal(m_producer, Role::General));
+            TRY(replaceIfFatal(m_checkout, Role::Checkout));
             const auto now = Clock::now();
             if (m_options.duration.count() > 0 && now - m_begin >= m_options.duration)
-                return;
+                break;
             const double since = std::chrono::duration<double>(now - m_begin).count();
             owed += m_options.messagesPerSecond * loadSwing(since) * opening(std::chrono::duration<double>(now - opened).count()) * std::chrono::duration<double>(now - before).count();
             before = now;
@@ -215,6 +239,7 @@ private:
                     m_events.progress(progress());
             }
         }
+        return {};
     }
 
     /// False: librdkafka's queue is full (the cluster is slower than the load, or away); the message is dropped.
@@ -222,10 +247,12 @@ private:
         rd_kafka_headers_t* const headers = rd_kafka_headers_new(message.headers.size());
         for (const auto& [name, value] : message.headers)
             rd_kafka_header_add(headers, name, -1, value.data(), static_cast<ssize_t>(value.size()));
-        const auto error = rd_kafka_producev(m_producer.get(), RD_KAFKA_V_TOPIC(message.topic),
-                                             RD_KAFKA_V_KEY(const_cast<char*>(message.key.data()), message.key.size()),
-                                             RD_KAFKA_V_VALUE(const_cast<char*>(message.value.data()), message.value.size()),
-                                             RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY), RD_KAFKA_V_HEADERS(headers), RD_KAFKA_V_END);
+        const auto& producer = m_checkout && std::string_view(message.topic) == kOrders ? m_checkout : m_producer;
+        const auto error =
+            rd_kafka_producev(producer.get(), RD_KAFKA_V_TOPIC(message.topic),
+                              RD_KAFKA_V_KEY(const_cast<char*>(message.key.data()), message.key.size()),
+                              RD_KAFKA_V_VALUE(const_cast<char*>(message.value.data()), message.value.size()),
+                              RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY), RD_KAFKA_V_HEADERS(headers), RD_KAFKA_V_END);
         if (error == RD_KAFKA_RESP_ERR_NO_ERROR) {
             ++m_produced;
             return true;
@@ -283,6 +310,7 @@ private:
     const std::atomic<bool>& m_stop;
     Shop m_shop;
     common::Handle m_producer;
+    common::Handle m_checkout; ///< Null unless the cluster is local.
     std::vector<std::unique_ptr<GroupMember>> m_billing;
     std::vector<std::unique_ptr<GroupMember>> m_warehouse;
     Clock::time_point m_begin;

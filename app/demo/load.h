@@ -1,8 +1,9 @@
 #pragma once
-// The demo load itself: a producer and two consumer groups over librdkafka, until it is told to stop.
+// The demo load itself: producers and two consumer groups over librdkafka, until it is told to stop.
 //
-// `billing` keeps up; `warehouse` works in waves, a little faster than the load on average, so that its lag rises and falls.
-// Threads: run() produces on the caller's thread; each group member has one of its own, joined before run() returns.
+// `billing` keeps up; `warehouse` works in waves, a little faster than the load on average, so that its lag rises and
+// falls. Threads: run() produces on the caller's thread; each group member has one of its own, joined before run()
+// returns.
 
 #include "embedded-broker/base/error.h"
 

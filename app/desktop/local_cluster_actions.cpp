@@ -1,6 +1,7 @@
 #include "app/desktop/local_cluster_actions.h"
 
 #include "app/cli/output.h"
+#include "app/desktop/rewind_watch.h"
 #include "embedded-broker/cluster/path_values.h"
 #include "models/base/task.h"
 #include "models/localcluster/configure_cluster.h"
@@ -65,6 +66,7 @@ LocalClusterActions::LocalClusterActions(Services& services, ui::shell::MainWind
     , m_main(main)
     , m_state(state) {
     makeCommands();
+    new RewindWatch(services, main, this);
     connect(&m_main, &ui::shell::MainWindow::currentLocationChanged, this, &LocalClusterActions::refresh);
     connect(&m_services, &Services::clustersChanged, this, &LocalClusterActions::refresh);
     refresh();

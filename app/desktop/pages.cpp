@@ -8,7 +8,9 @@
 #include "ui/connections/vault_dialog.h"
 #include "ui/deadletters/page_specs.h"
 #include "ui/groups/page_specs.h"
+#include "ui/lab/page_specs.h"
 #include "ui/maintenance/page_specs.h"
+#include "ui/messages/hex_view.h"
 #include "ui/messages/page_specs.h"
 #include "ui/overview/page_specs.h"
 #include "ui/replay/page_specs.h"
@@ -26,6 +28,13 @@ void openVaultDialog(models::secrets::SecretService* secrets, const QString& rea
     auto* dialog = new ui::connections::VaultDialog(secrets, reason, parent);
     QObject::connect(dialog, &ui::connections::VaultDialog::opened, parent, opened);
     dialog->open();
+}
+
+/// The view of bytes belongs to ui/messages, which other features do not include.
+ui::lab::BytesView makeBytesView(QWidget* parent) {
+    auto* view = new ui::messages::HexView(parent);
+    return {view, std::bind_front(&ui::messages::HexView::setBytes, view),
+            std::bind_front(&ui::messages::HexView::light, view)};
 }
 
 QList<ui::shell::PageSpec> pagesWithoutCluster(models::workbench::Services& services) {
@@ -62,6 +71,7 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::access::pageSpecs(services));
     pages.addAll(ui::alerts::pageSpecs(services, std::bind_front(openVaultDialog, services.secrets.get())));
     pages.addAll(ui::audit::pageSpecs(services));
+    pages.addAll(ui::lab::pageSpecs(services, makeBytesView));
     pages.addAll(pagesWithoutCluster(services));
 }
 

@@ -202,6 +202,44 @@ private slots:
         QUICK();
     }
 
+    /// What a new user does in the first minute: lose a response, see the duplicate, and rewind.
+    void theLabsFirstMinute() {
+        QVERIFY2(m_desktop->start({u"--demo"_s}), qPrintable(m_desktop->problem()));
+        EXPECT(u"three brokers are up"_s, isUp(sight, 1) && isUp(sight, 2) && isUp(sight, 3), 60'000);
+        goTo(u"experiments"_s, u"experiments"_s);
+        EXPECT(u"the check-up knows the careless producer"_s, sight.says(u"^Warning: .*checkout"_s), 60'000);
+        tabTo(u"Lose a response"_s);
+        m_desktop->key(u"Return"_s);
+        EXPECT(u"the duplicate is found"_s, sight.says(u"the check-up caught it"_s), 60'000);
+        tabTo(u"See the duplicate"_s);
+        m_desktop->key(u"Return"_s);
+        EXPECT(u"its evidence is shown"_s, sight.chosen(u"Findings"_s) == u"Error" && sight.count(u"Evidence"_s) == 1);
+        m_desktop->key(u"Return"_s);
+        EXPECT(u"both copies are listed"_s,
+               sight.place().contains(u"messages/orders"_s) &&
+                   sight.find(u"table"_s, u"ound"_s)[u"count"_s].toInt() == 2,
+               60'000);
+        goTo(u"experiments"_s, u"experiments"_s);
+        EXPECT(u"the steps are still offered"_s, sight.says(u"^Go back$"_s));
+        tabTo(u"Rewind to before the fault"_s);
+        m_desktop->key(u"Return"_s);
+        EXPECT(u"the plan is shown"_s, sight.over().contains(u"Rewind"_s));
+        if (m_desktop->look().focusRole() == u"field")
+            m_desktop->type(u"local"_s);
+        m_desktop->key(u"Return"_s);
+        EXPECT(u"the pages are reloaded, without the steps"_s,
+               sight.over().isEmpty() && sight.says(u"^local: Rewound"_s) && sight.says(u"^Rewind$"_s) &&
+                   !sight.says(u"^Go back$"_s),
+               90'000);
+        goTo(u"topics"_s, u"topics"_s);
+        for (const auto& topic : {u"orders"_s, u"payments"_s}) {
+            EXPECT(topic + u" has messages"_s, messagesOf(sight, topic) > 0, 60'000);
+            const qint64 before = messagesOf(m_desktop->look(), topic);
+            EXPECT(u"the demo still writes to "_s + topic, messagesOf(sight, topic) > before + 50, 60'000);
+        }
+        QVERIFY2(m_desktop->quit(), qPrintable(m_desktop->problem()));
+    }
+
     void tenThousandTopics() {
         const auto cluster = [this](const QStringList& arguments) {
             QProcess samsa;

@@ -120,7 +120,8 @@ Location Tab::subTabLocation(const PageSpec& spec) const {
     Location last = lastLocationOf(spec.kind);
     const PageSpec* shown = m_specs.find(here.kind);
     const bool sameSubject = shown != nullptr && !spec.about.isEmpty() && shown->about == spec.about;
-    if (spec.subTab.family == kTopicFamily ? last.name != here.name : sameSubject && last.name.isEmpty())
+    const bool sharesName = spec.subTab.family == kTopicFamily || (sameSubject && spec.about != kAboutTopic);
+    if (sharesName ? last.name != here.name : sameSubject && last.name.isEmpty())
         return {m_cluster, spec.kind, here.name, {}};
     return last;
 }

@@ -3,7 +3,9 @@
 #include "models/base/format.h"
 #include "models/compaction/forecast_table_model.h"
 #include "models/compaction/survey_estimator.h"
+#include "models/lab/lab_action.h"
 #include "models/session/cluster_session.h"
+#include "ui/changes/change_flow.h"
 #include "ui/changes/settings_editor.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
@@ -118,6 +120,8 @@ CompactionCard::CompactionCard(shell::PageContext& context, ClusterSession* sess
                                    page);
     m_measureButton = (new widgets::Button(m_measure, theme::ButtonKind::Quiet, this))->small();
     head()->addWidget(m_measureButton);
+    if (m_tools.labChanges != nullptr)
+        makeCompactNow(page);
     makeTable();
     connect(m_analysis, &CompactionAnalysis::stateChanged, this, &CompactionCard::refresh);
     connect(m_analysis, &CompactionAnalysis::progressed, this, [this] {
@@ -126,6 +130,27 @@ CompactionCard::CompactionCard(shell::PageContext& context, ClusterSession* sess
             tr("%1 read, %2 of the offsets").arg(m_analysis->progressText(), format::percent(m_analysis->progress())));
     });
     connect(m_analysis, &CompactionAnalysis::forecastChanged, this, &CompactionCard::showForecast);
+}
+
+void CompactionCard::makeCompactNow(QWidget* page) {
+    using models::lab::LabAction;
+    auto* flow = new changes::ChangeFlow(m_tools.labChanges, m_context, page);
+    const auto compact = [this, flow] {
+        flow->start(LabAction{LabAction::Kind::Compact, m_tools.localName, {m_place.name}}, false,
+                    [this, topic = m_place.name] {
+                        if (topic == m_place.name && m_analysis->survey())
+                            measure();
+                    });
+    };
+    m_compactNow = m_context.actions().add(
+        {.id = u"compaction.now"_s,
+         .text = tr("Compact now"),
+         .context = u"topic-settings"_s,
+         .safety = shell::Safety::Changes,
+         .explanation = tr("Roll the topic's segments and clean them without waiting for the cleaner"),
+         .run = compact},
+        page);
+    head()->addWidget((new widgets::Button(m_compactNow, theme::ButtonKind::Normal, this))->small());
 }
 
 void CompactionCard::makeTable() {
@@ -296,6 +321,12 @@ void CompactionCard::refresh() {
     m_measure->setRefusal(measuring                        ? tr("An analysis is already running")
                           : m_session->handle() == nullptr ? tr("The cluster is not connected")
                                                            : QString());
+    if (m_compactNow != nullptr)
+        m_compactNow->setRefusal(m_session->handle() == nullptr     ? tr("The cluster is not connected")
+                                 : m_editor->pendingEditCount() > 0 ? tr("Apply or discard the edited settings first")
+                                 : !CompactionSettings::of(m_editor->model()->values(false)).compacts
+                                     ? tr("The topic's cleanup.policy does not include compact")
+                                     : QString());
     m_measure->setText(m_analysis->survey() ? tr("Analyze again") : tr("Analyze"));
     m_measureButton->setVisible(m_analysis->survey() != nullptr); // Until then, the button is in the middle.
     m_figures->setVisible(m_analysis->survey() != nullptr);

@@ -12,6 +12,9 @@ class QProgressBar;
 namespace models::session {
 class ClusterSession;
 }
+namespace models::changes {
+class ChangeService;
+}
 namespace models::compaction {
 class ForecastTableModel;
 }
@@ -29,6 +32,9 @@ struct CompactionTools {
     models::JobRunner* jobs = nullptr;
     /// The log directories of each broker, if the cluster runs on this computer. They make the estimate exact.
     std::function<QMap<int, QStringList>()> logDirectories;
+    /// Set only for a local cluster of Samsa's engine, which can be told to compact a topic now.
+    models::changes::ChangeService* labChanges = nullptr;
+    QString localName = {};
 };
 
 class CompactionCard : public widgets::Card {
@@ -54,6 +60,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    void makeCompactNow(QWidget* page);
     void makeTable();
     QWidget* makeFigures();
     void fitCaveats();
@@ -86,6 +93,7 @@ private:
     QWidget* m_measureButton = nullptr;
     shell::Action* m_measure;
     shell::Action* m_stop;
+    shell::Action* m_compactNow = nullptr;
     shell::Location m_place;
     qint64 m_lastBytes = -1;   ///< The topic's size at the last look.
     bool m_outdated = false;   ///< The topic has shrunk since it was analyzed.

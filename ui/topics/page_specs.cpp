@@ -67,8 +67,14 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                         directories.insert(node.id, node.logDirectories);
                 return directories;
             };
-            return new TopicSettingsPage(context, session, services.changes(session->key()),
-                                         {&services.jobs, logDirectories}, parent);
+            auto* changes = services.changes(session->key());
+            CompactionTools tools{&services.jobs, logDirectories};
+            if (const auto local = services.local.cluster(models::workbench::Services::localName(session->key()));
+                local && local->engine == u"samsa") {
+                tools.labChanges = changes;
+                tools.localName = local->name;
+            }
+            return new TopicSettingsPage(context, session, changes, tools, parent);
         });
     return {{.kind = u"topics"_s,
              .title = TopicsPage::tr("Topics"),

@@ -3,11 +3,13 @@
 #include "models/base/format.h"
 #include "models/maintenance/throttle_notes.h"
 #include "tests/support/test_registry.h"
+#include "tests/ui/lab/fake_lab.h"
 #include "tests/ui/walk/dialogs.h"
 #include "tests/ui/walk/faults.h"
 #include "tests/ui/walk/long_english.h"
 #include "ui/changes/settings_editor.h"
 #include "ui/compose/draft_card.h"
+#include "ui/lab/page_specs.h"
 #include "ui/query/query_bar.h"
 #include "ui/shell/other_page_commands.h"
 #include "ui/theme/style.h"
@@ -15,6 +17,7 @@
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/notice_bar.h"
+#include "ui/widgets/table_view.h"
 
 #include <QApplication>
 #include <QComboBox>
@@ -32,6 +35,9 @@ using namespace tests;
 using namespace Qt::StringLiterals;
 
 const QStringList kStateNames{u"empty"_s, u"loading"_s, u"failed"_s, u"full"_s};
+
+const QStringList kLabKinds =
+    u"experiments checkup fault-scripts traffic client-connections client-checkup segments metadata-log"_s.split(u' ');
 
 class WalkTest : public QObject {
     Q_OBJECT
@@ -81,7 +87,8 @@ class WalkTest : public QObject {
                              u"one"_s,
                              {{u"resource"_s, u"Topic"_s}, {u"of"_s, Stage::longTopic()}}}};
         for (const auto& [kind, aboutTopic] : m_kinds.asKeyValueRange())
-            if (kind != u"messages")
+            // The lab's pages all say the same about a remote cluster, and lookAtLab() shows them on a local one.
+            if (kind != u"messages" && !kLabKinds.sliced(1).contains(kind))
                 places.append({kind, aboutTopic ? Stage::longTopic() : QString()});
         if (state == State::Full)
             places.append({u"brokers"_s, {}, u"moves"_s, {{u"show"_s, u"moves"_s}}});
@@ -109,6 +116,7 @@ class WalkTest : public QObject {
             }
             if (state != State::Full)
                 continue;
+            lookAtLab(stage);
             stage.goLocal(u"overview"_s);
             look(stage, u"overview local"_s);
             lookAtMessages(stage);
@@ -123,6 +131,43 @@ class WalkTest : public QObject {
             lookAtCrowdedWindow(stage);
         for (const auto& problem : stage.actions().problems())
             report(m_how, problem);
+    }
+
+    void lookAtLab(Stage& stage) {
+        auto* lab = ui::lab::labOf(stage.services(), stage.services().session(u"local:local"_s));
+        const auto visit = [&](const QString& kind, const QString& name = {}) {
+            stage.main().go({u"local:local"_s, kind, name, {}});
+            qobject_cast<ui::lab::LabPage*>(stage.main().page())->poll();
+            for (int round = 0; round < 2; ++round) { // An answer may lead to another call.
+                QVERIFY(QTest::qWaitFor([lab] { return !lab->isBusy(); }, 60'000));
+                Stage::settle();
+            }
+        };
+        for (const auto& [state, fake] : {std::pair(u"failed"_s, FakeLab::failing()),
+                                          {u"empty"_s, FakeLab::untouched()},
+                                          {u"full"_s, FakeLab::busy(50, Stage::longTopic())}}) {
+            lab->setCaller(FakeLab::callerOf(fake));
+            for (const auto& kind : state == u"failed" ? kLabKinds.first(1) : kLabKinds) {
+                visit(kind, kind == u"segments" ? u"orders"_s : QString());
+                look(stage, u"lab %1 %2"_s.arg(state, kind));
+            }
+        }
+        visit(u"traffic"_s, Stage::longTopic());
+        stage.main().page()->findChild<ui::widgets::TableView*>()->selectKey(u"3"_s);
+        visit(u"traffic"_s, Stage::longTopic());
+        look(stage, u"lab duplicate"_s);
+        visit(u"experiments"_s);
+        for (const char* action :
+             {"experiments.fault", "experiments.chaos", "experiments.snapshot", "experiments.advance"}) {
+            press(action)(stage);
+            QVERIFY(QTest::qWaitFor([lab] { return !lab->isBusy(); }, 60'000));
+            auto* dialog = qobject_cast<ui::widgets::Dialog*>(overIn(stage.main()));
+            QVERIFY2(dialog, action);
+            look(stage, QLatin1String(action), dialog);
+            dialog->dismiss();
+            Stage::settle();
+        }
+        lab->setCaller(FakeLab::callerOf(FakeLab::untouched()));
     }
 
     void lookAtDialogs(Stage& stage) {

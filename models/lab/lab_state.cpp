@@ -1,0 +1,171 @@
+#include "models/lab/lab_state.h"
+
+#include "models/base/task.h"
+#include "models/lab/lab_access.h"
+
+#include <QDateTime>
+#include <QTimer>
+
+namespace models::lab {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct PartCall {
+    const char* name;
+    int everyMs;
+};
+/// In the order of LabState::Part.
+constexpr PartCall kPartCalls[] = {{"faults", 700},     {"timeline", 700}, {"clients", 1000}, {"checkup", 1500},
+                                   {"snapshots", 2000}, {"clock", 2000},   {"verbs", 60'000}};
+constexpr int kRetryMs = 1000;
+constexpr int kWatchFaultsMs = 2000;
+
+/// Counts a call as pending until its answer has been delivered or dropped.
+class PendingCall {
+public:
+    explicit PendingCall(std::shared_ptr<std::atomic<int>> count)
+        : m_count(std::move(count)) {
+        ++*m_count;
+    }
+    ~PendingCall() { --*m_count; }
+    Q_DISABLE_COPY_MOVE(PendingCall)
+
+private:
+    std::shared_ptr<std::atomic<int>> m_count;
+};
+
+} // namespace
+
+LabState::LabState(const QString& cluster, QObject* parent)
+    : QObject(parent)
+    , m_cluster(cluster)
+    , m_caller(std::bind_front(callLab, cluster))
+    , m_faultTimer(new QTimer(this)) {
+    // The sidebar counts the faults, so they are followed until the last one has ended, even without a page.
+    m_faultTimer->setInterval(kWatchFaultsMs);
+    connect(m_faultTimer, &QTimer::timeout, this, [this] { poll(Part::Faults); });
+}
+
+void LabState::setCaller(Caller caller) {
+    m_caller = std::move(caller);
+    forget();
+}
+
+void LabState::forget() {
+    ++m_generation;
+    m_content = {};
+    m_slots = {};
+    m_faultTimer->stop();
+    for (std::size_t i = 0; i < m_slots.size(); ++i)
+        emit changed(static_cast<Part>(i));
+}
+
+const Client* LabState::findClient(const QString& keyOrName) const {
+    const auto& all = m_content.clients;
+    auto found = std::ranges::find(all, keyOrName, &Client::key);
+    if (found == all.end() && std::ranges::count(all, keyOrName, &Client::name) == 1)
+        found = std::ranges::find(all, keyOrName, &Client::name);
+    return found == all.end() ? nullptr : &*found;
+}
+
+void LabState::ask(const QString& call, const QJsonObject& arguments, QObject* receiver, const Answered& answered) {
+    task::run(
+        receiver, [caller = m_caller, call, arguments] { return caller(call, arguments); },
+        [answered, pending = std::make_shared<PendingCall>(m_pending)](const Result<QJsonObject>& answer) {
+            answered(answer);
+        },
+        task::Lane::Blocking);
+}
+
+void LabState::poll(Part part) {
+    if (!slot(part).asking && slot(part).due.hasExpired())
+        refresh(part);
+}
+
+void LabState::refresh(Part part) {
+    const auto index = static_cast<std::size_t>(part);
+    if (std::exchange(m_slots.at(index).asking, true)) {
+        m_slots.at(index).again = true;
+        return;
+    }
+    QJsonObject arguments;
+    if (part == Part::Timeline) {
+        arguments.insert(u"limit", kEntriesMax / 5);
+        if (!m_content.timeline.isEmpty())
+            arguments.insert(u"after", m_content.timeline.last().id);
+    }
+    ask(QLatin1String(kPartCalls[index].name), arguments, this,
+        [this, part, index, generation = m_generation](const Result<QJsonObject>& answer) {
+            if (generation != m_generation)
+                return;
+            Slot& answered = m_slots.at(index);
+            answered.asking = false;
+            answered.due.setRemainingTime(answer ? kPartCalls[index].everyMs : kRetryMs);
+            answered.error = answer ? std::nullopt : std::optional(answer.error());
+            if (answer) {
+                answered.arrivedMs = QDateTime::currentMSecsSinceEpoch();
+                take(part, *answer);
+            }
+            if (std::exchange(answered.again, false))
+                refresh(part);
+            emit changed(part);
+        });
+}
+
+void LabState::take(Part part, const QJsonObject& answer) {
+    switch (part) {
+    case Part::Faults: {
+        const QJsonObject script = answer[u"script"].toObject();
+        m_content.faults = m_content.endedFaults = listFromJson<Fault>(answer[u"faults"]);
+        m_content.faults.removeIf([](const Fault& fault) { return fault.ended; });
+        m_content.endedFaults.removeIf([](const Fault& fault) { return !fault.ended; });
+        m_content.hitsArePartial = !answer[u"unheard"].toArray().isEmpty();
+        m_content.likeKafka = answer[u"likeKafka"].toBool();
+        m_content.scriptRuns = !script.isEmpty();
+        m_content.scriptName = script[u"name"].toString();
+        m_content.scriptSeed = script[u"seed"].toVariant().toString();
+        m_content.scriptFired = script[u"fired"].toInteger();
+        if (m_content.faults.isEmpty() && !m_content.scriptRuns)
+            m_faultTimer->stop();
+        else
+            m_faultTimer->start();
+        break;
+    }
+    case Part::Timeline:
+        takeTimeline(answer);
+        break;
+    case Part::Clients:
+        m_content.clients = listFromJson<Client>(answer[u"clients"]);
+        m_content.clients.removeIf([](const Client& client) { return isExemptClient(client.name); });
+        std::ranges::sort(m_content.clients, {}, [](const Client& one) { return std::tie(one.name, one.key); });
+        m_content.unheard = brokersFromJson(answer[u"unheard"]);
+        break;
+    case Part::Checkup:
+        m_content.checkup = Checkup::fromJson(answer);
+        break;
+    case Part::Snapshots:
+        m_content.snapshots = listFromJson<SavedSnapshot>(answer[u"snapshots"]);
+        break;
+    case Part::Clock:
+        m_content.aheadMs = answer[u"aheadMs"].toInteger();
+        break;
+    case Part::Verbs:
+        m_content.verbs = listFromJson<Verb>(answer[u"verbs"]);
+        break;
+    }
+}
+
+void LabState::takeTimeline(const QJsonObject& answer) {
+    auto& timeline = m_content.timeline;
+    const auto entries = listFromJson<TimelineEntry>(answer[u"entries"]);
+    for (const auto& entry : entries)
+        if (timeline.isEmpty() || entry.id > timeline.last().id)
+            timeline.append(entry);
+    if (timeline.size() > kEntriesMax)
+        timeline.remove(0, timeline.size() - kEntriesMax);
+    m_content.timelineIsCut = answer[u"dropped"].toInteger() > 0 || (!timeline.isEmpty() && timeline.first().id > 1);
+}
+
+} // namespace models::lab
