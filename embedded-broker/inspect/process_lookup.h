@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace broker::inspect {
 
@@ -15,5 +16,7 @@ struct Process {
 
 /// `peerAddress` is "127.0.0.1:51234". Returns nothing for another machine, container or user, or a closed connection.
 std::optional<Process> processOf(const std::string& peerAddress);
+/// The same for several connections, in one pass over the tables.
+std::vector<std::optional<Process>> processesOf(const std::vector<std::string>& peerAddresses);
 
 } // namespace broker::inspect

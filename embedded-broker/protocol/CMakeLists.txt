@@ -19,7 +19,7 @@ add_custom_command(OUTPUT ${generated} COMMAND ${generate} DEPENDS ${schemas} ge
 
 samsa_library(broker_protocol
   SOURCES ${generated} api_head.cpp codec.cpp compression.cpp crc32c.cpp record_batch.cpp record_frame.cpp record_print.cpp record_scan.cpp
-    unpacker.cpp
+    frame_walker.cpp unpacker.cpp
   LINKS broker_base
   PRIVATE_LINKS PkgConfig::ISAL ZLIB::ZLIB PkgConfig::ZSTD PkgConfig::LZ4 Snappy::snappy)
 set_target_properties(broker_protocol PROPERTIES UNITY_BUILD OFF) # the generated files are large as they are

@@ -3,4 +3,4 @@ samsa_qt_library(models_localcluster
   SOURCES connected_programs.cpp demo_load.cpp demo_load.h engine_types.cpp local_cluster.cpp local_cluster_service.cpp
           local_cluster_service.h local_control.cpp
   LINKS models_base models_client models_operations Qt6::Core Qt6::Network broker_base
-  PRIVATE_LINKS broker_cluster models_changes models_wire)
+  PRIVATE_LINKS broker_cluster broker_inspect models_changes models_wire)

@@ -632,6 +632,42 @@ def record_layouts(messages):
     return o + ["    return nullptr;", "}", "", "} // namespace broker::protocol", ""]
 
 
+def message_layouts(messages: list[Message]) -> list[str]:
+    """The requests and responses as tables without pointers: see message_layout.h."""
+    names: dict[str, int] = {}
+    rows: list[str] = []
+
+    def span(versions: tuple[int, int]) -> str:
+        return f"{versions[0]},{min(versions[1], 127)}"
+
+    def name_at(name: str) -> int:
+        if name not in names:
+            names[name] = sum(len(each) + 1 for each in names)
+        return names[name]
+
+    def table(message: Message, fields: list[Field]) -> str:
+        own = []
+        for f in fields:
+            if f.flexible is not None or f.tag is not None and not Emitter(message).covers_tag(f):
+                raise SchemaError(f"{message.name}.{f.name}: the layout table cannot describe this field")
+            children = "0,0" if f.primitive else table(message, f.children or message.structs[f.type])
+            kind = f.type.capitalize() if f.primitive else "Struct"
+            own.append(f"{{{name_at(snake(f.name.rstrip('_')))},{children},T::{kind},{int(f.array)},{int(f.secret)},"
+                       f"{span(f.span)},{span(f.null)},{-1 if f.tag is None else f.tag}}},")
+        rows.extend(own)
+        return f"{len(rows) - len(own)},{len(own)}"
+
+    wire = [m for m in messages if m.kind in ("request", "response")]
+    layouts = [f"{{{m.number},{int(m.kind == 'response')},{table(m, m.fields)}}}," for m in wire]
+    return ["// Generated from protocol/schema; change it there.", '#include "embedded-broker/protocol/message_layout.h"', "",
+            "namespace broker::protocol {", "namespace {", "", "using T = WireType;", "",
+            "constexpr char kNames[] =", *(f'"{name}\\0"' for name in names), ";",
+            "constexpr MessageField kFields[] = {", *rows, "};",
+            "constexpr MessageLayout kLayouts[] = {", *layouts, "};", "", "} // namespace", "",
+            "MessageTables messageTables() {", "    return {kNames, kFields, kLayouts};", "}", "",
+            "} // namespace broker::protocol", ""]
+
+
 def round_trip(messages):
     """A list of all messages for tests: every one in every version."""
     o = ["// Generated from protocol/schema; change it there.", "// X(Type) for each message and record.", "#pragma once", ""]
@@ -685,6 +721,7 @@ def main():
             sys.exit(f"{path}: {error}")
     files = {f"messages/{snake(m.name)}.h": Emitter(m) for m in messages}
     names = list(files) + ["api_keys.h", "messages/all.h"] + SOURCES + ["api_table.cpp", "record_print_table.cpp", "record_layout_table.cpp"]
+    names.append("message_layout_table.cpp")
     if "--list" in sys.argv:
         print(";".join(str(output / name) for name in names))
         return
@@ -697,6 +734,7 @@ def main():
     contents["api_table.cpp"] = api_table(messages)
     contents["record_print_table.cpp"] = record_print(messages)
     contents["record_layout_table.cpp"] = record_layouts(messages)
+    contents["message_layout_table.cpp"] = message_layouts(messages)
     contents["messages/all.h"] = round_trip(messages)
     sources = sorted(((len(e.source()), m.name, e) for m, e in zip(messages, files.values())), key=lambda item: (-item[0], item[1]))
     bins = {path: [0, []] for path in SOURCES}

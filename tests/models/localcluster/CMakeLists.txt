@@ -1,3 +1,3 @@
 samsa_test(models_localcluster_test LABEL cluster TIMEOUT 120
   SOURCES connected_programs_test.cpp demo_load_test.cpp local_cluster_service_test.cpp
-  LIBS models_changes models_localcluster test_cluster_home)
+  LIBS broker_inspect models_changes models_localcluster test_cluster_home)

@@ -1,5 +1,6 @@
 #include "models/localcluster/connected_programs.h"
 
+#include "embedded-broker/inspect/tcp_table.h"
 #include "tests/support/test_registry.h"
 
 #include <QProcess>
@@ -14,7 +15,7 @@ class ConnectedProgramsTest : public QObject {
     Q_OBJECT
 private slots:
     void readsTheKernelsTables() {
-        const auto ends = readTcpTable(
+        const auto ends = broker::inspect::readTcpTable(
             "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n"
             "   0: 0100007F:4A94 00000000:0000 0A 00000000:00000000 00:00000000 00000000  1000        0 11111 1 0 100 "
             "0 0 10 0\n"
@@ -24,7 +25,8 @@ private slots:
             "00:00000000 "
             "00000000  1001        0 33333 1 0 20 4 30 10 -1\n"
             "   3: nonsense\n");
-        QCOMPARE(ends.size(), 2); // one that listens is no connection
+        QCOMPARE(ends.size(), 2U); // one that listens is no connection
+        QCOMPARE(ends[0].address, "127.0.0.1");
         QCOMPARE(ends[0].port, 19092);
         QCOMPARE(ends[0].inode, 22222ULL);
         QCOMPARE(ends[1].address, ends[0].peerAddress); // IPv4, whatever table it stands in

@@ -1,0 +1,56 @@
+#include "embedded-broker/inspect/process_lookup.h"
+
+#include "embedded-broker/inspect/tcp_table.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <unistd.h>
+
+namespace broker::inspect {
+
+namespace {
+
+/// One local port may serve connections to several destinations. Keeps those that lead to this process.
+void keepOwnPeers(std::vector<const TcpEnd*>& candidates, const std::vector<TcpEnd>& ends) {
+    const auto own = socketsOf(::getpid());
+    std::erase_if(candidates, [&](const TcpEnd* candidate) {
+        return std::ranges::none_of(
+            ends, [&](const TcpEnd& end) { return end.isOtherEndOf(*candidate) && own.contains(end.inode); });
+    });
+}
+
+} // namespace
+
+std::vector<std::optional<Process>> processesOf(const std::vector<std::string>& peerAddresses) {
+    const auto ends = tcpEnds();
+    std::map<std::string, std::vector<const TcpEnd*>> byAddress;
+    for (const auto& end : ends)
+        byAddress[fmt::format("{}:{}", end.address, end.port)].push_back(&end);
+
+    std::vector<std::uint64_t> inodes;
+    inodes.reserve(peerAddresses.size());
+    for (const auto& address : peerAddresses) {
+        constexpr std::string_view kMapped = "::ffff:";
+        auto candidates = byAddress[address.substr(address.starts_with(kMapped) ? kMapped.size() : 0)];
+        if (candidates.size() > 1)
+            keepOwnPeers(candidates, ends);
+        // A table that changes while it is read may list a socket twice.
+        const bool unique = !candidates.empty() && candidates.front()->inode == candidates.back()->inode;
+        inodes.push_back(unique ? candidates.front()->inode : 0);
+    }
+    std::set<std::uint64_t> wanted(inodes.begin(), inodes.end());
+    wanted.erase(0);
+    const auto holders = holdersOf(wanted);
+
+    std::vector<std::optional<Process>> processes(inodes.size());
+    for (std::size_t i = 0; i < inodes.size(); ++i)
+        if (const auto holder = holders.find(inodes[i]); holder != holders.end())
+            processes[i] = Process{holder->second, programOf(holder->second)};
+    return processes;
+}
+
+std::optional<Process> processOf(const std::string& peerAddress) {
+    return processesOf({peerAddress}).front();
+}
+
+} // namespace broker::inspect

@@ -1,0 +1,147 @@
+#include "embedded-broker/lab/client_tap_outbox.h"
+
+#include "embedded-broker/inspect/process_lookup.h"
+#include "embedded-broker/net/disk_pool.h"
+
+namespace broker::lab {
+
+namespace {
+
+constexpr std::size_t kTapQueueBytesMax = 16U << 20;
+
+} // namespace
+
+inspect::ClientInfo TappedPeer::describe() const {
+    inspect::ClientInfo info = client;
+    if (software)
+        std::tie(info.software, info.version) = *software;
+    return info;
+}
+
+TapOutbox::TapOutbox(Link& supervisor, Scheduler& scheduler)
+    : m_supervisor(supervisor)
+    , m_scheduler(scheduler) {}
+
+TapOutbox::~TapOutbox() {
+    m_scheduler.cancel(m_timer);
+}
+
+TappedPeerPtr TapOutbox::makePeer(const handlers::Origin& origin, const std::string& clientId, WallMs sinceMs) {
+    auto peer = std::make_shared<TappedPeer>();
+    peer->connection = origin.connection;
+    peer->address = origin.clientAddress;
+    peer->client = {.name = clientId, .host = origin.clientHost, .sinceMs = sinceMs};
+    peer->software = origin.clientSoftware;
+    m_toLookUp.push_back(peer);
+    m_newestPeer = peer;
+    lookUp();
+    return peer;
+}
+
+void TapOutbox::lookUp() {
+    if (m_toLookUp.empty() || std::exchange(m_isLookingUp, true))
+        return;
+    if (!m_pool)
+        m_pool = std::make_unique<net::ThreadDiskPool>(m_scheduler, 1, "lookup");
+    std::vector<std::string> addresses;
+    addresses.reserve(m_toLookUp.size());
+    for (const auto& peer : m_toLookUp)
+        addresses.push_back(peer->address);
+    const auto found = std::make_shared<std::vector<std::optional<inspect::Process>>>();
+    m_pool->submit(
+        0, [found, addresses = std::move(addresses)] { *found = inspect::processesOf(addresses); },
+        [this, found, peers = std::exchange(m_toLookUp, {})] {
+            for (std::size_t i = 0; i < peers.size(); ++i) {
+                const auto process = (*found)[i].value_or(inspect::Process{});
+                peers[i]->client.pid = process.pid;
+                peers[i]->client.program = process.program;
+                peers[i]->isLookedUp = true;
+            }
+            m_isLookingUp = false;
+            lookUp();
+            send();
+        });
+}
+
+bool TapOutbox::isFull() const {
+    return m_bytes > kTapQueueBytesMax || m_supervisor.isBehind();
+}
+
+bool TapOutbox::takesObservation() {
+    const bool full = isFull();
+    if (full)
+        dropObservation();
+    return !full;
+}
+
+bool TapOutbox::takesTraffic() {
+    const bool full = isFull();
+    m_droppedTraffic += full ? 1 : 0;
+    return !full;
+}
+
+void TapOutbox::dropObservation() {
+    if (m_droppedObservations++ == 0)
+        m_droppedSinceMs = m_scheduler.wallNow();
+}
+
+void TapOutbox::add(const TappedPeerPtr& peer, inspect::Observation observation) {
+    if (!takesObservation())
+        return;
+    observation.atMs = m_scheduler.wallNow();
+    observation.connection = peer->connection;
+    enqueue({peer, "observations", toJson(observation),
+             800 + observation.name.size() + 16 * observation.records.size() + 80 * observation.keys.size()});
+}
+
+void TapOutbox::add(const TappedPeerPtr& peer, inspect::TrafficEvent event) {
+    event.atMs = m_scheduler.wallNow();
+    event.connection = peer->connection;
+    enqueue({peer, "traffic", toJson(event),
+             500 + (event.frame ? 2 * event.frame->kept.size() + 80 * event.frame->blanks.size() : 0)});
+}
+
+void TapOutbox::flush(std::function<void()> done) {
+    enqueue({.peer = m_newestPeer, .done = std::move(done)}); // Lookups finish in order.
+}
+
+void TapOutbox::enqueue(Item item) {
+    m_bytes += item.bytes;
+    m_items.push_back(std::move(item));
+    sendSoon();
+}
+
+void TapOutbox::sendSoon() {
+    // It does not wait for more, because a broker that is killed takes along what it has not sent.
+    if (m_timer == 0)
+        m_timer = m_scheduler.after({}, [this] {
+            m_timer = 0;
+            send();
+        });
+}
+
+void TapOutbox::send() {
+    Json message = Json::object();
+    std::vector<std::function<void()>> flushed;
+    for (; !m_items.empty() && (!m_items.front().peer || m_items.front().peer->isLookedUp); m_items.pop_front()) {
+        Item& item = m_items.front();
+        m_bytes -= item.bytes;
+        if (item.done) {
+            flushed.push_back(std::move(item.done));
+            continue;
+        }
+        if (Json& client = message["clients"][std::to_string(item.peer->connection)]; client.is_null())
+            client = toJson(item.peer->describe());
+        message[item.list].push_back(std::move(item.value));
+    }
+    if (m_droppedObservations > 0)
+        message["missed"] = {m_droppedSinceMs, m_scheduler.wallNow(), std::exchange(m_droppedObservations, 0)};
+    if (m_droppedTraffic > 0)
+        message["droppedTraffic"] = std::exchange(m_droppedTraffic, 0);
+    if (!message.empty())
+        m_supervisor.tell("tapped", std::move(message));
+    for (const auto& done : flushed)
+        done();
+}
+
+} // namespace broker::lab
