@@ -98,6 +98,13 @@ bool mayTransact(const Access& access, const protocol::ProduceRequest& request) 
     return true;
 }
 
+struct ObservedAppend {
+    TopicPartition tp;
+    Slice batch;
+    std::shared_ptr<replication::Partition> partition;
+    Offset logEnd = 0; ///< Before the append.
+};
+
 struct Waiting {
     explicit Waiting(Request<protocol::ProduceRequest> from)
         : request(std::move(from)) {}
@@ -109,21 +116,37 @@ struct Waiting {
     replication::AppendRequest append;
     std::vector<storage::BatchCheck> checks; ///< of the batches that this broker leads; its entries point into it
     std::size_t unchecked = 0;               ///< of them, still in the pool
-    std::vector<Slice> observedBatches;      ///< One per appended entry, while the lab is watching.
+    std::vector<ObservedAppend> observed;    ///< Empty unless the lab is watching.
     RequestOrder::Turn turn;                 ///< none: it was not necessary to wait
 };
 
-void reportStored(ClientObserver& observer, const Waiting& waiting,
-                  const std::vector<replication::AppendOutcome>& outcomes) {
-    for (std::size_t i = 0; i < waiting.observedBatches.size(); ++i)
-        if (const auto& info = outcomes[i].info; info.firstOffset >= 0 && !info.duplicate)
-            observer.stored(waiting.request, waiting.request->acks, waiting.partitions[i], waiting.observedBatches[i],
-                            info.firstOffset);
+void noteLogEnds(const BrokerContext& broker, Waiting& waiting) {
+    for (const auto& entry : waiting.append.entries)
+        if (auto partition = broker.replicas->find(entry.tp); partition && partition->isLeader()) {
+            const Offset logEnd = partition->log().logEndOffset();
+            waiting.observed.push_back({entry.tp, entry.records, std::move(partition), logEnd});
+        }
+}
+
+/// Reports the batches that made their logs grow. It does not wait for the outcomes, because a leader that dies while
+/// it waits for its followers has stored the first copy of a duplicate.
+void reportStored(const BrokerContext& broker, Waiting& waiting) {
+    if (broker.observer == nullptr)
+        return;
+    std::map<TopicPartition, Offset> reportedUntil; // A request may name a partition twice.
+    for (const auto& each : std::exchange(waiting.observed, {})) {
+        Offset& base = reportedUntil.try_emplace(each.tp, each.logEnd).first->second;
+        const auto batch = protocol::RecordBatchView::parse(each.batch.bytes());
+        if (!batch || batch->lastOffsetDelta() < 0 ||
+            base + batch->lastOffsetDelta() >= each.partition->log().logEndOffset())
+            continue;
+        broker.observer->stored(waiting.request, waiting.request->acks, each.tp, each.batch, base);
+        base += batch->lastOffsetDelta() + 1;
+    }
 }
 
 void answer(BrokerContext& broker, Waiting& waiting, std::vector<replication::AppendOutcome> outcomes) {
-    if (broker.observer != nullptr)
-        reportStored(*broker.observer, waiting, outcomes);
+    reportStored(broker, waiting); // The append may finish before it returns.
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
         auto& outcome = outcomes[i];
         const auto& tp = waiting.partitions[i];
@@ -220,12 +243,12 @@ void appendAll(BrokerContext& broker, const std::shared_ptr<Waiting>& waiting) {
     if (hasInjectedError(waiting->request))
         leaveOutInjected(broker, *waiting);
     if (broker.observer != nullptr && !waiting->request.origin().interBroker)
-        for (const auto& entry : waiting->append.entries)
-            waiting->observedBatches.push_back(entry.records);
+        noteLogEnds(broker, *waiting);
     broker.replicas->append(std::move(waiting->append),
                             [&broker, waiting](std::vector<replication::AppendOutcome> outcomes) {
                                 answer(broker, *waiting, std::move(outcomes));
                             });
+    reportStored(broker, *waiting);
     waiting->checks.clear();
     waiting->turn.leave();
 }

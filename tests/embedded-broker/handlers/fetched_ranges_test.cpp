@@ -1,5 +1,10 @@
 #include "embedded-broker/handlers/fetched_ranges.h"
+#include "embedded-broker/protocol/messages/fetch_request.h"
+#include "embedded-broker/protocol/messages/fetch_response.h"
+#include "embedded-broker/protocol/messages/produce_request.h"
+#include "embedded-broker/protocol/messages/produce_response.h"
 #include "embedded-broker/protocol/record_batch.h"
+#include "tests/embedded-broker/handlers/replica_handlers_rig.h"
 #include "tests/support/fake_disk.h"
 #include "tests/support/test_registry.h"
 
@@ -7,7 +12,61 @@
 
 class FetchedRangesTest : public QObject {
     Q_OBJECT
+
+    struct RangeRecorder final : broker::handlers::ClientObserver {
+        std::string events;
+
+        void requested(const broker::handlers::RequestContext&) override {}
+        void answered(const broker::handlers::Origin&, std::int32_t, const broker::Payload*,
+                      broker::handlers::FaultMark) override {}
+        void closed(const broker::handlers::Origin&, bool, std::int32_t) override {}
+        void stored(const broker::handlers::RequestContext&, std::int16_t, const broker::TopicPartition&,
+                    const broker::Slice&, broker::Offset base) override {
+            events += "stored " + std::to_string(base) + ";";
+        }
+        void fetched(const broker::handlers::RequestContext&, const broker::TopicPartition&, broker::Offset from,
+                     broker::Offset next, bool) override {
+            events += "fetched " + std::to_string(from) + " to " + std::to_string(next) + ";";
+        }
+    };
+
 private slots:
+    void aBatchIsReportedOnceWhenItIsAppendedAndAgainWhenItIsFetched() {
+        namespace wire = broker::protocol;
+        RangeRecorder observer;
+        tests::ReplicaHandlersRig rig;
+        rig.context->observer = &observer;
+        const auto produce = [&rig](const std::string& topic, std::int16_t acks, std::int32_t sequence) {
+            wire::RecordBatchBuilder builder({.producerId = 1, .producerEpoch = 0, .baseSequence = sequence});
+            builder.append(wire::kNoTimestamp, std::nullopt, broker::asBytes("a"));
+            builder.append(wire::kNoTimestamp, std::nullopt, broker::asBytes("b"));
+            wire::ProduceRequest request;
+            request.acks = acks;
+            request.timeoutMs = 1000;
+            request.topicData.emplace_back().name = topic;
+            request.topicData[0].partitionData.emplace_back().records = builder.build();
+            const auto pending = rig.ask<wire::ProduceResponse>(request, 9, "shop", false);
+            rig.storage.settle();
+            return pending.answered();
+        };
+        rig.createTopic("replicated", {1, 2, 3});
+        QVERIFY(!produce("replicated", -1, 0)); // The followers never fetch it.
+        QCOMPARE(std::exchange(observer.events, {}), "stored 0;");
+
+        rig.createTopic("t");
+        QVERIFY(produce("t", -1, 0));
+        QVERIFY(produce("t", -1, 0)); // A repeated batch.
+        QVERIFY(produce("t", -1, 9)); // A refused one.
+        produce("t", 0, 2);
+        wire::FetchRequest fetch;
+        fetch.topics.emplace_back().topic = "t";
+        fetch.topics[0].partitions.emplace_back().partitionMaxBytes = 1000;
+        fetch.topics[0].partitions[0].fetchOffset = 1;
+        rig.ask<wire::FetchResponse>(fetch, 12, "shop", false);
+        rig.storage.settle();
+        QCOMPARE(observer.events, "stored 0;stored 2;fetched 1 to 4;");
+    }
+
     void onlyWholeBatchesCountWhereverThePayloadIsSplit() {
         broker::protocol::RecordBatchBuilder builder({.baseOffset = 10});
         std::string log;
