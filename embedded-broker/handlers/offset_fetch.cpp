@@ -79,15 +79,16 @@ std::int16_t groupErrorCode(const RequestContext& request, const std::string& gr
 
 template <class Topics>
 void injectPartitionErrors(const RequestContext& request, const std::string& group, Topics& topics) {
-    if (!concernsSinglePartitions(errorInsteadForGroup(request, group)))
-        return;
-    for (auto& topic : topics) {
-        for (auto& partition : topic.partitions) {
-            const auto error = errorInstead(request, {topic.name, {}, partition.partitionIndex});
-            if (error == protocol::KafkaError::None)
-                continue;
-            fill(partition, partition.partitionIndex, {}, topic.name);
-            partition.errorCode = protocol::code(error);
+    for (const auto& injected : request.injectedErrors()) {
+        if (!concernsSinglePartitions(injected.error) || !injected.concernsGroup(group))
+            continue;
+        for (auto& topic : topics) {
+            for (auto& partition : topic.partitions) {
+                if (!injected.concernsPartition({topic.name, {}, partition.partitionIndex}))
+                    continue;
+                fill(partition, partition.partitionIndex, {}, topic.name);
+                partition.errorCode = protocol::code(injected.error);
+            }
         }
     }
 }
