@@ -239,6 +239,8 @@ void Supervisor::readClient(int fd) {
             client.in.erase(0, end + 1);
             if (const auto request = decodeRequest(line)) {
                 handle(fd, *request);
+                if (client.lab)
+                    return; // What follows on this connection is for the lab.
             } else {
                 answer(fd, {0, std::unexpected(request.error())});
             }
