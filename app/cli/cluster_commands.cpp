@@ -97,7 +97,7 @@ void addLabOptions(CLI::App* command, Options& options) {
 
 /// The launcher sends the lab's commands to samsa-commands. They are declared here so that the help lists them.
 void addLabCommands(CLI::App& app, int& code) {
-    constexpr std::array<std::pair<const char*, const char*>, 17> commands{{
+    constexpr std::array<std::pair<const char*, const char*>, 18> commands{{
         {"fault", "break a cluster on purpose"},
         {"faults", "list the faults in force, with their hits"},
         {"heal", "end one fault, or all of them"},
@@ -111,9 +111,10 @@ void addLabCommands(CLI::App& app, int& code) {
         {"metadata-log", "list the records of the metadata log"},
         {"snapshot", "take a snapshot of a cluster"},
         {"snapshots", "list a cluster's snapshots"},
+        {"delete-snapshot", "delete a snapshot"},
         {"rewind", "take a cluster back to a snapshot"},
         {"fork", "start a new cluster from a snapshot"},
-        {"clock", "show or advance the age of a cluster's data"},
+        {"clock", "age a cluster's data"},
         {"compact", "compact a topic now"},
     }};
     for (const auto& [name, help] : commands)

@@ -174,6 +174,14 @@ public:
     }
 
     /// Which clusters are there, and which of them can be connected to that are not yet?
+    /// A cluster whose supervisor took the connection is not stopped, but none of its brokers is known to serve yet.
+    static LocalCluster untilItAnswers(LocalCluster cluster) {
+        cluster.up = true;
+        for (auto& node : cluster.nodes)
+            node.state = NodeState::Starting;
+        return cluster;
+    }
+
     void look() {
         if (pretends)
             return;
@@ -195,7 +203,7 @@ public:
                 adopt(name, std::move(*client)); // its state comes with the answer
                 if (!cluster(name))
                     if (const auto recorded = door::recordedStatus(one))
-                        publish(clusterOf(*recorded));
+                        publish(untilItAnswers(clusterOf(*recorded)));
             } else if (const auto recorded = door::recordedStatus(one)) {
                 publish(clusterOf(*recorded));
             }
