@@ -182,7 +182,7 @@ Result<Plan> planRewindOrFork(const LabAction& action, LabCall call) {
             LabText::tr("Restart %1 afterwards: %2").arg(client[u"client"].toString(), client[u"why"].toString()));
     plan.safety = Safety::Disruptive;
     plan.undoText = found[u"kept"].isString()
-                        ? LabText::tr("Rewind to %1, which keeps today's state.").arg(found[u"kept"].toString())
+                        ? LabText::tr("To undo it, rewind to the snapshot %1.").arg(found[u"kept"].toString())
                         : LabText::tr("To keep the present state, take a snapshot first.");
     return plan;
 }

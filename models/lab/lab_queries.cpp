@@ -48,7 +48,7 @@ PlainCell labCell(const QJsonValue& value, LabColumn::Kind kind) {
         cell.text = format::clock(value.toInteger());
         break;
     case LabColumn::Duration:
-        cell.text = value.toDouble() < 1000 ? LabText::tr("%1 ms").arg(value.toDouble(), 0, 'f', 1)
+        cell.text = value.toDouble() < 1000 ? LabText::tr("%1 ms").arg(value.toDouble(), 0, 'g', 3)
                                             : format::duration(static_cast<qint64>(value.toDouble()));
         break;
     case LabColumn::Rate:

@@ -173,7 +173,6 @@ public:
         emit q->clustersChanged();
     }
 
-    /// Which clusters are there, and which of them can be connected to that are not yet?
     /// A cluster whose supervisor took the connection is not stopped, but none of its brokers is known to serve yet.
     static LocalCluster untilItAnswers(LocalCluster cluster) {
         cluster.up = true;
@@ -182,6 +181,7 @@ public:
         return cluster;
     }
 
+    /// Which clusters are there, and which of them can be connected to that are not yet?
     void look() {
         if (pretends)
             return;
