@@ -15,7 +15,7 @@ constexpr qsizetype kBytesMax = 1 << 20; ///< of a message that is decoded for o
 bool namesSchema(const client::Record& record) {
     return std::any_of(record.headers.begin(), record.headers.end(), [](const client::Header& header) {
         return header.name.endsWith("_schema_id") || header.name.startsWith("apicurio.") ||
-               header.name == "content-type";
+               (header.name == "content-type" && header.value && header.value->startsWith("avro/binary+"));
     });
 }
 

@@ -145,8 +145,8 @@ private:
     [[nodiscard]] int headHeight() const;
     [[nodiscard]] QList<QRect> columns(int y, int height) const;
     [[nodiscard]] QList<int> wantedWidths() const;
-    /// Widens the key and the fields to what the visible rows hold. Returns whether anything changed.
-    bool measureColumns();
+    /// Widens the key and the fields to what these rows hold. Returns whether anything changed.
+    bool measureColumns(const QList<int>& rows);
     [[nodiscard]] bool isRightAligned(int column) const;
     [[nodiscard]] int columnUnder(int x) const;
     void paintRow(QPainter& painter, int row, int y, const QList<QRect>& places);

@@ -28,6 +28,31 @@ QString timeText(qint64 ms, const QDate& today) {
     return day.year() == today.year() ? format::day(day) + u' ' + format::clock(ms) : format::dateTime(ms).left(19);
 }
 
+/// Paints the focus ring as four bars and four arcs, because antialiasing one outline of this size is slow.
+void paintListRing(QPainter& painter, const QRect& box, const QRegion& dirty, const QColor& color) {
+    constexpr int kThick = theme::kFocusRing, kRound = theme::kControlRadius;
+    constexpr int kCorner = kRound + kThick;
+    for (const int y : {0, box.height() - kThick})
+        painter.fillRect(kCorner, y, box.width() - 2 * kCorner, kThick, color);
+    for (const int x : {0, box.width() - kThick})
+        painter.fillRect(x, kCorner, kThick, box.height() - 2 * kCorner, color);
+    painter.setPen(QPen(color, kThick));
+    painter.setBrush(Qt::NoBrush);
+    painter.setRenderHint(QPainter::Antialiasing);
+    for (const bool isRight : {false, true}) {
+        for (const bool isLow : {false, true}) {
+            const QRect corner(isRight ? box.width() - kCorner : 0, isLow ? box.height() - kCorner : 0, kCorner,
+                               kCorner);
+            if (!dirty.intersects(corner))
+                continue;
+            const int toLeft = isRight ? 2 * kCorner : 0, toTop = isLow ? 2 * kCorner : 0;
+            const QRectF small(corner.x() - toLeft, corner.y() - toTop, 3 * kCorner, 3 * kCorner);
+            painter.setClipRect(corner);
+            painter.drawRoundedRect(small.adjusted(1, 1, -1, -1), kRound, kRound);
+        }
+    }
+}
+
 } // namespace
 
 MessageView::Texts& MessageView::textsOf(int row) {
@@ -141,16 +166,17 @@ QString MessageView::markText(int row) const {
     return {};
 }
 
-bool MessageView::measureColumns() {
+bool MessageView::measureColumns(const QList<int>& rows) {
     const auto before = m_measures;
-    const int last = std::min(m_window->rowCount(), m_top + pageRows() + 1);
     for (const int column : shownColumns()) {
         if (column != KeyColumn && column != OffsetColumn && column < kFirstFieldColumn)
             continue;
         Measure& measure = m_measures[column];
-        for (int row = m_top; row < last; ++row) {
+        for (const int row : rows) {
             const QString text = cellText(row, column);
             measure.characters = std::clamp(static_cast<int>(text.size()), measure.characters, kTextColumnMax);
+            if (column < kFirstFieldColumn || measure.hasText) // Its alignment is settled.
+                continue;
             bool isNumber = false;
             text.toDouble(&isNumber);
             measure.hasNumbers = measure.hasNumbers || isNumber;
@@ -322,24 +348,24 @@ void MessageView::paintHead(QPainter& painter, const QList<QRect>& places) {
 
 void MessageView::paintEvent(QPaintEvent* event) {
     const theme::Theme& theme = theme::of(this);
-    if (measureColumns() && !event->rect().contains(viewport()->rect()))
+    const QRect all = viewport()->rect();
+    const int height = rowHeight();
+    const auto topOf = [&](int row) { return headHeight() - m_pixel + (row - m_top) * height; };
+    QList<int> rows;
+    for (int row = m_top; row < m_window->rowCount() && topOf(row) < all.height(); ++row)
+        if (event->region().intersects(QRect(0, topOf(row), all.width(), height)))
+            rows.append(row);
+    if (measureColumns(rows) && event->region() != all)
         viewport()->update();
     QPainter painter(viewport());
-    painter.fillRect(viewport()->rect(), theme.panel);
-    const int height = rowHeight();
+    painter.fillRect(all, theme.panel);
     const auto places = columns(0, height);
-    int y = headHeight() - m_pixel;
-    for (int row = m_top; row < m_window->rowCount() && y < viewport()->height(); ++row, y += height)
-        if (event->region().intersects(QRect(0, y, viewport()->width(), height)))
-            paintRow(painter, row, y, places);
-    paintHead(painter, places);
-    if (hasFocus()) {
-        painter.setPen(QPen(theme.accent, theme::kFocusRing));
-        painter.setBrush(Qt::NoBrush);
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.drawRoundedRect(QRectF(viewport()->rect()).adjusted(1, 1, -1, -1), theme::kControlRadius,
-                                theme::kControlRadius);
-    }
+    for (const int row : std::as_const(rows))
+        paintRow(painter, row, topOf(row), places);
+    if (event->rect().top() < headHeight())
+        paintHead(painter, places);
+    if (hasFocus())
+        paintListRing(painter, all, event->region(), theme.accent);
 }
 
 } // namespace ui::messages

@@ -5,6 +5,7 @@
 #include "ui/widgets/label.h"
 
 #include <QFrame>
+#include <QPaintEvent>
 #include <QPainter>
 #include <QScrollArea>
 
@@ -110,7 +111,7 @@ void Card::setTone(theme::Tone tone) {
     update();
 }
 
-void Card::paintEvent(QPaintEvent*) {
+void Card::paintEvent(QPaintEvent* event) {
     const theme::Theme& t = theme::of(this);
     QPainter painter(this);
     QColor fill = t.panel;
@@ -119,7 +120,11 @@ void Card::paintEvent(QPaintEvent*) {
         fill = theme::mix(t.toneBg(m_tone), t.panel, 0.45);
         border = t.toneInk(m_tone);
     }
-    theme::drawBox(&painter, rect(), fill, border, theme::kRadius);
+    // Behind a label that changed, the antialiased outline is not needed.
+    if (rect().adjusted(theme::kRadius, 2, -theme::kRadius, -2).contains(event->rect()))
+        painter.fillRect(event->rect(), fill);
+    else
+        theme::drawBox(&painter, rect(), fill, border, theme::kRadius);
 }
 
 QVBoxLayout* pageLayout(QWidget* page) {

@@ -108,6 +108,15 @@ private slots:
         };
         QTRY_VERIFY_WITH_TIMEOUT(says(), kWaitMs);
     }
+
+    void jsonWithAContentTypeIsShownWithoutAnEmptyFrame() {
+        auto message = record(R"({"total":5})");
+        message.headers = {{"content-type", "application/json"_ba}};
+        m_inspector->show(&message);
+        QVERIFY(field(u"total"_s) != nullptr);
+        message.headers = {{"content-type", "avro/binary+0123"_ba}};
+        QVERIFY(!m_decoding->isPlain(message, false));
+    }
 };
 
 SAMSA_TEST(InspectorTest)
