@@ -1,6 +1,7 @@
 // Works on the fields as they stand in the message: those that change are replaced in their place, all others stay.
 #include "models/serdes/number_parse.h"
 #include "models/serdes/protobuf_fields.h"
+#include "models/serdes/protobuf_scalar_writer.h"
 #include "models/serdes/text.h"
 #include "models/serdes/value_writer.h"
 
@@ -142,10 +143,6 @@ private:
     static void tag(std::string& to, int number, int wire) {
         appendVarint(to, static_cast<std::uint64_t>(number) << 3 | static_cast<unsigned>(wire));
     }
-    static void sized(std::string& to, std::string_view bytes) {
-        appendVarint(to, bytes.size());
-        to += bytes;
-    }
 
     bool scan(const ProtobufMessage& type, qsizetype begin, qsizetype end, std::vector<Piece>& pieces) {
         if (begin < 0)
@@ -225,7 +222,8 @@ private:
             const auto* old = was == nullptr ? nullptr : was->find(field.name);
             if (field.required && begin < 0 && how == How::Whole && (next == nullptr || next->kind == Of::Null)) {
                 const PathScope inside(m_path, field.name);
-                return next == nullptr ? m_path.missing(wanted(field)) : m_path.refuse(wanted(field), *next);
+                return next == nullptr ? m_path.missing(expectedOf(m_types, field))
+                                       : m_path.refuse(expectedOf(m_types, field), *next);
             }
             if (next == nullptr && (how != How::Whole || old == nullptr || old->isDefault))
                 continue;
@@ -300,7 +298,7 @@ private:
              std::string& to, bool* isDefault, int depth) {
         if (field.message < 0) {
             std::string value;
-            if (!scalar(field, now, value))
+            if (!writeProtobufScalar(m_types, field, now, value, m_path))
                 return false;
             *isDefault = std::all_of(value.begin(), value.end(), [](char c) { return c == '\0'; });
             tag(to, field.number, wireOf(field.type));
@@ -318,7 +316,7 @@ private:
             tag(to, field.number, GroupEnd);
         } else {
             tag(to, field.number, Sized);
-            sized(to, inner);
+            appendSized(to, inner);
         }
         return true;
     }
@@ -340,12 +338,12 @@ private:
                 const PathScope inside(m_path, i);
                 if (was != nullptr && copies && same(*was, now.children[i]))
                     appendRange(pack, m_bytes, was->begin, was->end);
-                else if (!scalar(field, now.children[i], pack))
+                else if (!writeProtobufScalar(m_types, field, now.children[i], pack, m_path))
                     return false;
             }
             if (!pack.empty()) {
                 tag(made, field.number, Sized);
-                sized(made, pack);
+                appendSized(made, pack);
             }
             for (auto* piece : mine)
                 piece->dropped = true;
@@ -413,7 +411,7 @@ private:
                     depth + 1))
             return false;
         tag(to, field.number, Sized);
-        sized(to, inner);
+        appendSized(to, inner);
         return true;
     }
 
@@ -458,139 +456,6 @@ private:
             members.push_back(JsonValue::string({}).named("value")); // taken out
         }
         return fields(type, begin, end, nullptr, JsonValue::object(std::move(members)), How::Parts, to, depth);
-    }
-
-    // ---- values ----------------------------------------------------------------------------------------------------
-    bool scalar(const ProtobufField& field, const JsonValue& now, std::string& to) {
-        const bool number = now.kind == Of::Number, text = now.kind == Of::Text;
-        // A text of digits is a number, too: Protobuf's own JSON writes 64 bits so.
-        const auto whole = number || text ? integerOf(now.text) : std::nullopt;
-        const auto natural = number || text ? unsignedOf(now.text) : std::nullopt;
-        const auto refuse = [&] { return m_path.refuse(wanted(field), now); };
-        const auto between = [&whole](std::int64_t least, std::int64_t most) {
-            return whole && *whole >= least && *whole <= most;
-        };
-        switch (field.type) {
-        case Type::Double: {
-            const auto real = number || text ? realOf(now.text) : std::nullopt;
-            if (!real) // a text, too: NaN is one in JSON, and so is what is set in its place
-                return refuse();
-            appendLittle(to, *real);
-            return true;
-        }
-        case Type::Float: {
-            const auto real = number || text ? singleOf(now.text) : std::nullopt;
-            if (!real)
-                return refuse();
-            appendLittle(to, *real);
-            return true;
-        }
-        case Type::Int:
-            if (!whole || (field.isInt32 && !between(INT32_MIN, INT32_MAX)))
-                return refuse();
-            appendVarint(to, static_cast<std::uint64_t>(*whole));
-            return true;
-        case Type::Sint:
-            if (!whole || (field.isInt32 && !between(INT32_MIN, INT32_MAX)))
-                return refuse();
-            appendZigzag(to, *whole);
-            return true;
-        case Type::Uint:
-            if (!natural || (field.isInt32 && *natural > UINT32_MAX))
-                return refuse();
-            appendVarint(to, *natural);
-            return true;
-        case Type::Fixed32:
-            if (!natural || *natural > UINT32_MAX)
-                return refuse();
-            appendLittle(to, static_cast<std::uint32_t>(*natural));
-            return true;
-        case Type::Fixed64:
-            if (!natural)
-                return refuse();
-            appendLittle(to, *natural);
-            return true;
-        case Type::Sfixed32:
-            if (!between(INT32_MIN, INT32_MAX))
-                return refuse();
-            appendLittle(to, static_cast<std::int32_t>(*whole));
-            return true;
-        case Type::Sfixed64:
-            if (!whole)
-                return refuse();
-            appendLittle(to, *whole);
-            return true;
-        case Type::Bool:
-            if (now.kind != Of::Bool)
-                return refuse();
-            to += now.truth ? '\1' : '\0';
-            return true;
-        case Type::String:
-            if (!text)
-                return refuse();
-            sized(to, now.text);
-            return true;
-        case Type::Bytes: {
-            const auto bytes = text ? base64Bytes(now.text) : std::nullopt;
-            if (!bytes)
-                return refuse();
-            sized(to, *bytes);
-            return true;
-        }
-        case Type::Enum: {
-            const auto& names = m_types.enums[static_cast<std::size_t>(field.enumeration)].names;
-            const auto name =
-                std::find_if(names.begin(), names.end(), [&now](const auto& each) { return each.second == now.text; });
-            if (text && name != names.end())
-                appendVarint(to, static_cast<std::uint64_t>(static_cast<std::int64_t>(name->first)));
-            else if (number && between(INT32_MIN, INT32_MAX))
-                appendVarint(to, static_cast<std::uint64_t>(*whole));
-            else
-                return refuse();
-            return true;
-        }
-        case Type::Message:
-        case Type::Group:
-            break;
-        }
-        return refuse();
-    }
-    [[nodiscard]] QString wanted(const ProtobufField& field) const {
-        switch (field.type) {
-        case Type::Double:
-        case Type::Float:
-            return ValueWriterText::tr("a number");
-        case Type::Int:
-        case Type::Sint:
-            return field.isInt32 ? ValueWriterText::tr("a 32-bit integer") : ValueWriterText::tr("a 64-bit integer");
-        case Type::Sfixed32:
-            return ValueWriterText::tr("a 32-bit integer");
-        case Type::Sfixed64:
-            return ValueWriterText::tr("a 64-bit integer");
-        case Type::Uint:
-            return field.isInt32 ? ValueWriterText::tr("an unsigned 32-bit integer")
-                                 : ValueWriterText::tr("an unsigned 64-bit integer");
-        case Type::Fixed32:
-            return ValueWriterText::tr("an unsigned 32-bit integer");
-        case Type::Fixed64:
-            return ValueWriterText::tr("an unsigned 64-bit integer");
-        case Type::Bool:
-            return ValueWriterText::tr("true or false");
-        case Type::String:
-            return ValueWriterText::tr("text in quotes");
-        case Type::Bytes:
-            return ValueWriterText::tr("bytes as base64");
-        case Type::Enum: {
-            QStringList names;
-            for (const auto& [number, name] : m_types.enums[static_cast<std::size_t>(field.enumeration)].names)
-                names << QString::fromStdString(name);
-            return ValueWriterText::tr("one of %1").arg(names.join(QStringLiteral(", ")));
-        }
-        case Type::Message:
-        case Type::Group:
-            break;
-        }
-        return ValueWriterText::tr("an object");
     }
 
     const ProtobufTypes& m_types;
