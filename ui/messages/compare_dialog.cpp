@@ -204,6 +204,20 @@ QString headerOf(const PinnedMessage& message, const PinnedMessage& other) {
                : nameOf(brief, other);
 }
 
+/// The object name of a comparison's dialog, and of the object that waits while it is computed.
+constexpr QLatin1String kComparisonName("comparison");
+
+QObject* pendingComparison(QWidget* near) {
+    auto* pending = new QObject(near);
+    pending->setObjectName(kComparisonName);
+    return pending;
+}
+
+void endPending(QObject* pending) {
+    pending->setObjectName(QString());
+    pending->deleteLater();
+}
+
 struct Captions {
     QString title, summary;
     QString leftName, rightName;
@@ -213,6 +227,7 @@ struct Captions {
 void open(const Captions& captions, const Comparison& comparison, QWidget* near) {
     const QString leftName = captions.leftName, rightName = captions.rightName;
     auto* dialog = new widgets::Dialog(captions.title, captions.summary, near);
+    dialog->setObjectName(kComparisonName);
     dialog->setPanelSize(kPanel);
     auto* choice =
         new widgets::SegmentedChoice({ComparisonText::tr("Differences"), ComparisonText::tr("All fields")}, dialog);
@@ -306,10 +321,12 @@ QString nameOf(const PinnedMessage& message, const PinnedMessage& other) {
 }
 
 void showComparison(const PinnedMessage& left, const PinnedMessage& right, QWidget* near) {
+    auto* pending = pendingComparison(near);
     models::task::run(
-        near,
+        pending,
         [left, right] { return models::messages::compare(left.record, right.record, left.decoders, right.decoders); },
-        [left, right, near](const Comparison& comparison) {
+        [left, right, near, pending](const Comparison& comparison) {
+            endPending(pending);
             open({ComparisonText::tr("Compare messages"), summary(comparison, left, right), nameOf(left, right),
                   nameOf(right, left), headerOf(left, right), headerOf(right, left)},
                  comparison, near);
@@ -320,13 +337,15 @@ void showChange(const std::shared_ptr<const models::serdes::Reading>& value, QWi
     const auto found = value ? models::serdes::changeEventOf(value->root) : std::nullopt;
     if (!found)
         return;
+    auto* pending = pendingComparison(near);
     models::task::run(
-        near,
+        pending,
         // The event points into `value`.
         [value, change = *found] {
             return models::messages::compareFields(change.before, change.after, ComparisonText::tr("row"));
         },
-        [value, change = *found, near](const Comparison& comparison) {
+        [value, change = *found, near, pending](const Comparison& comparison) {
+            endPending(pending);
             const QString text =
                 change.before == nullptr ? ComparisonText::tr("The event has no earlier state of the row.")
                 : change.after == nullptr
@@ -336,6 +355,18 @@ void showChange(const std::shared_ptr<const models::serdes::Reading>& value, QWi
             const QString before = ComparisonText::tr("Before"), after = ComparisonText::tr("After");
             open({change.title, text, before, after, before, after}, comparison, near);
         });
+}
+
+bool closeComparisons(QWidget* near) {
+    const auto all = near->window()->findChildren<QObject*>(kComparisonName);
+    for (auto* each : all) {
+        each->setObjectName(QString());
+        if (auto* dialog = qobject_cast<widgets::Dialog*>(each))
+            dialog->dismiss();
+        else
+            delete each;
+    }
+    return !all.isEmpty();
 }
 
 } // namespace ui::messages

@@ -16,6 +16,10 @@ void showComparison(const models::messages::PinnedMessage& left, const models::m
 /// The row before and after a change event of Debezium. Does nothing for other values.
 void showChange(const std::shared_ptr<const models::serdes::Reading>& value, QWidget* near);
 
+/// Closes the comparisons in the window of `near`, including those that are about to open. Returns whether there was
+/// one.
+bool closeComparisons(QWidget* near);
+
 /// "orders, partition 2, offset 48,812,087", with its cluster where that is another one.
 QString nameOf(const models::messages::PinnedMessage& message, const models::messages::PinnedMessage& other);
 

@@ -5,6 +5,7 @@
 #include "ui/changes/change_flow.h"
 #include "ui/masking/mask_dialog.h"
 #include "ui/masking/show_originals.h"
+#include "ui/messages/compare_dialog.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
 #include "ui/query/query_bar.h"
@@ -29,6 +30,9 @@ void MessagesPage::makeMasking() {
         // The user agreed to see what the earlier rules masked, and no more.
         if (m_showsOriginals && m_revealed != masks().rulesFor(m_place.name))
             m_showsOriginals = false;
+        // A comparison holds its messages as the earlier rules left them.
+        if (isVisible() && closeComparisons(this))
+            context().notify({tr("The comparison was closed because the masking rules changed."), theme::Tone::Warn});
         applyMasks();
         advance();
     });
@@ -133,6 +137,7 @@ void MessagesPage::hideOriginals() {
         return;
     if (auto& kept = comparing().kept; kept && kept->clusterKey == m_place.cluster)
         kept.reset();
+    closeComparisons(this);
     applyMasks();
 }
 

@@ -161,7 +161,12 @@ void MessagesPage::compareMessages() {
         if (auto* shared = m_tools.comparing; shared != nullptr && m_tools.masks != nullptr)
             connect(
                 m_tools.masks, &models::masking::ClusterMasks::changed, m_tools.masks,
-                [shared] { shared->kept.reset(); }, Qt::SingleShotConnection);
+                [shared, frame = QPointer(window())] {
+                    shared->kept.reset();
+                    if (frame != nullptr)
+                        closeComparisons(frame);
+                },
+                Qt::SingleShotConnection);
         context().notify({tr("Select the message to compare with %1, in any topic, and press Compare again.")
                               .arg(nameOf(*kept, *kept))});
     }

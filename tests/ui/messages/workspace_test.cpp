@@ -293,6 +293,18 @@ private slots:
         }
     }
 
+    void aNewRuleClosesAComparison() {
+        open({});
+        QTRY_COMPARE_WITH_TIMEOUT(rows(), kOrders, kWaitMs);
+        list()->chooseRow(0);
+        QTest::keyClick(list(), Qt::Key_Down, Qt::ShiftModifier);
+        run("compare");
+        QTRY_VERIFY_WITH_TIMEOUT(says(u"Compare messages"_s), kWaitMs);
+        maskEmail();
+        QVERIFY(!says(u"Compare messages"_s));
+        QVERIFY(m_context->notices.last().contains(u"masking rules changed"));
+    }
+
     void originalsEndWithTheTabAndTheTopic() {
         maskEmail();
         open({});
