@@ -13,6 +13,8 @@
 #include "ui/widgets/many.h"
 #include "ui/widgets/plan_dialog.h"
 
+#include <QTimer>
+
 namespace app::desktop {
 
 using namespace models;
@@ -22,6 +24,8 @@ using ui::theme::Tone;
 using workbench::Services;
 
 namespace {
+
+constexpr int kSecondLookMs = 3000;
 
 bool isFile(const replay::StoredReplay& replay) {
     return replay.sourceServers.startsWith(u'/');
@@ -38,6 +42,21 @@ bool hasState(const QList<replay::StoredReplay>& copy, ReplayState state) {
     return std::ranges::count(copy, state, &replay::StoredReplay::state) > 0;
 }
 
+/// A continued replay has no page, so its row among the running tasks has the controls.
+ui::shell::Task continuedTask(const std::shared_ptr<ui::replay::ReplayTask>& replay) {
+    const bool isPaused = replay->context->control.paused();
+    return {replay->plan.title,
+            isPaused ? InterruptedReplays::tr("paused") : InterruptedReplays::tr("running"),
+            isPaused ? Tone::Neutral : Tone::Info,
+            [replay] { return replay->text(); },
+            {{isPaused ? InterruptedReplays::tr("Resume") : InterruptedReplays::tr("Pause"),
+              [replay, isPaused] { replay->context->control.setPaused(!isPaused); }},
+             {InterruptedReplays::tr("Stop"), [replay] { replay->context->control.stop(); }}},
+            [replay] {
+                return ui::shell::TaskProgress{.share = replay->share(), .finished = replay->outcome.has_value()};
+            }};
+}
+
 } // namespace
 
 InterruptedReplays::InterruptedReplays(Services& services, ui::shell::MainWindow& main)
@@ -48,6 +67,15 @@ InterruptedReplays::InterruptedReplays(Services& services, ui::shell::MainWindow
         return;
     connect(m_services.audit.get(), &audit::AuditLog::changed, this,
             &InterruptedReplays::look); // a replay that ends is noted there
+    // One that a page continues is noted there shortly before it begins.
+    auto* again = new QTimer(this);
+    again->setSingleShot(true);
+    again->setInterval(kSecondLookMs);
+    connect(again, &QTimer::timeout, this, &InterruptedReplays::look);
+    connect(m_services.audit.get(), &audit::AuditLog::changed, this, [this, again] {
+        if (!m_interrupted.isEmpty())
+            again->start();
+    });
     look();
 }
 
@@ -116,8 +144,17 @@ QString InterruptedReplays::titleOf(const Copy& copy) const {
 QList<ui::shell::Task> InterruptedReplays::tasks() const {
     auto* self = const_cast<InterruptedReplays*>(this); // what is chosen later changes it
     QList<ui::shell::Task> all;
+    QStringList runningIds; // A look that was taken just before one began still lists it as interrupted.
+    for (const auto& continued : m_continued) {
+        if (const auto running = continued.lock(); running && !running->outcome) {
+            all.append(continuedTask(running));
+            runningIds << running->plan.change.as<replay::ReplayMessages>()->order.id;
+        }
+    }
     for (const auto& copy : m_interrupted) {
         const auto& replay = copy.first();
+        if (runningIds.contains(replay.id))
+            continue;
         const bool crashed = hasState(copy, ReplayState::Running), failed = hasState(copy, ReplayState::Failed);
         ui::shell::Task task;
         task.title = titleOf(copy);
@@ -260,10 +297,12 @@ void InterruptedReplays::plan(const Copy& copy, bool startOver) {
                                       forget(copy);
                                   m_interrupted.removeIf(
                                       [&copy](const Copy& each) { return each.first().id == copy.first().id; });
-                                  ui::replay::startReplayTask(service, plan, m_main, [self = QPointer(this)] {
-                                      if (self)
-                                          self->look();
-                                  });
+                                  m_continued.removeIf([](const auto& each) { return each.expired(); });
+                                  m_continued.append(
+                                      ui::replay::startReplayTask(service, plan, m_main, [self = QPointer(this)] {
+                                          if (self)
+                                              self->look();
+                                      }));
                               });
                   });
 }

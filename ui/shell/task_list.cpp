@@ -58,7 +58,10 @@ void TaskList::refresh() {
                                job->cancel();
                        }});
     }
-    m_waitingCount = m_waiting ? static_cast<int>(m_waiting().size()) : 0;
+    m_waitingCount =
+        m_waiting
+            ? static_cast<int>(std::ranges::count_if(m_waiting(), [](const Task& task) { return !task.progress; }))
+            : 0;
     if (m_rows.isEmpty() && m_waitingCount == 0)
         m_timer->stop();
     else
@@ -86,14 +89,20 @@ QStringList TaskList::unfinished() {
 }
 
 QList<Task> TaskList::forDialog() const {
-    QList<Task> all;
+    QList<Task> all, waiting = m_waiting ? m_waiting() : QList<Task>();
     for (const RunningTask& running : m_tasks) {
+        const auto resumed = std::ranges::find_if(
+            waiting, [&running](const Task& task) { return task.progress && task.title == running.title; });
+        if (resumed != waiting.end()) {
+            all.append(waiting.takeAt(resumed - waiting.begin()));
+            continue;
+        }
         Task task{running.title, tr("running"), theme::Tone::Info, {}, {}, running.progress};
         if (running.stop)
             task.choices.append({tr("Stop"), running.stop});
         all.append(task);
     }
-    return m_waiting ? all + m_waiting() : all;
+    return all + waiting;
 }
 
 } // namespace ui::shell

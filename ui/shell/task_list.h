@@ -21,7 +21,8 @@ public:
     /// `jobs` may be null.
     TaskList(models::JobRunner* jobs, QObject* parent);
     void add(RunningTask task);
-    /// The source of tasks that wait for the user, such as interrupted replays.
+    /// The source of tasks that wait for the user, such as interrupted replays. One that has a progress is
+    /// running again: the dialog shows it, with its own choices, in place of the running task of the same title.
     void setWaiting(std::function<QList<Task>()> waiting);
     void refresh();
     void stopAll();

@@ -3,6 +3,7 @@
 #include "tests/support/test_registry.h"
 #include "tests/ui/shell/shell_rig.h"
 #include "ui/shell/tab_strip.h"
+#include "ui/shell/task_list.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/notice_bar.h"
 
@@ -89,6 +90,22 @@ private slots:
         rig.button(u"Stop: Sending"_s)->click();
         QTRY_COMPARE(rig.window->findChild<ui::widgets::NoticeBar*>()->accessibleName(), u"Stopped after 28"_s);
         QVERIFY(rig.button(u"Sending"_s) == nullptr);
+    }
+
+    void aContinuedTaskIsListedOnceWithItsOwnChoices() {
+        using ui::shell::Task;
+        const auto progress = [] { return ui::shell::TaskProgress{.share = 0.5}; };
+        ui::shell::TaskList tasks(nullptr, nullptr);
+        tasks.setWaiting([progress] {
+            return QList<Task>{{u"Import"_s, u"interrupted"_s, {}, {}, {}},
+                               {u"Replay"_s, u"running"_s, {}, {}, {{u"Pause"_s, [] {}}}, progress}};
+        });
+        tasks.add({u"dev"_s, u"Replay"_s, progress, [] {}});
+        QCOMPARE(tasks.waitingCount(), 1);
+        const auto listed = tasks.forDialog();
+        QCOMPARE(listed.size(), 2);
+        QCOMPARE(listed.first().choices.first().first, u"Pause"_s);
+        QCOMPARE(listed.last().title, u"Import"_s);
     }
 
     void preferencesApplyAtOnceAndAreKept() {
