@@ -6,8 +6,11 @@
 #include "models/maintenance/throttle_cleaner.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/other_page_commands.h"
+#include "ui/shell/tab.h"
 #include "ui/widgets/dialog.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QMenu>
 #include <QTimer>
 
@@ -20,6 +23,28 @@ using ui::theme::Tone;
 
 namespace {
 constexpr double kDemoRate = 200; ///< messages a second: enough to see, little for any computer
+
+/// Whether the connection or its masking rules are still being read.
+bool awaitsMasks(Services& services, const QString& key) {
+    const auto* session = services.session(key);
+    if (session == nullptr)
+        return services.connections && !services.connections->isLoaded();
+    return !session->config().production && !services.masks(key)->isLoaded();
+}
+
+/// The places in the tabs' histories that have a query, each with its cluster and as it would be saved.
+QSet<QByteArray> placesWithQueries(const ui::shell::MainWindow& main) {
+    QSet<QByteArray> places;
+    for (const auto* tab : main.tabs()) {
+        const QJsonObject saved = tab->toJson([](const QString&) { return true; });
+        const QJsonArray whole = saved.value(u"history").toArray(), plain = tab->toJson({}).value(u"history").toArray();
+        for (qsizetype i = 0; i < whole.size(); ++i)
+            if (whole.at(i) != plain.at(i))
+                places.insert(QJsonDocument(QJsonArray{saved.value(u"cluster"), whole.at(i)}).toJson());
+    }
+    return places;
+}
+
 } // namespace
 
 Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::Appearance& appearance, QObject* parent)
@@ -36,8 +61,13 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
         m_appearance.setChoice(ui::theme::choiceFromText(preferences.theme).value_or(ui::theme::Choice::System));
         m_appearance.setTextSize(preferences.textPercent / 100.0);
     };
-    commands.savesQueries = [this](const QString& key) { return savesQueries(key); };
+    // Until a cluster's rules are known, the queries that are on disk may stay there, but no other may join them.
+    const auto restored = std::make_shared<QSet<QByteArray>>();
+    commands.savesQueries = [this, restored](const QString& key) {
+        return savesQueries(key) || (awaitsMasks(m_services, key) && restored->contains(placesWithQueries(*m_main)));
+    };
     m_main = std::make_unique<ui::shell::MainWindow>(m_actions, m_pages, state, &services.jobs, commands);
+    *restored = placesWithQueries(*m_main);
     m_main->setClusterMenu([this](QMenu* menu, const QString& key) { fillClusterMenu(menu, key); });
     m_main->setConnectionBand([this](const QString& key) { return connectionBand(m_services, m_actions, key); });
     m_connect = m_actions.add({.id = ui::shell::kConnectCluster,

@@ -7,6 +7,7 @@
 #include "ui/connections/connection_dialog.h"
 #include "ui/widgets/plan_dialog.h"
 
+#include <QJsonDocument>
 #include <QLabel>
 #include <QSpinBox>
 
@@ -115,6 +116,32 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(desk.services->local.cluster(u"mine"_s)->up, kWaitTimeoutMs);
         QTRY_VERIFY(!shows(desk.main(), u"mine is stopped."_s));
         QCOMPARE(desk.main().page(), page);
+    }
+
+    void quittingBeforeTheMasksAreReadKeepsSavedQueriesAndAddsNone() {
+        ClusterHome home;
+        const auto search = [](const QString& text) {
+            return ui::shell::Location{u"local:mine"_s, u"messages"_s, u"orders"_s, {{u"text"_s, text}}};
+        };
+        const auto startAndQuit = [&home](const std::optional<ui::shell::Location>& link) {
+            workbench::Services services(nullptr);
+            ui::shell::WindowState state(home.path() + u"/window.json"_s);
+            ui::theme::Appearance appearance(ui::theme::Choice::Light);
+            {
+                app::desktop::Window window(services, state, appearance);
+                if (link)
+                    window.main().goInNewTab(*link);
+            }
+            return QJsonDocument::fromVariant(state.value(u"tabs"_s, u"open"_s)).toJson();
+        };
+        {
+            Desk desk(home.path());
+            startByForm(desk, u"mine"_s);
+            desk.main().go(search(u"earlier"_s));
+            QTRY_VERIFY_WITH_TIMEOUT(desk.services->masks(u"local:mine"_s)->isLoaded(), kWaitTimeoutMs);
+        }
+        QVERIFY(startAndQuit({}).contains("earlier"));
+        QVERIFY(!startAndQuit(search(u"planted"_s)).contains("planted"));
     }
 
     void noKeyIsUsedTwiceWithEveryPageOpenInTwoTabs() {
