@@ -102,6 +102,17 @@ bool readTime(Placeholder& made, const QString& name, QStringList words) {
     return true;
 }
 
+/// Counts on beyond 64 bits, so that a schema refuses the number instead of taking one that wrapped around.
+void appendSequenceTerm(std::string& text, std::int64_t first, std::int64_t step, std::int64_t index) {
+    __extension__ using Wide = __int128;
+    Wide term = Wide{first} + Wide{step} * index;
+    std::string lastDigits;
+    for (; term < INT64_MIN || term > INT64_MAX; term /= 10)
+        lastDigits.insert(lastDigits.begin(), static_cast<char>('0' + std::abs(static_cast<int>(term % 10))));
+    appendInteger(text, static_cast<std::int64_t>(term));
+    text += lastDigits;
+}
+
 bool readArguments(Placeholder& made, const QString& name, const QString& arguments) {
     using Kind = Placeholder::Kind;
     const QStringList words = arguments.simplified().split(u' ', Qt::SkipEmptyParts);
@@ -357,10 +368,8 @@ JsonValue::Kind Placeholder::append(Filling& filling, std::string& text) const {
         return filling.probe < 0 ? random.between(low, high) : filling.probe % 2 == 0 ? low : high;
     };
     switch (kind) {
-    case Kind::Sequence: // It wraps around instead of overflowing.
-        appendInteger(text, static_cast<std::int64_t>(static_cast<std::uint64_t>(low) +
-                                                      static_cast<std::uint64_t>(filling.index) *
-                                                          static_cast<std::uint64_t>(step)));
+    case Kind::Sequence:
+        appendSequenceTerm(text, low, step, filling.index);
         return JsonValue::Kind::Number;
     case Kind::Integer:
         appendInteger(text, inRange() * step);

@@ -84,6 +84,20 @@ private slots:
         QVERIFY(valuesOf(draft, m_plain, 2) != first.sliced(2));
     }
 
+    void aSequenceDoesNotWrapAround() {
+        const Draft up = draftWith("{{sequence 9223372036854775807}}", PartFormat::Text);
+        QCOMPARE(valuesOf(up, m_plain, 2), (QByteArrayList{"9223372036854775807", "9223372036854775808"}));
+        const Draft down = draftWith("{{sequence -9223372036854775807 -9223372036854775807}}", PartFormat::Text);
+        QCOMPARE(valuesOf(down, m_plain, 12).last(), "-110680464442257309684");
+
+        const auto longs = destinationWith(*serdes::parseAvro(R"("long")"));
+        Draft draft = draftWith("{{sequence 9223372036854775000}}");
+        draft.count = 808;
+        QCOMPARE(checkDraft(draft, longs).value(0).text, QString());
+        draft.count = 809;
+        QCOMPARE(checkDraft(draft, longs).size(), 1);
+    }
+
     void thePreviewShowsKeysPartitionsAndWhatVaries() {
         Draft draft =
             draftWith("{'orderId':'A-{{sequence 1000}}','status':'PAID','total':{{decimal 5..5}},"
