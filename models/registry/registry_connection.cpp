@@ -110,8 +110,13 @@ std::optional<Error> RegistryConnection::failureOf(const http::Response& respons
     if (status == 401 || status == 403) {
         const auto kind = status == 401 ? ErrorCode::AuthenticationFailed : ErrorCode::NotAuthorized;
         if (!m_http.endpoint().hasLogin())
-            return Error{kind, what,
-                         Text::tr("The schema registry %1 needs a login. Add it to the connection.").arg(host())};
+            return Error{
+                kind, what,
+                status == 401
+                    ? Text::tr("The schema registry %1 needs a login. Add it to the connection.").arg(host())
+                    : Text::tr("The schema registry %1 denied access (%2, HTTP 403). Ask its administrator for "
+                               "permission, or add a login to the connection.")
+                          .arg(host(), what)};
         return Error{kind, what,
                      status == 401
                          ? Text::tr("The schema registry %1 rejected the login (HTTP %2). Check the credentials in "

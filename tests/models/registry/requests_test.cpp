@@ -167,6 +167,18 @@ private slots:
         QVERIFY(fetch(registry, 2).schema);
     }
 
+    void onlyAMissingLoginIsCalledOne() {
+        const HttpServer server([](const std::string& request) {
+            return HttpServer::reply(request.contains("/ids/1?") ? 403 : 401, "{}");
+        });
+        client::ClientConfig anonymous;
+        anonymous.set(u"schema.registry.url"_s, u"http://127.0.0.1:%1"_s.arg(server.port()));
+        Registry registry(anonymous, kQuickRetries);
+        const QString denied = fetch(registry, 1).problem;
+        QVERIFY2(denied.contains(u"denied access (") && !denied.contains(u"needs a login"), qPrintable(denied));
+        QVERIFY(fetch(registry, 2).problem.contains(u"needs a login"));
+    }
+
     void aRedirectIsNamedAndNotFollowed() {
         const HttpServer other([](const std::string&) { return notFound(); });
         const HttpServer server([&](const std::string&) {
