@@ -25,6 +25,26 @@ bool isAlreadyEncoded(const client::Record& record, bool ofKey, const serdes::En
     return !bytes.startsWith('{') || !serdes::checkJson(bytes);
 }
 
+/// The first cell whose number may be a spreadsheet's serial date, which counts days from 1900; null if there is none.
+const serdes::JsonValue* serialDateIn(const serdes::JsonValue& row, const serdes::Outline& outline) {
+    using Kind = serdes::OutlineType::Kind;
+    constexpr double kSerialDateEnd = 2'958'466; // The day after 9999-12-31.
+    const int record = outline.soleAlternative(outline.root);
+    for (const auto& cell : row.children) {
+        if (record < 0 || cell.kind != serdes::JsonValue::Kind::Number)
+            continue;
+        const auto* field = outline.at(record).field(cell.name);
+        const int type = field != nullptr ? outline.soleAlternative(field->type) : -1;
+        const Kind kind = type < 0 ? Kind::Any : outline.at(type).kind;
+        if (kind != Kind::Date && kind != Kind::Timestamp)
+            continue;
+        if (const double number = QByteArray::fromStdString(cell.text).toDouble();
+            number > 0 && number < kSerialDateEnd)
+            return &cell;
+    }
+    return nullptr;
+}
+
 } // namespace
 
 QString encodingWord(const ImportOptions& options) {
@@ -117,8 +137,13 @@ std::expected<bool, QString> ImportEncoder::encodePart(client::Record& record, b
     auto value = serdes::readForOutline(*bytes, *encoder.outline(), false, &problem);
     if (!value)
         return refuse(Text::tr("It is not JSON (%1).").arg(problem));
-    if (m_hasCells && !ofKey)
+    if (m_hasCells && !ofKey) {
         serdes::convertCells(*value, *encoder.outline());
+        if (const auto* cell = serialDateIn(*value, *encoder.outline()))
+            return refuse(Text::tr("%1 is a number, which may count days from 1900 as spreadsheets do. Format the "
+                                   "column as 2026-11-26 or 2026-11-26T14:05:00Z.")
+                              .arg(QString::fromStdString(cell->name)));
+    }
     std::string encoded;
     QString unchecked;
     if (const auto fault = encoder.write(*value, encoded, &unchecked))

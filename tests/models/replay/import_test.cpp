@@ -1,6 +1,8 @@
 // Files as people have them: each form gives the same messages, and says what it was taken for.
 #include "models/messages/message_export.h"
 #include "models/replay/file_source.h"
+#include "models/replay/import_encoder.h"
+#include "models/serdes/encoder.h"
 #include "tests/support/test_registry.h"
 
 #include <QFile>
@@ -236,6 +238,25 @@ private slots:
         QVERIFY(!inspectFile(write(QByteArray("\x01\0\0\0\x02\0\0\0", 8)), control));
     }
 
+    void aSpreadsheetsSerialDateIsRefused() {
+        const serdes::SchemaPointer schema = *serdes::parseAvro(
+            R"({"type":"record","name":"R","fields":[{"name":"n","type":"int"},
+                {"name":"day","type":["null",{"type":"int","logicalType":"date"}]},
+                {"name":"at","type":{"type":"long","logicalType":"timestamp-millis"}}]})");
+        const auto problemOf = [&schema](const QByteArray& row, bool hasCells) {
+            const ImportEncoder encoder(
+                std::nullopt, LoadedSchema{.encoder = serdes::Encoder::make(schema, {.ids = {7}}).value()}, hasCells);
+            client::Record record;
+            record.value = row;
+            QStringList caveats;
+            const auto encoded = encoder.encode(record, caveats);
+            return encoded ? QString() : encoded.error();
+        };
+        QCOMPARE(problemOf(R"({"n":"46352","day":"2026-11-26","at":"1795701900000"})", true), QString());
+        QVERIFY(problemOf(R"({"n":"1","day":"46352","at":"1795701900000"})", true).contains(u"day is a number"));
+        QVERIFY(problemOf(R"({"n":"1","day":"","at":"46352"})", true).contains(u"at is a number"));
+        QCOMPARE(problemOf(R"({"n":1,"day":20783,"at":46352})", false), QString());
+    }
     void aHeadAloneIsNoMessage() {
         ReplayControl control;
         QCOMPARE(inspectFile(write("sku,n\n", "head.csv"), control)->messages, 0);
