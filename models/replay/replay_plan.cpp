@@ -266,6 +266,18 @@ Result<masking::Masks> sourceMasksOf(const ReplayMessages& change, const operati
     return masks;
 }
 
+/// Says what becomes of a field that looks personal and has no rule. It is empty if the field is not copied.
+QString unmaskedWarning(const Order& order, const QString& field) {
+    const bool isHeader = field.startsWith(u"headers");
+    if (isHeader && !order.options.keepHeaders)
+        return {};
+    const QString text =
+        isHeader && !order.decided.rules.isEmpty()
+            ? Text::tr("%1 may hold personal data. Only the masked values that it repeats are removed from it.")
+            : Text::tr("%1 may hold personal data and will be copied as it is.");
+    return text.arg(field);
+}
+
 Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operations::ClusterInfo& source) {
     auto& progress = *change.progress;
     const auto masks = TRY(sourceMasksOf(change, source));
@@ -282,9 +294,8 @@ Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operati
         part.order.decided.group = group;
         if (source.production || !part.order.decided.rules.isEmpty())
             for (const auto& suggestion : std::as_const(part.masking.suggestions))
-                part.findings.append(
-                    {Finding::Level::Warning,
-                     Text::tr("%1 may hold personal data and will be copied as it is.").arg(suggestion.rule.field)});
+                if (const QString text = unmaskedWarning(part.order, suggestion.rule.field); !text.isEmpty())
+                    part.findings.append({Finding::Level::Warning, text});
     }
     return parts;
 }

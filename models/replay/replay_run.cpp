@@ -215,7 +215,7 @@ private:
             if (!again || ++failures >= kAttemptsMax || !m_prepared.transactional) {
                 if (m_inTransaction)
                     (void)m_producer->abort(10s);
-                return sent;
+                return std::unexpected(withArrivals(error));
             }
             m_aborted = true;
             m_progress.phase = Progress::Phase::Waiting;
@@ -233,6 +233,19 @@ private:
             TRY(restartReader());
         }
         return {};
+    }
+
+    /// Adds how many messages arrived before the failure.
+    [[nodiscard]] Error withArrivals(Error error) const {
+        const qint64 sent = m_committed.tally.sent + m_others.tally.sent;
+        // Part of the last portion may have arrived, unless it was a transaction that never got to its commit.
+        const bool isExact = !m_inTransaction || (m_prepared.transactional && m_tally.sent == m_committed.tally.sent);
+        const QString arrivals =
+            sent == 0 ? (isExact ? Text::tr("No message arrived.") : Text::tr("Some messages may have arrived."))
+            : isExact ? Text::tr("Messages that arrived before that: %1.").arg(format::count(sent))
+                      : Text::tr("Messages that arrived before that: at least %1.").arg(format::count(sent));
+        error.why += QLatin1String(error.why.endsWith(u'.') ? " " : ". ") + arrivals;
+        return error;
     }
 
     /// Starts each partition at its first message that is left.

@@ -18,6 +18,13 @@ struct TaskText {
     Q_DECLARE_TR_FUNCTIONS(ReplayTask)
 };
 
+/// "2,000/s (1.2 MB/s)": the current rate of messages, and of bytes at their average size.
+QString speedText(const models::replay::Progress& progress) {
+    const double size =
+        static_cast<double>(progress.tally.bytes) / static_cast<double>(std::max<qint64>(1, progress.tally.sent));
+    return QStringLiteral("%1 (%2)").arg(format::rate(progress.perSecond), format::byteRate(progress.perSecond * size));
+}
+
 QString reportText(const models::replay::Report& report) {
     const int count = widgets::many(report.tally.sent);
     QStringList sentences{report.finished
@@ -96,7 +103,7 @@ QString ReplayTask::text() const {
         return TaskText::tr("Paused after %1 message(s), %2.", nullptr, count).arg(sent, bytes);
     default:
         return TaskText::tr("%1 message(s) arrived, %2, %3, %4 of the range.", nullptr, count)
-            .arg(sent, bytes, format::rate(progress.perSecond), format::percent(std::max(0.0, share())));
+            .arg(sent, bytes, speedText(progress), format::percent(std::max(0.0, share())));
     }
 }
 

@@ -371,7 +371,7 @@ private slots:
         QVERIFY(paused > 0 && paused < 3000);
         QCOMPARE(contentOf(QStringLiteral("again")).size(), paused);
         at->action("pause")->trigger();
-        VERIFY_ON(at, at->comesToSay(u"message(s) arrived"_s));
+        VERIFY_ON(at, at->comesToSay(u"message(s) arrived"_s) && at->said().contains(u"B/s)"));
         at->action("stop")->trigger();
         VERIFY_ON(at, at->ends() && at->said().contains(u"You can continue"));
         at->named<QSpinBox>("Messages per second")->setValue(0);
@@ -491,6 +491,30 @@ private slots:
         here.rules->rules.append({u"people"_s, u"value.email"_s, masking::Method::Hide});
         here.masks->reload();
         VERIFY_ON(at, at->comesToSay(u"Mask 2 field(s)"_s));
+    }
+
+    void aCopyThatCannotMaskAMessageSaysHowManyArrived() {
+        auto& here = *m_sites[u"here"_s];
+        tests::FailedMessages filler(QByteArray::fromStdString(here.cluster.bootstrap()));
+        QVERIFY(filler.topic("torn", 1));
+        createTopic(u"torn"_s, 1, u"there"_s);
+        constexpr int kBeforeDamage = 3000; // The plan's sample does not reach the damaged message.
+        for (int i = 0; i < kBeforeDamage; ++i)
+            QVERIFY(filler.send("torn", "k", R"({"email":"a@mail.example"})", {{"contact", "a@mail.example"}}));
+        QVERIFY(filler.send("torn", "k", "{\"email\":", {}));
+        for (int i = 0; i < kBeforeDamage; ++i)
+            QVERIFY(filler.send("torn", "k", R"({"email":"a@mail.example"})", {}));
+        here.rules->rules.append({u"torn"_s, u"value.email"_s, masking::Method::Hide});
+        here.masks->reload();
+        QTRY_VERIFY(here.masks->current().appliesTo(u"torn"_s));
+        auto at = open({u"there"_s, u"copy"_s, u"torn"_s, {{u"source"_s, u"here"_s}, {u"topic"_s, u"torn"_s}}});
+        at->named<QSpinBox>("Messages per second")->setValue(kBeforeDamage / 3);
+        VERIFY_ON(at,
+                  at->getsPlan() && at->said().contains(u"headers.contact may hold personal data. Only the masked"));
+        VERIFY_ON(at, at->start() && at->ends() && at->said().contains(u"cannot be masked"));
+        const auto arrived = contentOf(u"torn"_s, 1, u"there"_s);
+        QVERIFY(!arrived.isEmpty() && !arrived.first().headers.value(0).value.value_or("").contains("a@mail"));
+        VERIFY_ON(at, at->said().contains(u"arrived before that: %1."_s.arg(format::count(arrived.size()))));
     }
 
     void aReplayWithinAClusterSendsOriginalsButShowsNone() {
