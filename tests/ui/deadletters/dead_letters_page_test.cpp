@@ -135,6 +135,18 @@ private slots:
         QTRY_VERIFY(!cell(letters, 1, 5).isEmpty());
         QVERIFY(cell(letters, 0, 5).isEmpty());
 
+        // What another tab sent back is marked on returning, and is not offered again.
+        page.hide();
+        QVERIFY(replay::noteSentBack(store, settings.client, u"orders.DLT"_s, 0, 2).has_value());
+        page.show();
+        QTRY_COMPARE_WITH_TIMEOUT(cell(groups, 0, 4), u"2"_s, kWaitMs);
+        QVERIFY(cell(letters, 0, 5).isEmpty() && !cell(letters, 1, 5).isEmpty() && !cell(letters, 2, 5).isEmpty());
+        letters->clearSelection();
+        QTRY_COMPARE(send->text(), u"Send 1 back"_s);
+        send->trigger();
+        QCOMPARE(shelf.find(context.wentInNewTab.view.value(u"selection"_s))->ranges,
+                 (QList<replay::Range>{{0, 0, 1}}));
+
         // An ordinary topic is only sampled, and points to its dead-letter topic.
         QVERIFY(failed.topic("orders", 50));
         for (int i = 0; i < 21; ++i)
