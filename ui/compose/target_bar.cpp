@@ -7,6 +7,10 @@
 
 namespace ui::compose {
 
+namespace {
+constexpr int kEncodingRoomMax = 170;
+} // namespace
+
 TargetBar::TargetBar(Composer* composer, QWidget* parent)
     : QWidget(parent)
     , m_composer(composer)
@@ -124,6 +128,8 @@ void TargetBar::refreshSchema() {
     m_message->setChoices(messages, schema != nullptr ? messages.indexOf(schema->choice.message) : -1);
     m_message->setVisible(messages.size() > 1);
     m_encoding->setText(encodingText());
+    // In a narrow window the choices give way first, because they have room to spare.
+    m_encoding->setMinimumWidth(m_message->isHidden() ? std::min(m_encoding->sizeHint().width(), kEncodingRoomMax) : 0);
 }
 
 QString TargetBar::encodingText() const {

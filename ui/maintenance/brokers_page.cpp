@@ -40,7 +40,15 @@ BrokersPage::BrokersPage(shell::PageContext& context, models::session::ClusterSe
     : PolledPage(u"brokers"_s, brokersQuery(), {}, context, session, changes, parent) {
     makeActions();
     auto* card = new widgets::Card(this);
-    m_brokers = new PlainTableView(tr("Brokers"), brokerTable({}, nullptr), {{u"id"_s, 80}, {u"state"_s, 150}},
+    m_brokers = new PlainTableView(tr("Brokers"), brokerTable({}, nullptr),
+                                   {{u"id"_s, 80},
+                                    {u"state"_s, 150},
+                                    {u"rack"_s, 70},
+                                    {u"version"_s, 80},
+                                    {u"leaders"_s, 80},
+                                    {u"replicas"_s, 84},
+                                    {u"size"_s, 84},
+                                    {u"listeners"_s, 220}},
                                    u"listeners"_s, card);
     card->fill(m_brokers);
     cards()->addWidget(card, 2);

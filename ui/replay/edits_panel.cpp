@@ -93,6 +93,9 @@ EditsPanel::EditsPanel(QWidget* parent)
     m_table->setInitialWidths(
         {{QStringLiteral("message"), 170}, {QStringLiteral("field"), 170}, {QStringLiteral("before"), 100}},
         QStringLiteral("after"));
+    m_table->setNarrow(
+        {{QStringLiteral("message"), 170}, {QStringLiteral("field"), 130}, {QStringLiteral("after"), 150}},
+        {QStringLiteral("message")});
     m_table->setFixedHeight(kTableHeight);
     column->addWidget(m_table);
     m_timer = new QTimer(this);

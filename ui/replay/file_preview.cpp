@@ -14,6 +14,7 @@ FilePreview::FilePreview(QWidget* parent)
     setWordWrap(true);
     asFormRow();
     setAccessibleName(tr("File summary"));
+    look({}, {});
 }
 
 FilePreview::~FilePreview() {
@@ -30,9 +31,11 @@ void FilePreview::look(const QString& path, const models::replay::ImportOptions&
     stop();
     const quint64 number = ++m_request;
     setText({});
-    if (path.isEmpty() || !QFileInfo(path).isFile())
-        return;
     setInk(theme::Ink::Secondary);
+    if (path.isEmpty())
+        setText(tr("JSON, CSV, lines of text, or the export of another tool."));
+    if (!QFileInfo(path).isFile())
+        return;
     setText(tr("Reading the file…"));
     m_control = std::make_shared<ReplayControl>();
     models::replay::inspectFileAsync(path, options, m_control)

@@ -121,7 +121,8 @@ void StateView::paintEvent(QPaintEvent*) {
         return;
     const theme::Theme& t = theme::of(this);
     QPainter painter(this);
-    theme::drawBox(&painter, rect().adjusted(theme::kPad, theme::kPad, -theme::kPad, -theme::kPad), t.panel, t.line, theme::kRadius);
+    constexpr int kInset = theme::kPageGap; // The cards that it stands in for have the same.
+    theme::drawBox(&painter, rect().adjusted(kInset, kInset, -kInset, -kInset), t.panel, t.line, theme::kRadius);
 }
 
 void StateView::setOther(QAction* other) {
