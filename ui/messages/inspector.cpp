@@ -341,6 +341,7 @@ void Inspector::fillTree(const Readings& readings) {
     for (int i = 0; i < SectionCount; ++i)
         m_tree->topLevelItem(i)->setExpanded(m_open[static_cast<std::size_t>(i)]);
     fitNames();
+    m_tree->doItemsLayout(); // Left to its timer, the layout would have the tree painted twice.
     if (const QVariant begin = std::exchange(m_place, {}); begin.isValid())
         if (auto* field = m_items->fieldAt(value, begin.toLongLong()))
             m_items->reveal(field);

@@ -209,6 +209,7 @@ void MessageView::syncBar() {
     if (m_window->rowCount() > 0)
         fraction = showsEnd() && m_window->atEnd() ? 1 : m_window->atBeginning() && m_top == 0 && m_pixel == 0 ? 0 : m_window->fractionAt(m_top);
     verticalScrollBar()->setVisible(m_window->rowCount() > pageRows());
+    const QSignalBlocker quiet(verticalScrollBar()); // Otherwise the scroll area repaints every row.
     verticalScrollBar()->setValue(int(fraction * kBarSteps));
     m_syncing = false;
 }

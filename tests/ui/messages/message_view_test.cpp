@@ -12,6 +12,8 @@
 #include <QGuiApplication>
 #include <QJsonArray>
 #include <QMenu>
+#include <QPaintEvent>
+#include <QScreen>
 #include <QSignalSpy>
 #include <QTest>
 #include <QTimer>
@@ -34,6 +36,17 @@ QList<models::client::Record> records(int count) {
     }
     return all;
 }
+
+/// Collects what a widget is asked to paint.
+struct PaintedArea : QObject {
+    explicit PaintedArea(QWidget* widget) { widget->installEventFilter(this); }
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (event->type() == QEvent::Paint)
+            region += static_cast<QPaintEvent*>(event)->region();
+        return false;
+    }
+    QRegion region;
+};
 
 QPoint middle(const MessageView& view, int row) { return view.cellRect(row, MessageView::ValueColumn).center(); }
 
@@ -61,6 +74,30 @@ private slots:
         m_view->resize(1000, 500);
         m_view->show();
         m_window.append(records(10));
+    }
+
+    void scrollingByOneRowRepaintsLittleAndLeavesNoTrace() {
+        m_window.clear();
+        m_window.append(records(200));
+        m_view->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_view.get()));
+        const auto onScreen = [this] { return m_view->screen()->grabWindow(m_view->winId()).toImage(); };
+        for (const auto key : {Qt::Key_Down, Qt::Key_Up}) {
+            m_view->chooseRow(key == Qt::Key_Down ? 100 : 50);
+            QCoreApplication::processEvents();
+            PaintedArea painted(m_view->viewport());
+            const int top = m_view->topRow();
+            for (int i = 0; i < 3; ++i) {
+                QTest::keyClick(m_view.get(), key);
+                QCoreApplication::processEvents();
+            }
+            QVERIFY(m_view->topRow() != top);
+            QVERIFY(!painted.region.isEmpty() && !painted.region.contains(m_view->viewport()->rect().center()));
+            const QImage scrolled = onScreen();
+            m_view->viewport()->repaint();
+            QVERIFY(!scrolled.isNull());
+            QCOMPARE(scrolled, onScreen());
+        }
     }
 
     void rowsAreSelectedAsInATable() {
