@@ -96,6 +96,8 @@ void InterruptedReplays::look() {
                 }
                 m_interrupted[names.indexOf(name)].prepend(replay); // In the order in which they were stored.
             }
+            if (!m_interrupted.isEmpty())
+                m_main.setTasks([this] { return tasks(); }); // The status bar then counts them.
             if (!std::exchange(m_notified, true))
                 tell();
         });

@@ -29,6 +29,8 @@ void TaskList::add(RunningTask task) {
 
 void TaskList::setWaiting(std::function<QList<Task>()> waiting) {
     m_waiting = std::move(waiting);
+    if (!m_timer->isActive())
+        m_timer->start(250);
 }
 
 void TaskList::refresh() {

@@ -100,6 +100,7 @@ private slots:
             return QList<Task>{{u"Import"_s, u"interrupted"_s, {}, {}, {}},
                                {u"Replay"_s, u"running"_s, {}, {}, {{u"Pause"_s, [] {}}}, progress}};
         });
+        QTRY_COMPARE(tasks.waitingCount(), 1);
         tasks.add({u"dev"_s, u"Replay"_s, progress, [] {}});
         QCOMPARE(tasks.waitingCount(), 1);
         const auto listed = tasks.forDialog();
