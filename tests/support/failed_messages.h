@@ -24,7 +24,14 @@ public:
     FailedMessages& operator=(const FailedMessages&) = delete;
 
     bool topic(const char* name, int partitions) { return createTopic(m_handle, name, partitions, {}); }
-    bool send(const char* topic, const QByteArray& key, const QByteArray& value, const Headers& headers) {
+    bool send(const char* topic, const QByteArray& key, const QByteArray& value, const Headers& headers,
+              int copies = 1) {
+        for (; copies > 0; --copies)
+            if (!enqueue(topic, key, value, headers))
+                return false;
+        return rd_kafka_flush(m_handle, 30'000) == RD_KAFKA_RESP_ERR_NO_ERROR;
+    }
+    bool enqueue(const char* topic, const QByteArray& key, const QByteArray& value, const Headers& headers) {
         auto* native = rd_kafka_headers_new(8);
         for (const auto& [name, bytes] : headers)
             rd_kafka_header_add(native, name.constData(), name.size(), bytes.constData(), bytes.size());
@@ -32,8 +39,7 @@ public:
                    m_handle, RD_KAFKA_V_TOPIC(topic), RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY),
                    RD_KAFKA_V_KEY(key.constData(), static_cast<size_t>(key.size())),
                    RD_KAFKA_V_VALUE(const_cast<char*>(value.constData()), static_cast<size_t>(value.size())),
-                   RD_KAFKA_V_HEADERS(native), RD_KAFKA_V_END) == RD_KAFKA_RESP_ERR_NO_ERROR &&
-               rd_kafka_flush(m_handle, 30'000) == RD_KAFKA_RESP_ERR_NO_ERROR;
+                   RD_KAFKA_V_HEADERS(native), RD_KAFKA_V_END) == RD_KAFKA_RESP_ERR_NO_ERROR;
     }
 
     template <class T>

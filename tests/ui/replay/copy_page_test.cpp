@@ -499,11 +499,10 @@ private slots:
         QVERIFY(filler.topic("torn", 1));
         createTopic(u"torn"_s, 1, u"there"_s);
         constexpr int kBeforeDamage = 3000; // The plan's sample does not reach the damaged message.
-        for (int i = 0; i < kBeforeDamage; ++i)
-            QVERIFY(filler.send("torn", "k", R"({"email":"a@mail.example"})", {{"contact", "a@mail.example"}}));
+        QVERIFY(
+            filler.send("torn", "k", R"({"email":"a@mail.example"})", {{"contact", "a@mail.example"}}, kBeforeDamage));
         QVERIFY(filler.send("torn", "k", "{\"email\":", {}));
-        for (int i = 0; i < kBeforeDamage; ++i)
-            QVERIFY(filler.send("torn", "k", R"({"email":"a@mail.example"})", {}));
+        QVERIFY(filler.send("torn", "k", R"({"email":"a@mail.example"})", {}, kBeforeDamage));
         here.rules->rules.append({u"torn"_s, u"value.email"_s, masking::Method::Hide});
         here.masks->reload();
         QTRY_VERIFY(here.masks->current().appliesTo(u"torn"_s));
