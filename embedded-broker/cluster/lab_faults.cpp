@@ -369,8 +369,9 @@ void Faults::record(const Fault& fault, std::string_view phase, const std::strin
                {"phase", phase}};
     if (node != kNoNode)
         entry["broker"] = node;
-    if (phase == "once" || phase == "start")
-        entry["atMs"] = fault.sinceMs; // The cause comes before the elections and rebalances that it led to.
+    // A cause comes before the elections and rebalances that it led to. A loss is the outcome of its cut and kill.
+    if (phase == "start" || (phase == "once" && fault.rule.verb != faults::Verb::LoseUnreplicated))
+        entry["atMs"] = fault.sinceMs;
     m_hub.record(std::move(entry));
 }
 

@@ -76,6 +76,8 @@ faults::Rule Faults::withPeers(faults::Rule rule) const {
 }
 
 bool Faults::likeKafka() const {
+    if (m_hub.host().file.engine == Engine::Apache)
+        return true;
     return m_likeKafka || std::ranges::any_of(m_faults, [](const auto& each) {
                return each.second->rule.likeKafka && each.second->phase != Fault::Phase::Ended;
            });
