@@ -27,7 +27,7 @@ std::vector<faults::ClusterView::Broker> brokersOf(const ClusterFile& file) {
 }
 
 void addSurvey(NodeId node, const Json& survey, std::map<TopicPartition, faults::ClusterView::Partition>& partitions,
-               std::set<std::string>& groups) {
+               std::map<std::string, bool>& isStable) {
     for (const Json& each : survey.at("partitions")) {
         const faults::ClusterView::Partition partition{
             .name = {each.at("topic").get<std::string>(), each.at("partition").get<PartitionIndex>()},
@@ -39,8 +39,9 @@ void addSurvey(NodeId node, const Json& survey, std::map<TopicPartition, faults:
             partitions[partition.name] = partition;
     }
     for (const Json& each : survey.at("groups"))
-        if (faults::equalsIgnoringCase(each.at("state").get<std::string>(), "Stable"))
-            groups.insert(each.at("group").get<std::string>());
+        if (each.at("members") != 0)
+            isStable[each.at("group").get<std::string>()] =
+                faults::equalsIgnoringCase(each.at("state").get<std::string>(), "Stable");
 }
 
 faults::ClusterView viewOf(const LabHub& hub, const Faults& faults, const LabHub::Answers& answers) {
@@ -52,7 +53,7 @@ faults::ClusterView viewOf(const LabHub& hub, const Faults& faults, const LabHub
     view.internalMinIsr = std::max(settingOr(file, "min.insync.replicas", file.minInsyncReplicas),
                                    settingOr(file, "transaction.state.log.min.isr", file.minInsyncReplicas));
     std::map<TopicPartition, faults::ClusterView::Partition> partitions;
-    std::set<std::string> groups;
+    std::map<std::string, bool> groups;
     for (const auto& [node, answer] : answers) {
         if (answer)
             addSurvey(node, *answer, partitions, groups);
@@ -66,7 +67,12 @@ faults::ClusterView viewOf(const LabHub& hub, const Faults& faults, const LabHub
     view.partitions.reserve(partitions.size());
     for (auto& [name, partition] : partitions)
         view.partitions.push_back(std::move(partition));
-    view.stableGroups.assign(groups.begin(), groups.end());
+    view.groups.reserve(groups.size());
+    for (const auto& [group, isStable] : groups) {
+        view.groups.push_back(group);
+        if (isStable)
+            view.stableGroups.push_back(group);
+    }
     return view;
 }
 

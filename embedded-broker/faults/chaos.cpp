@@ -51,7 +51,7 @@ Words clusterFault(const ChaosTurn& turn, const ClusterView& cluster) {
     using Kind = ChaosTurn::Kind;
     if (!cluster.isWhole || cluster.brokers.empty())
         return {};
-    const auto& groups = cluster.stableGroups;
+    const auto& groups = cluster.groups;
     const std::string group = groups.empty() ? "" : groups[turn.pick % groups.size()];
     const std::string lasts = durationWord(turn.lasts);
     std::vector<NodeId> spare;

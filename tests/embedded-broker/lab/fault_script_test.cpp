@@ -20,7 +20,7 @@ std::string stepsInWords(std::string_view script) {
 
 /// A healthy cluster as Samsa creates it, with one topic and one group.
 broker::faults::ClusterView healthyView(int brokers, int replicas, int minIsr) {
-    broker::faults::ClusterView view{.stableGroups = {"billing"},
+    broker::faults::ClusterView view{.groups = {"billing"},
                                      .isWhole = true,
                                      .internalReplicas = std::min(brokers, 3),
                                      .internalMinIsr = brokers >= 3 ? 2 : 1};
