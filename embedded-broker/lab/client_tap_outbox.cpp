@@ -42,7 +42,7 @@ void TapOutbox::lookUp() {
     if (m_toLookUp.empty() || std::exchange(m_isLookingUp, true))
         return;
     if (!m_pool)
-        m_pool = std::make_unique<net::ThreadDiskPool>(m_scheduler, 1, "lookup");
+        m_pool = std::make_shared<net::ThreadDiskPool>(m_scheduler, 1, "lookup");
     std::vector<std::string> addresses;
     addresses.reserve(m_toLookUp.size());
     for (const auto& peer : m_toLookUp)
@@ -50,7 +50,9 @@ void TapOutbox::lookUp() {
     const auto found = std::make_shared<std::vector<std::optional<inspect::Process>>>();
     m_pool->submit(
         0, [found, addresses = std::move(addresses)] { *found = inspect::processesOf(addresses); },
-        [this, found, peers = std::exchange(m_toLookUp, {})] {
+        [this, alive = std::weak_ptr(m_pool), found, peers = std::exchange(m_toLookUp, {})] {
+            if (alive.expired())
+                return;
             for (std::size_t i = 0; i < peers.size(); ++i) {
                 const auto process = (*found)[i].value_or(inspect::Process{});
                 peers[i]->client.pid = process.pid;

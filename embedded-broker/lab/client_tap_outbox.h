@@ -72,7 +72,7 @@ private:
     std::vector<TappedPeerPtr> m_toLookUp;
     TappedPeerPtr m_newestPeer;
     bool m_isLookingUp = false;
-    std::unique_ptr<DiskPool> m_pool; ///< One thread, from the first lookup on.
+    std::shared_ptr<DiskPool> m_pool; ///< One thread, from the first lookup on.
 };
 
 } // namespace broker::lab
