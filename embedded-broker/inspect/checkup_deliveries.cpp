@@ -83,8 +83,8 @@ private:
         if (progress.committer == nullptr)
             return {};
         const std::int32_t pid = progress.committer->info.pid;
-        if (pid == 0)
-            return "The process that commits is unknown, so its fetches cannot be linked to the group.";
+        if (pid == 0 || progress.isAmbiguous)
+            return "A client's process is unknown, so its fetches cannot be linked to the group.";
         std::set<const ObservedClient*> clients;
         for (const auto& [key, client] : group.clients)
             clients.insert(client);

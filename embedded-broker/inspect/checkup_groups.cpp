@@ -14,6 +14,8 @@ constexpr WallMs kStormWindowMs = 60'000;
 constexpr std::size_t kEntriesPerGroupMax = 200;
 constexpr std::size_t kGroupEntriesMax = 50'000;
 constexpr std::size_t kGroupMembersMax = 20'000;
+/// The cause of an entry that comes from an observation. The timeline lists the same departure as "left".
+constexpr const char* kOverran = "overran";
 
 class GroupRules final : public CheckupRules {
 public:
@@ -21,6 +23,10 @@ public:
         : m_context(context) {}
 
     void observe(const ObservedClient& client, const Observation& seen) override {
+        if (seen.kind == Observation::Kind::Overran)
+            rebalanced({seen.atMs, seen.name, 0, kOverran, client.info.name, false,
+                        fmt::format("{} left group {} after its poll interval could have expired, and then carried on",
+                                    nameOf(client.info), seen.name)});
         if (seen.kind != Observation::Kind::Member)
             return;
         const std::pair key(seen.name, client.info.name);
@@ -84,7 +90,7 @@ private:
         Entries late;
         Entries vanished;
         for (const auto& entry : history.entries) {
-            if (entry.cause == "poll-timeout")
+            if (entry.cause == "poll-timeout" || entry.cause == kOverran)
                 late.push_back(&entry);
             // Static members and Kafka Streams stay in their groups on purpose.
             else if (entry.cause == "session-timeout" && !entry.isStatic && !entry.client.contains("StreamThread"))
@@ -131,7 +137,7 @@ private:
         const RebalanceEntry* previous = nullptr;
         bool mayFollowUp = false;
         for (const auto& entry : entries) {
-            if (previous != nullptr && previous->generation == entry.generation)
+            if (entry.cause == kOverran || (previous != nullptr && previous->generation == entry.generation))
                 continue;
             previous = &entry;
             const bool again = entry.cause == "rejoined" || entry.cause == "subscription";

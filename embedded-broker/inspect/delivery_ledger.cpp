@@ -120,8 +120,15 @@ void DeliveryLedger::noteCommit(const ObservedClient& client, ConsumingGroup& gr
                                 const Observation& seen) {
     const PartitionReader* reader = readerOf(client, seen.partition);
     const bool consumes = reader != nullptr && m_context.closedAt(reader->connection) >= seen.atMs;
-    if (!seen.byMember && !seen.inTransaction && !consumes)
-        return; // An administrator resets the group.
+    if (!seen.byMember && !seen.inTransaction && !consumes) {
+        const auto readers = m_readers.find(seen.partition);
+        const auto mayBeIt = [&client](const auto& each) {
+            return each.first != &client && each.first->info.mayBe(client.info);
+        };
+        if (readers == m_readers.end() || std::ranges::none_of(readers->second, mayBeIt))
+            return; // An administrator resets the group.
+        progress.isAmbiguous = true;
+    }
     if (seen.from == kNoOffset)
         progress.firstCommit = seen.next;
     else

@@ -37,6 +37,7 @@ struct GroupProgress {
     WallMs committedMs = 0;
     const ObservedClient* committer = nullptr;
     bool inTransaction = false;
+    bool isAmbiguous = false; ///< A commit may have come from a consumer whose process is unknown.
     OffsetRanges delivered;
 };
 

@@ -45,6 +45,7 @@ struct Observation {
         Member,        ///< A member of the group `name` joined or sent a heartbeat.
         Resumed,       ///< OffsetFetch answered `next` for the group `name`.
         Committed,     ///< The group `name` committed `next`. Its offset had been `from`, which may be kNoOffset.
+        Overran,       ///< A member left the group `name` as librdkafka does after its poll interval, and carried on.
         Transactional, ///< The client used the transactional ID `name`.
     };
 

@@ -3,12 +3,18 @@
 #include "embedded-broker/inspect/tcp_table.h"
 
 #include <algorithm>
+#include <charconv>
 #include <fmt/format.h>
 #include <unistd.h>
 
 namespace broker::inspect {
 
 namespace {
+
+std::string withoutMapping(const std::string& address) {
+    constexpr std::string_view kMapped = "::ffff:";
+    return address.substr(address.starts_with(kMapped) ? kMapped.size() : 0);
+}
 
 /// One local port may serve connections to several destinations. Keeps those that lead to this process.
 void keepOwnPeers(std::vector<const TcpEnd*>& candidates, const std::vector<TcpEnd>& ends) {
@@ -30,8 +36,7 @@ std::vector<std::optional<Process>> processesOf(const std::vector<std::string>& 
     std::vector<std::uint64_t> inodes;
     inodes.reserve(peerAddresses.size());
     for (const auto& address : peerAddresses) {
-        constexpr std::string_view kMapped = "::ffff:";
-        auto candidates = byAddress[address.substr(address.starts_with(kMapped) ? kMapped.size() : 0)];
+        auto candidates = byAddress[withoutMapping(address)];
         if (candidates.size() > 1)
             keepOwnPeers(candidates, ends);
         // A table that changes while it is read may list a socket twice.
@@ -47,6 +52,23 @@ std::vector<std::optional<Process>> processesOf(const std::vector<std::string>& 
         if (const auto holder = holders.find(inodes[i]); holder != holders.end())
             processes[i] = Process{holder->second, programOf(holder->second)};
     return processes;
+}
+
+std::optional<Process> quickProcessOf(const std::string& peerAddress, std::uint16_t port,
+                                      const std::vector<std::int32_t>& likely) {
+    constexpr std::size_t kYoungProcesses = 32;
+    const std::string address = withoutMapping(peerAddress);
+    const std::size_t colon = address.rfind(':');
+    // A connection within this machine usually has the same address at both ends.
+    TcpEnd end{.address = address.substr(0, colon), .peerAddress = address.substr(0, colon), .peerPort = port};
+    std::from_chars(address.data() + (colon + 1), address.data() + address.size(), end.port);
+    const std::uint64_t inode = inodeOf(end);
+    if (inode == 0)
+        return std::nullopt;
+    const auto holders = holdersOf({inode}, likely, likely.size() + kYoungProcesses);
+    if (holders.empty())
+        return std::nullopt;
+    return Process{holders.at(inode), programOf(holders.at(inode))};
 }
 
 std::optional<Process> processOf(const std::string& peerAddress) {

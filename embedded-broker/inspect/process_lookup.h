@@ -19,4 +19,9 @@ std::optional<Process> processOf(const std::string& peerAddress);
 /// The same for several connections, in one pass over the tables.
 std::vector<std::optional<Process>> processesOf(const std::vector<std::string>& peerAddresses);
 
+/// A search that usually takes less than a millisecond, for connections that would be gone before processOf() returns.
+/// It looks only at the processes `likely` and at the youngest. `port` is the one that the peer has connected to.
+std::optional<Process> quickProcessOf(const std::string& peerAddress, std::uint16_t port,
+                                      const std::vector<std::int32_t>& likely);
+
 } // namespace broker::inspect

@@ -31,11 +31,16 @@ std::vector<TcpEnd> readTcpTable(std::string_view table);
 /// The connections in this process's network namespace.
 std::vector<TcpEnd> tcpEnds();
 
+/// Asks the kernel for one connection, which takes microseconds. Returns its inode, or zero.
+std::uint64_t inodeOf(const TcpEnd& end);
+
 /// The inodes of a process's sockets. Empty if it is another user's, or hides its descriptors.
 std::set<std::uint64_t> socketsOf(std::int32_t pid);
 /// The process that holds each of these sockets, where that can be found out. Of a socket that a child has inherited,
-/// it is the parent.
-std::map<std::uint64_t, std::int32_t> holdersOf(const std::set<std::uint64_t>& inodes);
+/// it is the parent. It looks at `likely` and then at the youngest processes, `processesMax` in all.
+std::map<std::uint64_t, std::int32_t> holdersOf(const std::set<std::uint64_t>& inodes,
+                                                const std::vector<std::int32_t>& likely = {},
+                                                std::size_t processesMax = SIZE_MAX);
 /// "java". Empty if the process has ended.
 std::string programOf(std::int32_t pid);
 

@@ -39,7 +39,7 @@ private:
     struct CapturedRequest {
         std::int16_t apiKey = 0;
         std::int16_t version = 0;
-        Instant received;
+        std::chrono::steady_clock::time_point received; ///< The scheduler's clock is constant within a turn.
     };
     struct Tapped {
         TappedPeerPtr peer;
@@ -74,7 +74,7 @@ private:
         std::erase_if(open, [](const handlers::ClientConnection& each) { return !each.clientId; });
         std::set<std::uint64_t> kept(m_closed.begin(), m_closed.end());
         for (const auto& connection : open) {
-            tappedOf(*connection.origin, *connection.clientId, connection.sinceMs);
+            tappedOf(*connection.origin, *connection.clientId, connection.sinceMs, false);
             kept.insert(connection.origin->connection);
         }
         std::erase_if(m_connections, [&kept](const auto& each) { return !kept.contains(each.first); });
@@ -97,10 +97,19 @@ private:
         });
     }
 
-    Tapped& tappedOf(const handlers::Origin& origin, const std::string& clientId, WallMs sinceMs) {
+    /// The advertised port, which is the real one for clients on this machine.
+    [[nodiscard]] std::uint16_t portOf(const handlers::Origin& origin) const {
+        if (const auto* self = m_broker.image->broker(m_broker.settings.nodeId))
+            for (const auto& endpoint : self->endpoints)
+                if (endpoint.listener == origin.listener)
+                    return endpoint.port;
+        return 0;
+    }
+
+    Tapped& tappedOf(const handlers::Origin& origin, const std::string& clientId, WallMs sinceMs, bool isNew) {
         Tapped& tapped = m_connections[origin.connection];
         if (!tapped.peer)
-            tapped.peer = m_outbox.makePeer(origin, clientId, sinceMs);
+            tapped.peer = m_outbox.makePeer(origin, clientId, sinceMs, isNew ? portOf(origin) : std::uint16_t{0});
         if (tapped.peer->client.name.empty()) // The client ID of an ApiVersions request that is too new is not read.
             tapped.peer->client.name = clientId;
         tapped.peer->isOwn = faults::isSamsaClient(tapped.peer->client.name);
@@ -134,14 +143,14 @@ private:
     }
 
     void requested(const handlers::RequestContext& request) override {
-        Tapped& tapped = tappedOf(request.origin(), request.clientId(), m_broker.scheduler.wallNow());
+        Tapped& tapped = tappedOf(request.origin(), request.clientId(), m_broker.scheduler.wallNow(), true);
         if (auto* observations = observationsOf(&tapped))
             observations->requested(request);
         if (!captures(tapped) || !m_outbox.takesTraffic())
             return;
         const Bytes frame = request.frame().bytes();
         const std::int32_t correlationId = request.header().correlationId;
-        tapped.captured[correlationId] = {request.apiKey(), request.version(), request.received()};
+        tapped.captured[correlationId] = {request.apiKey(), request.version(), std::chrono::steady_clock::now()};
         m_outbox.add(tapped.peer, inspect::TrafficEvent{.correlationId = correlationId,
                                                         .apiKey = request.apiKey(),
                                                         .version = request.version(),
@@ -158,7 +167,7 @@ private:
         const auto request = tapped->captured.extract(correlationId);
         if (!request)
             return;
-        const Duration latency = m_broker.scheduler.now() - request.mapped().received;
+        const Duration latency = std::chrono::steady_clock::now() - request.mapped().received;
         inspect::TrafficEvent event{.kind = inspect::TrafficEvent::Kind::Response,
                                     .correlationId = correlationId,
                                     .latencyUs = std::chrono::duration_cast<microseconds>(latency).count(),

@@ -73,19 +73,45 @@ void ConnectionObservations::requested(const handlers::RequestContext& request) 
         pendingOf(request);
     const bool commits = api == OffsetCommit || api == TxnOffsetCommit;
     const bool ofMember = api == JoinGroup || api == Heartbeat || api == ConsumerGroupHeartbeat;
-    if (!commits && !ofMember && api != OffsetFetch && api != InitProducerId && api != EndTxn)
+    if (!commits && !ofMember && api != OffsetFetch && api != InitProducerId && api != EndTxn && api != LeaveGroup)
         return;
     const auto fields = protocol::walkRequest(request.frame().bytes());
     if (!fields)
         return m_outbox.dropObservation();
     noteTransactionalId((*fields)["transactional_id"].text());
     const std::string group((*fields)["group_id"].text());
+    noteMembership(api, *fields);
     if (commits)
         noteCommits(request, *fields);
     else if (api == OffsetFetch)
         pendingOf(request).group = group;
     else if (ofMember && (std::exchange(m_group, group) != group || isDue(m_memberReported)))
         m_outbox.add(m_peer, inspect::Observation{.kind = ObservationKind::Member, .name = group});
+}
+
+/// Only Java's classic consumer says that it leaves because its poll interval has expired. The others look like a
+/// consumer that closes, except that they use the connection again.
+void ConnectionObservations::noteMembership(protocol::ApiKey api, const protocol::FrameField& fields) {
+    using enum protocol::ApiKey;
+    const std::int64_t epoch = fields["member_epoch"].number;
+    const Instant now = m_broker.scheduler.now();
+    if (api == JoinGroup || (api == ConsumerGroupHeartbeat && epoch == 0)) {
+        if (fields["group_id"].text() == m_groupLeftLate)
+            noteOverrun();
+        if (const std::int64_t intervalMs = fields["rebalance_timeout_ms"].number; intervalMs > 0 && !m_pollIntervalEnd)
+            m_pollIntervalEnd = now + milliseconds(intervalMs);
+    } else if (api == LeaveGroup || (api == ConsumerGroupHeartbeat && epoch < 0)) {
+        const bool hasReason = std::ranges::any_of(fields["members"].fields,
+                                                   [](const auto& member) { return !member["reason"].text().empty(); });
+        const auto end = std::exchange(m_pollIntervalEnd, std::nullopt);
+        m_groupLeftLate = end && now >= *end && !hasReason ? fields["group_id"].text() : "";
+    }
+}
+
+void ConnectionObservations::noteOverrun() {
+    if (!m_groupLeftLate.empty())
+        m_outbox.add(
+            m_peer, inspect::Observation{.kind = ObservationKind::Overran, .name = std::exchange(m_groupLeftLate, {})});
 }
 
 void ConnectionObservations::noteTransactionalId(std::string_view id) {
@@ -190,7 +216,9 @@ void ConnectionObservations::confirm(Pending& pending, const protocol::FrameFiel
     std::set<TopicPartition> accepted;
     for (const auto& topic : response[produces ? "responses" : "topics"].fields)
         for (const auto& partition : topic[produces ? "partition_responses" : "partitions"].fields)
-            if (partition["error_code"].number == 0)
+            if (partition["error_code"].number == protocol::code(protocol::KafkaError::UnknownMemberId))
+                noteOverrun();
+            else if (partition["error_code"].number == 0)
                 accepted.insert({nameOf(topic), static_cast<PartitionIndex>(
                                                     partition[produces ? "index" : "partition_index"].number)});
     for (auto& observation : pending.observations) {

@@ -35,6 +35,8 @@ private:
     /// Returns false if this was reported less than a second ago.
     bool isDue(Instant& reported) const;
     void noteTransactionalId(std::string_view id);
+    void noteMembership(protocol::ApiKey api, const protocol::FrameField& fields);
+    void noteOverrun();
     void noteCommits(const handlers::RequestContext& request, const protocol::FrameField& fields);
     void confirm(Pending& pending, const protocol::FrameField& response, bool isLost);
     void noteOffsets(inspect::Observation::Kind kind, std::string_view group, const protocol::FrameField& topics);
@@ -46,6 +48,8 @@ private:
     std::map<TopicPartition, Offset> m_positions; ///< Where the last reported fetch ended.
     std::string m_group;
     std::string m_transactionalId;
+    std::optional<Instant> m_pollIntervalEnd; ///< The earliest moment at which the member's can have expired.
+    std::string m_groupLeftLate;              ///< It has left this group after that moment, without a reason.
     Instant m_memberReported;
     Instant m_pollReported;
 };

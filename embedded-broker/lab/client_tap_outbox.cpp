@@ -1,13 +1,24 @@
 #include "embedded-broker/lab/client_tap_outbox.h"
 
-#include "embedded-broker/inspect/process_lookup.h"
 #include "embedded-broker/net/disk_pool.h"
+
+#include <ctime>
 
 namespace broker::lab {
 
 namespace {
 
 constexpr std::size_t kTapQueueBytesMax = 16U << 20;
+constexpr std::size_t kRecentPidsMax = 4;
+/// Lookups on the loop may take a tenth of its time, and 100 ms at once.
+constexpr int kQuickLookupShare = 10;
+constexpr Duration kQuickLookupCredit = seconds(1);
+
+Duration processorTimeOfThread() {
+    timespec used{};
+    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+    return seconds(used.tv_sec) + Duration(used.tv_nsec);
+}
 
 } // namespace
 
@@ -26,16 +37,44 @@ TapOutbox::~TapOutbox() {
     m_scheduler.cancel(m_timer);
 }
 
-TappedPeerPtr TapOutbox::makePeer(const handlers::Origin& origin, const std::string& clientId, WallMs sinceMs) {
+TappedPeerPtr TapOutbox::makePeer(const handlers::Origin& origin, const std::string& clientId, WallMs sinceMs,
+                                  std::uint16_t port) {
     auto peer = std::make_shared<TappedPeer>();
     peer->connection = origin.connection;
     peer->address = origin.clientAddress;
     peer->client = {.name = clientId, .host = origin.clientHost, .sinceMs = sinceMs};
     peer->software = origin.clientSoftware;
+    if (port != 0 && lookUpNow(*peer, port))
+        return peer;
     m_toLookUp.push_back(peer);
     m_newestPeer = peer;
     lookUp();
     return peer;
+}
+
+/// A client that sends one message may be gone before another thread even runs. Now it waits for its first response.
+bool TapOutbox::lookUpNow(TappedPeer& peer, std::uint16_t port) {
+    const Instant now = m_scheduler.now();
+    if (m_quickLookupsPaidUntil > now + kQuickLookupCredit)
+        return false;
+    const Duration before = processorTimeOfThread();
+    const auto process = inspect::quickProcessOf(peer.address, port, m_recentPids);
+    m_quickLookupsPaidUntil =
+        std::max(m_quickLookupsPaidUntil, now) + kQuickLookupShare * (processorTimeOfThread() - before);
+    if (process)
+        setProcess(peer, *process);
+    return process.has_value();
+}
+
+void TapOutbox::setProcess(TappedPeer& peer, const inspect::Process& process) {
+    peer.client.pid = process.pid;
+    peer.client.program = process.program;
+    peer.isLookedUp = true;
+    if (process.pid == 0)
+        return;
+    std::erase(m_recentPids, process.pid);
+    m_recentPids.insert(m_recentPids.begin(), process.pid);
+    m_recentPids.resize(std::min(m_recentPids.size(), kRecentPidsMax));
 }
 
 void TapOutbox::lookUp() {
@@ -53,12 +92,8 @@ void TapOutbox::lookUp() {
         [this, alive = std::weak_ptr(m_pool), found, peers = std::exchange(m_toLookUp, {})] {
             if (alive.expired())
                 return;
-            for (std::size_t i = 0; i < peers.size(); ++i) {
-                const auto process = (*found)[i].value_or(inspect::Process{});
-                peers[i]->client.pid = process.pid;
-                peers[i]->client.program = process.program;
-                peers[i]->isLookedUp = true;
-            }
+            for (std::size_t i = 0; i < peers.size(); ++i)
+                setProcess(*peers[i], (*found)[i].value_or(inspect::Process{}));
             m_isLookingUp = false;
             lookUp();
             send();

@@ -3,6 +3,7 @@
 
 #include "embedded-broker/handlers/handler.h"
 #include "embedded-broker/inspect/observation.h"
+#include "embedded-broker/inspect/process_lookup.h"
 #include "embedded-broker/inspect/traffic.h"
 #include "embedded-broker/lab/link.h"
 
@@ -31,8 +32,9 @@ public:
     TapOutbox(const TapOutbox&) = delete;
     TapOutbox& operator=(const TapOutbox&) = delete;
 
-    /// Starts to look for the process of a new connection.
-    TappedPeerPtr makePeer(const handlers::Origin& origin, const std::string& clientId, WallMs sinceMs);
+    /// Finds the process of a connection, or starts to. `port` is that of its listener, or zero if there is no hurry.
+    TappedPeerPtr makePeer(const handlers::Origin& origin, const std::string& clientId, WallMs sinceMs,
+                           std::uint16_t port);
 
     /// Each returns false, and counts a drop, if the supervisor is too far behind. Ask before doing the work.
     bool takesObservation();
@@ -59,7 +61,9 @@ private:
     void enqueue(Item item);
     void sendSoon();
     void send();
+    bool lookUpNow(TappedPeer& peer, std::uint16_t port);
     void lookUp();
+    void setProcess(TappedPeer& peer, const inspect::Process& process);
 
     Link& m_supervisor;
     Scheduler& m_scheduler;
@@ -70,7 +74,9 @@ private:
     std::int64_t m_droppedTraffic = 0;
     WallMs m_droppedSinceMs = 0;
     std::vector<TappedPeerPtr> m_toLookUp;
-    TappedPeerPtr m_newestPeer;
+    TappedPeerPtr m_newestPeer; ///< The last one that went to the pool.
+    std::vector<std::int32_t> m_recentPids;
+    Instant m_quickLookupsPaidUntil;
     bool m_isLookingUp = false;
     std::shared_ptr<DiskPool> m_pool; ///< One thread, from the first lookup on.
 };

@@ -113,6 +113,11 @@ private slots:
         jump(container, container.client("worker", 0));
         QCOMPARE(container.level("skipped"), "unknown");
 
+        Rig halfKnown;
+        fetch(halfKnown, halfKnown.client("worker", 0), 50, 60);
+        commit(halfKnown, halfKnown.client("worker"), 0, 60, false);
+        QCOMPARE(halfKnown.level("skipped"), "unknown");
+
         Rig leaderless;
         leaderless.hasLeader = false;
         jump(leaderless, leaderless.client("worker"));

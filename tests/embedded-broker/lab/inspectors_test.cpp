@@ -4,6 +4,7 @@
 #include "tests/embedded-broker/lab/lab_rig.h"
 #include "tests/support/test_registry.h"
 
+#include <QDeadlineTimer>
 #include <QTest>
 #include <unistd.h>
 
@@ -74,6 +75,34 @@ private slots:
         LAB_OK(m_rig->call("traffic", {{"client", "samsa"}}));
         LAB_OK(own.endOffset({"listed", 0}));
         QVERIFY(!LAB_VALUE(m_rig->call("traffic", {{"client", "samsa"}})).at("exchanges").empty());
+    }
+
+    void knowsTheProcessOfProducersThatCloseAtOnce() {
+        auto client = m_rig->client("one-shot");
+        LAB_OK(client.createTopic("churned"));
+        const auto leader = LAB_VALUE(client.leaderOf({"churned", 0}));
+        for (int i = 0; i < 30; ++i) {
+            auto connection = LAB_VALUE(m_rig->client("producer-" + std::to_string(i)).connect(leader));
+            tests::sendProduce(connection, {"churned", 0}, {.values = {"a"}});
+            LAB_OK(tests::receiveProduce(connection));
+        }
+        QCOMPARE(text(finding("producer-churn"), "level"), "warning");
+    }
+
+    void findsAMemberThatLeftAfterItsPollInterval() {
+        auto client = m_rig->client("worker");
+        LAB_OK(client.createTopic("polled"));
+        for (const std::int32_t intervalMs : {300'000, 300}) {
+            const tests::RawMember fresh{.group = "polling-" + std::to_string(intervalMs),
+                                         .topics = {"polled"},
+                                         .rebalanceTimeoutMs = intervalMs};
+            const auto member = LAB_VALUE(client.joinGroup(fresh));
+            const QDeadlineTimer expired(310, Qt::PreciseTimer);
+            QVERIFY(tests::labWaitFor([&] { return client.heartbeat(member) && expired.hasExpired(); }));
+            LAB_OK(client.leaveGroup(member));
+            LAB_OK(client.joinGroup(fresh));
+            QCOMPARE(text(finding("slow-poll"), "level"), intervalMs == 300 ? "warning" : "passed");
+        }
     }
 
     void showsTheDuplicateOfALostResponse() {

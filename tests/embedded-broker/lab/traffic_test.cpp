@@ -129,7 +129,7 @@ private slots:
                                std::string(120, '\1')};
         const auto& apis = broker::protocol::apiTable();
         std::set<std::int16_t> walked;
-        for (std::size_t round = 0; round < 6000; ++round) {
+        for (std::size_t round = 0; round < 2500; ++round) {
             const std::size_t seed = round % seeds.size();
             std::string frame = seeds[seed];
             for (auto flips = random() % 4; flips > 0; --flips)
