@@ -49,7 +49,7 @@ std::set<std::uint16_t> claimedPorts() {
 
 /// The client ports must be free of every cluster's claim and of every program that listens now, at `address` too.
 /// Named clusters get the lowest block. Those of one run begin anywhere: two jobs of different users, who do not see
-/// each other's claims, may be choosing at this very moment.
+/// each other's claims, may be choosing at this very moment. So do forks, which listen only after their copy.
 Result<std::uint16_t> choosePorts(const std::set<std::uint16_t>& claimed, bool anywhere,
                                   const std::string& address = "127.0.0.1") {
     constexpr int blocks = (kLastSearchedPort - kFirstPort) / kPortBlock;
@@ -120,7 +120,7 @@ Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& 
     if (spec.firstPort) {
         first = *spec.firstPort;
     } else {
-        const auto chosen = TRY(choosePorts(claimedPorts(), spec.ephemeral));
+        const auto chosen = TRY(choosePorts(claimedPorts(), spec.ephemeral || !spec.from.empty()));
         first = chosen;
     }
     const auto random = makeSystemRandom();

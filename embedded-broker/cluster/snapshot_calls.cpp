@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 #include <sys/stat.h>
 
@@ -164,10 +165,14 @@ Result<Json> deleteSnapshotCall(LabClient& lab, const Json& arguments) {
     return Json::object();
 }
 
+bool isStreamsClient(const Json& client) {
+    const auto name = client.value("name", std::string());
+    return name.contains("-StreamThread-") || name.contains("-GlobalStreamThread");
+}
+
 /// Returns an empty text for a client that carries on by itself.
 std::string reasonToRestart(const Json& client, bool schemasChanged) {
-    const auto name = client.value("name", std::string());
-    if (name.contains("-StreamThread-") || name.contains("-GlobalStreamThread"))
+    if (isStreamsClient(client))
         return "It runs Kafka Streams, whose local state is ahead of the snapshot. Delete its state directory first.";
     if (const auto ids = client.value("transactionalIds", std::vector<std::string>()); !ids.empty())
         return fmt::format("It uses the transactional ID {}, and the rewind ends its producer's session.", ids.front());
@@ -177,6 +182,27 @@ std::string reasonToRestart(const Json& client, bool schemasChanged) {
         return "Schemas were registered after the snapshot. If it has cached one of their IDs, its messages cannot be "
                "decoded.";
     return {};
+}
+
+/// The lab knows a client's transactional IDs only if it was observing when they were used. Any other ID that the
+/// coordinators know may belong to a connected client too.
+void addUnseenProducers(LabClient& lab, const Json& clients, Json& restart) {
+    constexpr std::ptrdiff_t kNamedMax = 5;
+    const Json known =
+        lab.askSupervisor("transactional-ids", Json::object(), kSnapshotStepTimeout).value_or(Json::object());
+    auto ids = known.value("ids", std::set<std::string>());
+    for (const auto& client : clients)
+        for (const auto& id : client.value("transactionalIds", std::vector<std::string>()))
+            ids.erase(id);
+    if (ids.empty())
+        return;
+    const auto named = std::min(std::ssize(ids), kNamedMax);
+    std::string list = fmt::to_string(fmt::join(ids.begin(), std::next(ids.begin(), named), ", "));
+    if (named < std::ssize(ids))
+        list += fmt::format(" and {} more", std::ssize(ids) - named);
+    restart.push_back(
+        {{"client", fmt::format("any producer with the transactional ID{} {}", named > 1 ? "s" : "", list)},
+         {"why", "The rewind ends the sessions of transactional producers."}});
 }
 
 /// Adds `restart`, and `unheard` if some brokers could not name their clients.
@@ -191,17 +217,21 @@ void findClientsToRestart(LabClient& lab, const SnapshotTarget& target, const Sn
         result["unheard"] = unheard;
     const auto idsIn = [](const ClusterPaths& paths) { return readFile(paths.registryIds(), 1 << 20).value_or(""); };
     const bool schemasChanged = idsIn(target.paths) != idsIn(snapshot.paths);
-    std::set<std::pair<Json, std::string>> named;
-    for (const auto& client : answer->value("clients", Json::array())) {
+    const Json clients = answer->value("clients", Json::array());
+    std::set<Json> streamsProcesses;
+    for (const auto& client : clients) {
         const std::string why = reasonToRestart(client, schemasChanged);
         const Json pid = client.value("pid", Json());
-        if (why.empty() || (!pid.is_null() && !named.emplace(pid, why).second))
+        // A Streams application has several clients for each of its threads.
+        if (why.empty() || (isStreamsClient(client) && !pid.is_null() && !streamsProcesses.insert(pid).second))
             continue;
         Json entry{{"client", client.value("name", std::string())}, {"why", why}};
         if (!pid.is_null())
             entry["pid"] = pid;
         result["restart"].push_back(std::move(entry));
     }
+    if (!clients.empty())
+        addUnseenProducers(lab, clients, result["restart"]);
 }
 
 /// No broker can start while it is cut off from the others or its disk fails.

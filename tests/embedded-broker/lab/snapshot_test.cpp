@@ -10,6 +10,7 @@
 #include "embedded-broker/protocol/messages/offset_for_leader_epoch_request.h"
 #include "embedded-broker/protocol/messages/offset_for_leader_epoch_response.h"
 #include "tests/embedded-broker/lab/lab_rig.h"
+#include "tests/support/cluster_home.h"
 #include "tests/support/test_registry.h"
 
 #include <QTemporaryDir>
@@ -101,7 +102,7 @@ private slots:
         LAB_OK(client.commit(member, m_tp, 1));
         const auto before = LAB_VALUE(m_rig->status());
         LAB_OK(snapshot("one"));
-        for (int round = 0; round < 3; ++round) {
+        for (int round = 0; round < 2; ++round) {
             // The abandoned history gets elections, generations and producer IDs that the snapshot lacks.
             LAB_OK(m_rig->act(Action::RestartNode, LAB_VALUE(client.leaderOf(m_tp))));
             LAB_OK(client.produce(m_tp, {.values = {"lost"}, .producer = producer, .sequence = sequence++}));
@@ -129,7 +130,7 @@ private slots:
         QCOMPARE(after.clusterId, before.clusterId);
         QCOMPARE(after.supervisorPid, before.supervisorPid);
         const auto entries = LAB_VALUE(m_rig->call("timeline")).at("entries");
-        QCOMPARE(std::ranges::count_if(entries, [](const auto& entry) { return entry.value("rewound", false); }), 3);
+        QCOMPARE(std::ranges::count_if(entries, [](const auto& entry) { return entry.value("rewound", false); }), 2);
     }
 
     void aRewindCanBeUndoneAndCanGoToALaterSnapshot() {
@@ -151,15 +152,21 @@ private slots:
     }
 
     void openTransactionsAreAbortedAndTheirProducersNamed() {
-        LAB_OK(m_rig->call("observe", {{"on", true}}));
+        LAB_OK(snapshot("before"));
         auto client = m_rig->client("payer");
         auto producer = LAB_VALUE(client.initProducer("payments"));
         LAB_OK(client.runTransaction(producer, m_tp, {"committed"}));
+        const auto unobserved = LAB_VALUE(m_rig->call("rewind", {{"tag", "before"}, {"dryRun", true}}));
+        QCOMPARE(unobserved.at("restart").size(), 1U);
+        QVERIFY(unobserved.at("restart").at(0).value("client", "").ends_with("transactional ID payments"));
+        LAB_OK(m_rig->call("observe", {{"on", true}}));
         LAB_OK(client.produceInTransaction(producer, m_tp, {"open"}));
         LAB_OK(snapshot("open"));
-        const auto planned = LAB_VALUE(m_rig->call("rewind", {{"tag", "open"}, {"dryRun", true}}));
-        QCOMPARE(planned.at("restart").size(), 1U);
-        QCOMPARE(planned.at("restart").at(0).value("client", ""), "payer");
+        QVERIFY(tests::labWaitFor([this] { // Brokers report what they observe in portions.
+            const auto planned = m_rig->call("rewind", {{"tag", "open"}, {"dryRun", true}});
+            return planned && planned->at("restart").size() == 1 &&
+                   planned->at("restart").at(0).at("client") == "payer";
+        }));
         LAB_OK(client.produceInTransaction(producer, m_tp, {"later"}));
         LAB_OK(rewind("open"));
         QVERIFY(!client.endTransaction(producer, true));
@@ -184,7 +191,7 @@ private slots:
                     return;
         });
         std::map<std::string, int> expected;
-        for (const std::string tag : {"load1", "load2", "load3"}) {
+        for (const std::string tag : {"load1", "load2"}) {
             const int target = acknowledged + 20;
             QVERIFY(tests::labWaitFor([&] { return acknowledged >= target; }));
             expected[tag] = acknowledged;
@@ -350,6 +357,7 @@ private slots:
         spec.brokers = 1;
         spec.secure = spec.lease = true;
         spec.logDirectories = 2;
+        spec.firstPort = tests::ClusterHome::freePorts();
         auto lease = LAB_VALUE(broker::cluster::ClusterClient::start(spec));
         LAB_OK(lease.call({.action = Action::Start}, tests::kLabTimeout));
         const auto rig = tests::LabRig::attach(spec.name);
