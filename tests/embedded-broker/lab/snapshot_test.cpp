@@ -155,11 +155,11 @@ private slots:
         LAB_OK(snapshot("before"));
         auto client = m_rig->client("payer");
         auto producer = LAB_VALUE(client.initProducer("payments"));
-        LAB_OK(client.runTransaction(producer, m_tp, {"committed"}));
         const auto unobserved = LAB_VALUE(m_rig->call("rewind", {{"tag", "before"}, {"dryRun", true}}));
         QCOMPARE(unobserved.at("restart").size(), 1U);
         QVERIFY(unobserved.at("restart").at(0).value("client", "").ends_with("transactional ID payments"));
         LAB_OK(m_rig->call("observe", {{"on", true}}));
+        LAB_OK(client.runTransaction(producer, m_tp, {"committed"}));
         LAB_OK(client.produceInTransaction(producer, m_tp, {"open"}));
         LAB_OK(snapshot("open"));
         QVERIFY(tests::labWaitFor([this] { // Brokers report what they observe in portions.
