@@ -20,6 +20,7 @@ struct PartCall {
 constexpr PartCall kPartCalls[] = {{"faults", 700},     {"timeline", 700}, {"clients", 1000}, {"checkup", 1500},
                                    {"snapshots", 2000}, {"clock", 2000},   {"verbs", 60'000}};
 constexpr int kRetryMs = 1000;
+constexpr int kOverdueMs = 10'000;
 constexpr int kWatchFaultsMs = 2000;
 
 /// Counts a call as pending until its answer has been delivered or dropped.
@@ -80,8 +81,16 @@ void LabState::ask(const QString& call, const QJsonObject& arguments, QObject* r
 }
 
 void LabState::poll(Part part) {
-    if (!slot(part).asking && slot(part).due.hasExpired())
-        refresh(part);
+    Slot& polled = m_slots.at(static_cast<std::size_t>(part));
+    if (!polled.due.hasExpired())
+        return;
+    if (!polled.asking)
+        return refresh(part);
+    if (polled.error)
+        return;
+    // The call itself waits for minutes, and what is shown must not pass as current for that long.
+    polled.error = Error{ErrorCode::TimedOut, m_cluster, tr("its supervisor has not answered for 10 s")};
+    emit changed(part);
 }
 
 void LabState::refresh(Part part) {
@@ -90,6 +99,7 @@ void LabState::refresh(Part part) {
         m_slots.at(index).again = true;
         return;
     }
+    m_slots.at(index).due.setRemainingTime(kOverdueMs);
     QJsonObject arguments;
     if (part == Part::Timeline) {
         arguments.insert(u"limit", kEntriesMax / 5);

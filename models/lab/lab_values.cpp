@@ -194,7 +194,8 @@ Checkup Checkup::fromJson(const QJsonObject& json) {
 }
 
 SavedSnapshot SavedSnapshot::fromJson(const QJsonObject& json) {
-    return {json[u"tag"].toString(), json[u"atMs"].toInteger(), json[u"bytes"].toInteger(-1)};
+    return {json[u"tag"].toString(), json[u"atMs"].toInteger(), json[u"bytes"].toInteger(-1),
+            json[u"damaged"].toBool()};
 }
 
 Exchange Exchange::fromJson(const QJsonObject& json) {

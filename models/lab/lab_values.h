@@ -93,6 +93,7 @@ struct Checkup {
 struct SavedSnapshot {
     QString tag;
     qint64 atMs = 0, bytes = -1;
+    bool damaged = false;
     static SavedSnapshot fromJson(const QJsonObject& json);
 };
 

@@ -224,13 +224,9 @@ private slots:
         tabTo(u"Rewind to before the fault"_s);
         m_desktop->key(u"Return"_s);
         EXPECT(u"the plan is shown"_s, sight.over().contains(u"Rewind"_s));
-        if (m_desktop->look().focusRole() == u"field")
-            m_desktop->type(u"local"_s);
         m_desktop->key(u"Return"_s);
         EXPECT(u"the pages are reloaded, without the steps"_s,
-               sight.over().isEmpty() && sight.says(u"^local: Rewound"_s) && sight.says(u"^Rewind$"_s) &&
-                   !sight.says(u"^Go back$"_s),
-               90'000);
+               sight.over().isEmpty() && sight.says(u"^local: Rewound"_s) && !sight.says(u"^Go back$"_s), 90'000);
         goTo(u"topics"_s, u"topics"_s);
         for (const auto& topic : {u"orders"_s, u"payments"_s}) {
             EXPECT(topic + u" has messages"_s, messagesOf(sight, topic) > 0, 60'000);

@@ -15,7 +15,7 @@ using models::lab::Fault;
 
 namespace {
 
-constexpr int kMapInset = 16, kNodeWidth = 164, kClientWidthMin = 112, kNodeGapMin = 10, kArcRoom = 52;
+constexpr int kMapInset = 16, kNodeWidth = 164, kClientWidthMin = 100, kNodeGapMin = 10, kArcRoom = 52;
 
 bool isLinkVerb(const Fault& fault) {
     return fault.verb == u"cut" || fault.verb == u"delay" || fault.verb == u"bandwidth";
@@ -176,7 +176,9 @@ private:
                     theme::Tone::Bad};
         if (const qint64 since = cutOffSinceMs(node.id); since >= 0) {
             const qint64 seconds = std::max<qint64>(1, (m_input.nowMs - since) / 1000);
-            return {tr("Cut off for %1").arg(models::format::duration(seconds * 1000)), theme::Tone::Bad};
+            return {tr("Cut off for %1")
+                        .arg(models::format::duration((seconds < 60 ? seconds : seconds - seconds % 60) * 1000)),
+                    theme::Tone::Bad};
         }
         for (const auto& fault : m_input.faults)
             if (fault.verb == u"disk" && fault.brokers.contains(node.id))

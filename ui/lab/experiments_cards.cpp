@@ -171,8 +171,9 @@ void ExperimentsPage::loseFirstResponse() {
 }
 
 void ExperimentsPage::showFaults() {
+    const auto& ended = known().endedFaults;
     QList<RowSpec> rows;
-    for (const auto& fault : (known().faults + known().endedFaults).mid(0, kRowsShownMax)) {
+    for (const auto& fault : known().faults.mid(0, kRowsShownMax) + ended.last(std::min<qsizetype>(ended.size(), 2))) {
         const QString id = QString::number(fault.id);
         rows.append({.key = fault.ended ? u"ended "_s + id : id,
                      .title = {{fault.title, Face::Text, fault.ended ? Ink::Secondary : Ink::Primary}},
@@ -186,8 +187,8 @@ void ExperimentsPage::showFaults() {
                                   [this, id] { start(actionOf(Kind::Heal, {id})); }, fault.ended}}});
     }
     const qsizetype count = known().faults.size();
-    if (count > rows.size())
-        rows.append({u" more"_s, aside(tr("%1 more").arg(count - rows.size()))});
+    if (count > kRowsShownMax)
+        rows.append({u" more"_s, aside(tr("%1 more").arg(count - kRowsShownMax))});
     if (rows.isEmpty())
         rows.append(placeholder(Part::Faults, tr("None. Click something on the map to add one there.")));
     m_faults.card->setNote(count > 0 ? QString::number(count) : QString());
@@ -198,9 +199,11 @@ void ExperimentsPage::showFindings() {
     const auto& checkup = known().checkup;
     QList<RowSpec> rows;
     for (const auto& finding : checkup.findings) {
-        // Of the rules that passed, only those with something to show are worth a row here.
-        if (rows.size() == kFindingsShown || (finding.level == Finding::Level::Passed && finding.evidence.isEmpty()))
-            continue;
+        // Rules that passed fill the room that is left.
+        const bool hasPassed = finding.level == Finding::Level::Passed;
+        if (rows.size() >=
+            kFindingsShown - (hasPassed ? known().faults.size() + (m_guide.card->isHidden() ? 0 : 1) : 0))
+            break;
         const auto tone = Wording::toneOf(finding.level);
         const auto show = [this, key = finding.key] {
             context().go({location().cluster, u"checkup"_s, {}, {{u"selected"_s, key}}});
@@ -212,6 +215,10 @@ void ExperimentsPage::showFindings() {
              .icon = Wording::iconOf(finding.level),
              .tone = tone,
              .buttons = {{tr("Evidence"), tr("Evidence: %1").arg(finding.title), show, true}}});
+        if (finding.evidence.isEmpty()) {
+            rows.last().key += u" plain"_s;
+            rows.last().buttons.clear();
+        }
     }
     const auto problems = std::ranges::count_if(checkup.findings, Wording::isProblem);
     if (problems > kFindingsShown)
@@ -221,7 +228,7 @@ void ExperimentsPage::showFindings() {
                                   [this] { context().go(placeOf(u"checkup"_s)); }, true}}});
     if (rows.isEmpty())
         rows.append(placeholder(Part::Checkup,
-                                tr("Nothing found since %1.").arg(models::format::clock(checkup.sinceMs, false))));
+                                tr("No problem found since %1.").arg(models::format::clock(checkup.sinceMs, false))));
     m_findings.card->setNote(Wording::summaryOf(checkup.findings));
     m_findings.rows->setRows(rows);
     if (const QString gaps = Wording::gapsOf(checkup); gaps.isEmpty())
@@ -237,7 +244,9 @@ void ExperimentsPage::showSnapshots(qint64 nowMs) {
         const QString when = nowMs - snapshot.atMs < 12 * 3'600'000
                                  ? models::format::clock(snapshot.atMs, false).left(5)
                                  : models::format::dayAndClock(snapshot.atMs, false);
-        const QString facts = tr("%1, %2").arg(when, models::format::bytes(snapshot.bytes)).replace(u' ', QChar::Nbsp);
+        const QString facts =
+            (snapshot.damaged ? tr("damaged") : tr("%1, %2").arg(when, models::format::bytes(snapshot.bytes)))
+                .replace(u' ', QChar::Nbsp);
         rows.append(
             {.key = tag,
              .title = {{tag + u' ', Face::Mono}, {facts, Face::Small, Ink::Secondary}},

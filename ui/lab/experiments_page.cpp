@@ -134,6 +134,7 @@ QList<shell::Pill> ExperimentsPage::statePills() const {
         pills.append(*notice);
     const auto* topics = session.topics().data.get();
     if (const int faults = static_cast<int>(known().faults.size()); faults > 0) {
+        const bool hasRoom = width() >= qRound(1000 * theme::of(this).textScale);
         const bool isCertain = pills.isEmpty() && topics != nullptr && topics->health.isExact();
         const int leaderless = topics != nullptr ? topics->offline + topics->leaderSilent : 0;
         const QString count = tr("%n fault(s)", nullptr, faults);
@@ -141,7 +142,8 @@ QList<shell::Pill> ExperimentsPage::statePills() const {
             pills.append(
                 {tr("%1, %Ln partition(s) without a leader", nullptr, leaderless).arg(count), theme::Tone::Bad});
         else
-            pills.append({isCertain ? tr("%1, every partition has a leader").arg(count) : count, theme::Tone::Warn});
+            pills.append(
+                {isCertain && hasRoom ? tr("%1, every partition has a leader").arg(count) : count, theme::Tone::Warn});
     }
     if (known().scriptRuns)
         pills.append(

@@ -148,7 +148,7 @@ FaultDialog::FaultDialog(LabTools tools, QList<int> brokers, FaultTarget target,
     , m_verb(new QComboBox(this))
     , m_help(new SpanLabel(this))
     , m_sentence(new SpanLabel(this)) {
-    setPanelSize({736, 700});
+    setPanelSize({736, qRound(624 * theme::of(this).textScale)});
     body()->setSpacing(10);
     m_verb->setAccessibleName(tr("Fault"));
     m_verb->setMaxVisibleItems(static_cast<int>(m_verbs.size()));

@@ -174,7 +174,9 @@ shell::PageHeader LabPage::clientHeader() const {
         return headerTitled(tr("Traffic"));
     const auto* client = lab().findClient(m_place.name);
     auto header = headerTitled(client != nullptr ? client->name : m_place.name);
-    if (client != nullptr && !Wording::describe(*client).isEmpty())
+    // A narrow header needs its room for the actions.
+    if (client != nullptr && !Wording::describe(*client).isEmpty() &&
+        width() >= qRound(1150 * theme::of(this).textScale))
         header.pills.append({Wording::describe(*client)});
     return header;
 }

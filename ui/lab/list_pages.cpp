@@ -277,7 +277,8 @@ void SegmentsPage::showSegments(const models::Result<QJsonObject>& answer) {
                             timeCell(segment[u"modifiedMs"].toInteger()),
                             {segment[u"file"].toString()}}});
     }
-    m_segmentsCard->setNote(answer ? tr("on the disk of broker %1").arg(found[u"broker"].toInt()) : QString());
+    m_segmentsCard->setNote(
+        answer ? found[u"partial"].toString(tr("on the disk of broker %1").arg(found[u"broker"].toInt())) : QString());
     m_segments->setEmptyText(answer ? tr("This replica has no segments on its disk yet.")
                                     : shell::whatFailed(answer.error()));
     m_segments->setRows(table);
@@ -321,7 +322,8 @@ void SegmentsPage::readBatches(qint64 from, bool appends) {
             m_batches->setRows(m_batchRows);
             m_batches->setEmptyText(answer ? tr("This segment has no batches on the disk yet.")
                                            : shell::whatFailed(answer.error()));
-            m_batchesCard->setNote(!answer ? shell::whatFailed(answer.error())
+            m_batchesCard->setNote(!answer                      ? shell::whatFailed(answer.error())
+                                   : found.contains(u"partial") ? found[u"partial"].toString()
                                    : found.contains(u"next")
                                        ? tr("more follow; Enter shows a batch's messages")
                                        : tr("all up to %1; Enter shows a batch's messages")
@@ -415,17 +417,20 @@ void MetadataLogPage::pollMore() {
                   const QJsonArray records = found[u"records"].toArray();
                   m_asking = false;
                   m_error = answer ? std::nullopt : std::optional(answer.error());
+                  m_partial = found[u"partial"].toString();
                   m_due.setRemainingTime(found.contains(u"next") ? 0 : kListEveryMs);
                   qint64 end = m_nextOffset.value_or(0);
                   for (const auto& each : records) {
                       const QJsonObject record = each.toObject();
                       const qint64 offset = record[u"offset"].toInteger();
                       end = offset + 1;
-                      m_rows.rows.append({QString::number(offset),
-                                          {models::countCell(offset),
-                                           timeCell(record[u"atMs"].toInteger()),
-                                           {record[u"type"].toString()},
-                                           {record[u"text"].toString()}}});
+                      const QString type = record[u"type"].toString();
+                      QString text = record[u"text"].toString();
+                      if (text.startsWith(type + u'{') && text.endsWith(u'}')) // The type has its own column.
+                          text = text.sliced(type.size() + 1).chopped(1);
+                      m_rows.rows.append(
+                          {QString::number(offset),
+                           {models::countCell(offset), timeCell(record[u"atMs"].toInteger()), {type}, {text}}});
                   }
                   m_nextOffset = found[u"next"].toInteger(end);
                   m_rows.rows.remove(0, std::max<qsizetype>(0, m_rows.rows.size() - kRecordsMax));
@@ -441,6 +446,8 @@ QWidget* MetadataLogPage::firstFocus() {
 
 shell::PageHeader MetadataLogPage::header() const {
     auto header = headerTitled(tr("Traffic"));
+    if (!m_partial.isEmpty() && refusal().isEmpty())
+        header.pills.append({tr("incomplete"), theme::Tone::Warn, m_partial});
     if (m_error && header.pills.isEmpty() && refusal().isEmpty())
         header.pills.append({tr("not updated"), theme::Tone::Bad, shell::whatFailed(*m_error)});
     return header;

@@ -88,6 +88,7 @@ private:
     bool m_asking = false;
     QDeadlineTimer m_due;
     std::optional<models::Error> m_error;
+    QString m_partial; ///< Why records may be missing.
 };
 
 } // namespace ui::lab

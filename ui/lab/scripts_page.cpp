@@ -166,8 +166,8 @@ void ScriptsPage::makeSide(QVBoxLayout* column) {
     m_likeKafka = new QCheckBox(tr("Like Kafka"), run);
     run->body()->addWidget(m_likeKafka);
     auto* kindness = new SpanLabel(run);
-    kindness->setText(tr("Fails over as slowly as Kafka, stops on a full disk, and hides nothing from clients. A "
-                         "running script always does."));
+    kindness->setText(tr("Fails over as slowly as Kafka, stops on a full disk, and hides nothing from clients. "
+                         "Run chaos turns it on while it plays."));
     run->body()->addWidget(kindness);
     connect(m_likeKafka, &QCheckBox::clicked, this, [this](bool on) {
         m_likeKafka->setChecked(!on); // It shows the cluster's state, and follows once that has changed.
@@ -260,7 +260,8 @@ void ScriptsPage::showCheck(const models::Result<QJsonObject>& answer) {
             const auto match = matches.next();
             const QTextBlock line = m_editor->document()->findBlockByNumber(match.captured(1).toInt() - 1);
             if (line.isValid())
-                problems.append({line.position(), line.length() - 1, match.captured(2)});
+                problems.append({line.position(), line.length() - 1, match.captured(2).section(u"; "_s, 0, 0),
+                                 match.captured(2).section(u"; "_s, 1)});
         }
     }
     m_editor->setProblems(problems);

@@ -101,8 +101,9 @@ public:
             case SummaryColumn:
                 return row.summary;
             case ResultColumn:
-                return row.fault > 0 ? TrafficPage::tr("%1, fault %2").arg(row.result, QString::number(row.fault))
-                                     : row.result;
+                return row.fault > 0 && !row.result.isEmpty()
+                           ? TrafficPage::tr("%1, fault %2").arg(row.result, QString::number(row.fault))
+                           : row.result;
             case SizeColumn:
                 return row.bytes > 0 ? models::format::bytes(row.bytes) : QString();
             default:
@@ -249,6 +250,7 @@ void TrafficPage::makeTable(QWidget* parent) {
                         [this, row] { addFault({.brokers = {row.broker}, .client = row.clientName}); });
     });
     connect(m_table, &widgets::TableView::currentKeyChanged, this, &TrafficPage::showExchange);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TrafficPage::showExchange);
     // The list follows its end until the reader scrolls away or selects a row.
     auto* scroll = m_table->verticalScrollBar();
     connect(scroll, &QScrollBar::actionTriggered, this,
@@ -344,15 +346,19 @@ void TrafficPage::take(const QJsonObject& answer) {
     m_cursor = answer[u"next"].toInteger();
     m_captured = answer[u"captured"].toInteger();
     m_dropped = answer[u"dropped"].toInteger();
-    if (exchanges.size() >= kExchangesPerCall) // There are more, so the next tick asks again.
+    m_isBehind = exchanges.size() >= kExchangesPerCall;
+    if (m_isBehind) // The next tick asks again.
         m_due = {};
     for (const auto& exchange : exchanges)
         if (exchange.id > m_clearedId)
             m_exchanges.insert(exchange.id, exchange);
-    // The oldest go, except for the selected one and the request that it repeats.
+    // The oldest go, except for the selected one, the request that it repeats, and the newest errors and faults.
+    qsizetype troubles = std::ranges::count_if(std::as_const(m_exchanges), isTrouble);
+    const auto stays = [&](const Exchange& one) {
+        return (isTrouble(one) && troubles-- <= kExchangesMax / 5) || one.id == m_shown.id || one.id == m_shown.first;
+    };
     for (auto oldest = m_exchanges.begin(); m_exchanges.size() > kExchangesMax;)
-        oldest =
-            oldest.key() == m_shown.id || oldest.key() == m_shown.first ? std::next(oldest) : m_exchanges.erase(oldest);
+        oldest = stays(*oldest) ? std::next(oldest) : m_exchanges.erase(oldest);
     if (!exchanges.isEmpty())
         showRows();
 }
@@ -396,6 +402,8 @@ void TrafficPage::showContent() {
         m_live->set(tr("Out of date"), theme::Tone::Bad);
     else if (!known().unheard.isEmpty())
         m_live->set(tr("Incomplete"), theme::Tone::Warn);
+    else if (m_isBehind)
+        m_live->set(tr("Catching up"), theme::Tone::Warn);
     else
         m_live->set(recent > 0 ? tr("Live, %1").arg(models::format::rate(recent / 2.0)) : tr("Live"),
                     theme::Tone::Good);
@@ -462,7 +470,9 @@ void TrafficPage::showFilterMenu() {
 }
 
 void TrafficPage::showExchange() {
-    const Exchange row = m_exchanges.value(m_table->currentKey().toLongLong());
+    // A table that gets the focus makes its first row current, but does not select it.
+    const Exchange row =
+        m_table->selectionModel()->hasSelection() ? m_exchanges.value(m_table->currentKey().toLongLong()) : Exchange();
     if (row == m_shown && row.id != 0)
         return;
     m_followsEnd = m_followsEnd && (row.id == 0 || row.id == m_shown.id);
@@ -473,9 +483,10 @@ void TrafficPage::showExchange() {
     m_noteBox->setVisible(!row.note.isEmpty());
     m_copies->setVisible(!row.place.topic.isEmpty() && row.place.offsets.size() > 1);
     m_first->setVisible(row.first > 0);
-    m_request->setNote(row.id == 0 ? QString() : tr("%1 to broker %2").arg(apiOf(row), QString::number(row.broker)));
+    m_request->setNote(row.correlationId < 0 ? QString()
+                                             : tr("%1 to broker %2").arg(apiOf(row), QString::number(row.broker)));
     m_response->setNote(row.latencyMs < 0 ? QString() : tr("after %1").arg(latencyOf(row)));
-    if (row.id == 0 || row.correlationId < 0) {
+    if (row.correlationId < 0) {
         m_request->showReason(row.id == 0 ? tr("Select a request to see its fields.") : row.summary);
         return m_response->showReason({});
     }
@@ -524,10 +535,10 @@ QStringList TrafficPage::status() const {
     if (!m_cursor)
         return LabPage::status();
     const QString captured = tr("%Ln request(s) captured", nullptr, widgets::many(m_captured));
-    QStringList parts{
-        m_dropped == 0 ? tr("%1, none dropped").arg(captured) : tr("%1, %L2 dropped").arg(captured).arg(m_dropped),
-        m_exchanges.size() >= kExchangesMax ? tr("the newest %L1 are listed").arg(kExchangesMax) : QString(),
-        Wording::unheard(known().unheard), tr("Passwords and tokens are never captured")};
+    QStringList parts{m_dropped == 0 ? tr("%1, none dropped").arg(captured)
+                                     : tr("%1, %L2 dropped").arg(captured).arg(m_dropped),
+                      m_exchanges.size() >= kExchangesMax ? tr("only the newest are listed") : QString(),
+                      Wording::unheard(known().unheard), tr("Passwords and tokens are never captured")};
     parts.removeAll(QString());
     return parts;
 }

@@ -53,7 +53,7 @@ private:
     std::optional<qint64> m_cursor;
     qint64 m_clearedId = 0, m_captured = 0, m_dropped = 0;
     int m_generation = 0; ///< Answers from before restart() are dropped.
-    bool m_asking = false, m_paused = false, m_followsEnd = true;
+    bool m_asking = false, m_paused = false, m_followsEnd = true, m_isBehind = false;
     QDeadlineTimer m_due;
     std::optional<models::Error> m_error;
 

@@ -86,13 +86,16 @@ WirePane::WirePane(const QString& title, const LabTools& tools, QWidget* parent)
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_tree->setItemDelegate(new WireDelegate(m_tree));
     m_json->setReadOnly(true);
-    m_views->addWidget(m_tree);
-    m_views->addWidget(m_json);
-    auto* bytes = new QWidget(m_views);
-    auto* inset = new QVBoxLayout(bytes);
-    inset->setContentsMargins(12, 0, 0, 0);
-    inset->addWidget(m_bytes.widget);
-    m_views->addWidget(bytes);
+    const auto addInset = [this](QWidget* view, int left) {
+        auto* box = new QWidget(m_views);
+        auto* inset = new QVBoxLayout(box);
+        inset->setContentsMargins(left, 0, 0, 0);
+        inset->addWidget(view);
+        m_views->addWidget(box);
+    };
+    addInset(m_tree, theme::kGap);
+    addInset(m_json, 0);
+    addInset(m_bytes.widget, 12);
     auto* reason = new QWidget(m_views);
     auto* column = new QVBoxLayout(reason);
     column->setContentsMargins(12, 4, 12, 0);

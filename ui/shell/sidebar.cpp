@@ -130,11 +130,11 @@ public:
             line = {{Piece::mark(row.location.cluster, 15), name, Piece::icon(row.icon, t.ink2, 12), Piece::stretch(),
                      note},
                     7};
-            // Where the note does not fit, trouble shrinks to a sign. The tooltip has the words.
-            if (line.width(t) > box.width())
-                line.pieces.last() =
-                    Piece::icon(row.tone == theme::Tone::Neutral ? QString() : u"warning"_s, note.color, 13);
         }
+        // Where the note does not fit, trouble shrinks to a sign. The tooltip has the words.
+        if ((row.kind == SidebarRow::Kind::Cluster || row.tone != theme::Tone::Neutral) && line.width(t) > box.width())
+            line.pieces.last() =
+                Piece::icon(row.tone == theme::Tone::Neutral ? QString() : u"warning"_s, note.color, 13);
         line.paint(painter, box, option.direction, t);
         if (m_view->hasFocus() && m_view->currentIndex() == index)
             theme::drawFocusRing(painter, box, t);
@@ -276,11 +276,14 @@ void Sidebar::fill() {
     for (const auto& place : shown != nullptr ? shown->places : QList<SidebarEntry>()) {
         if (std::exchange(section, place.section) != place.section)
             rows.append({Kind::Heading, sectionTitle(section)});
+        const bool countsFaults = place.section == Section::Lab && !place.count.isEmpty();
         rows.append({.kind = Kind::Page,
                      .text = place.title,
                      .note = place.count,
                      .icon = place.icon,
                      .location = place.location,
+                     .tip = countsFaults ? place.count : QString(),
+                     .tone = countsFaults ? theme::Tone::Warn : theme::Tone::Neutral,
                      .current = place.location.kind == m_kind});
     }
     for (const auto& group : std::as_const(m_sections))

@@ -136,11 +136,7 @@ void CompactionCard::makeCompactNow(QWidget* page) {
     using models::lab::LabAction;
     auto* flow = new changes::ChangeFlow(m_tools.labChanges, m_context, page);
     const auto compact = [this, flow] {
-        flow->start(LabAction{LabAction::Kind::Compact, m_tools.localName, {m_place.name}}, false,
-                    [this, topic = m_place.name] {
-                        if (topic == m_place.name && m_analysis->survey())
-                            measure();
-                    });
+        flow->start(LabAction{LabAction::Kind::Compact, m_tools.localName, {m_place.name}}, false);
     };
     m_compactNow = m_context.actions().add(
         {.id = u"compaction.now"_s,

@@ -310,6 +310,20 @@ private slots:
         QCOMPARE(m_fake->calls(u"traffic"_s).last()[u"payloads"], QJsonValue(false));
     }
 
+    void aFullListKeepsItsErrors() {
+        const auto fake = FakeLab::untouched();
+        QJsonArray exchanges;
+        for (int id = 1; id <= TrafficPage::kExchangesMax + 10; ++id)
+            exchanges.append(QJsonObject{{u"id"_s, id}, {u"correlationId"_s, id}, {u"isError"_s, id == 2}});
+        fake->set(u"traffic"_s, QJsonObject{{u"exchanges"_s, exchanges}});
+        open<TrafficPage>(fake);
+        auto* table = named<TableView>(u"Requests"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(table->shownCount(), TrafficPage::kExchangesMax, 60'000);
+        QTest::keyClick(named(u"Which requests"_s), Qt::Key_Right);
+        QTRY_COMPARE_WITH_TIMEOUT(table->shownCount(), 1, 60'000);
+        QVERIFY(fake->calls(u"exchange"_s).isEmpty());
+    }
+
     void maskingRulesWithholdKeysAndValues() {
         const auto withRule = [] {
             models::masking::Masks masks;
