@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "ui/lab/rows.h"
+#include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/code_editor.h"
 #include "ui/widgets/fields.h"
@@ -53,13 +54,38 @@ public:
     }
 };
 
+class WireTree : public QTreeWidget {
+public:
+    using QTreeWidget::QTreeWidget;
+
+protected:
+    void paintEvent(QPaintEvent* event) override {
+        QTreeWidget::paintEvent(event);
+        if (!hasFocus())
+            return;
+        const QRect row = visualRect(currentIndex());
+        const QRect all = viewport()->rect();
+        QPainter painter(viewport());
+        theme::drawFocusRing(&painter, row.intersects(all) ? QRect(0, row.top(), all.width(), row.height()) : all,
+                             theme::of(this), 4);
+    }
+    void scrollContentsBy(int dx, int dy) override {
+        QTreeWidget::scrollContentsBy(dx, dy);
+        viewport()->update();
+    }
+    void currentChanged(const QModelIndex& current, const QModelIndex& previous) override {
+        QTreeWidget::currentChanged(current, previous);
+        viewport()->update();
+    }
+};
+
 } // namespace
 
 WirePane::WirePane(const QString& title, const LabTools& tools, QWidget* parent)
     : Card(title, {}, parent)
     , m_choice(new widgets::SegmentedChoice({tr("Fields"), u"JSON"_s, tr("Bytes")}, this))
     , m_views(new QStackedWidget(this))
-    , m_tree(new QTreeWidget(m_views))
+    , m_tree(new WireTree(m_views))
     , m_json(new widgets::CodeEditor(widgets::Syntax::Json, m_views))
     , m_bytes(tools.makeBytesView(m_views))
     , m_reason(new SpanLabel(this)) {

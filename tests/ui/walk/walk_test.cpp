@@ -116,7 +116,6 @@ class WalkTest : public QObject {
             }
             if (state != State::Full)
                 continue;
-            lookAtLab(stage);
             stage.goLocal(u"overview"_s);
             look(stage, u"overview local"_s);
             lookAtMessages(stage);
@@ -364,6 +363,36 @@ private slots:
         QCOMPARE(newest().target, u"orders"_s);
         QCOMPARE(newest().detail,
                  u"Saved %1 messages to %2"_s.arg(models::format::count(file.readAll().count('\n')), path));
+    }
+
+    void theLab_data() {
+        QTest::addColumn<QString>("language");
+        QTest::addColumn<QSize>("size");
+        QTest::newRow("English") << u"English"_s << QSize(1440, 900);
+        QTest::newRow("long") << u"long"_s << QSize(1024, 640);
+        QTest::newRow("mirrored") << u"mirrored"_s << QSize(1024, 640);
+    }
+
+    /// The lab's pages have states of their own, and need a local cluster.
+    void theLab() {
+        QFETCH(QString, language);
+        QFETCH(QSize, size);
+        LongEnglish longer(&m_english);
+        if (language == u"long")
+            QCoreApplication::installTranslator(&longer);
+        QGuiApplication::setLayoutDirection(language == u"mirrored" ? Qt::RightToLeft : Qt::LeftToRight);
+        m_faults.clear();
+        m_how = language;
+        m_checksFocus = language == u"English";
+        Stage stage(State::Full);
+        ui::theme::apply(ui::theme::make(language == u"long" ? ui::theme::Scheme::Dark : ui::theme::Scheme::Light));
+        stage.resize(size);
+        lookAtLab(stage);
+        for (const auto& problem : stage.actions().problems())
+            report(m_how, problem);
+        QCoreApplication::removeTranslator(&longer);
+        QGuiApplication::setLayoutDirection(Qt::LeftToRight);
+        QVERIFY2(m_faults.isEmpty(), qPrintable(u"%1 different faults are listed above"_s.arg(m_faults.size())));
     }
 
     void everywhere_data() {
