@@ -106,6 +106,10 @@ public:
         completer->setCaseSensitivity(Qt::CaseInsensitive);
         completer->setFilterMode(Qt::MatchContains);
         setCompleter(completer);
+        QPalette colors = completer->popup()->palette();
+        colors.setColor(QPalette::WindowText, theme::of(this).line2); // A plain frame has this color.
+        completer->popup()->setPalette(colors);
+        completer->popup()->setFrameStyle(QFrame::Box | QFrame::Plain);
         connect(completer, qOverload<const QString&>(&QCompleter::activated), this, &QLineEdit::textEdited);
         auto* list = addAction(theme::icon(u"chevron-down"_s), TrailingPosition);
         list->setText(FaultDialog::tr("Show the choices"));

@@ -227,6 +227,7 @@ void RowList::setRows(const QList<RowSpec>& rows) {
     QWidget* previous = this;
     for (Row* row : std::as_const(m_rows)) {
         m_layout->addWidget(row);
+        row->show(); // The layout would show it only after the next paint.
         for (auto* button : row->buttons())
             setTabOrder(std::exchange(previous, button), button);
     }

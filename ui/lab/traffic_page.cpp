@@ -19,6 +19,7 @@
 #include <QPainter>
 #include <QRegularExpression>
 #include <QScrollBar>
+#include <QTimer>
 
 namespace ui::lab {
 
@@ -26,7 +27,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kTrafficEveryMs = 450, kExchangesPerCall = 1000, kChipCharactersMax = 18;
+constexpr int kTrafficEveryMs = 450, kDetailsWaitMs = 200, kExchangesPerCall = 1000, kChipCharactersMax = 18;
 enum TrafficColumn {
     AtColumn,
     ClientColumn,
@@ -490,10 +491,20 @@ void TrafficPage::showExchange() {
         m_request->showReason(row.id == 0 ? tr("Select a request to see its fields.") : row.summary);
         return m_response->showReason({});
     }
-    lab().ask(u"exchange"_s, {{u"id"_s, row.id}}, this, [this, row](const models::Result<QJsonObject>& answer) {
-        if (row == m_shown)
-            showDetails(answer);
+    // The previous request's fields stay for a moment, so that stepping through the list does not flicker.
+    const auto arrived = std::make_shared<bool>(false);
+    QTimer::singleShot(kDetailsWaitMs, this, [this, row, arrived] {
+        if (*arrived || row != m_shown)
+            return;
+        m_request->showReason(tr("Loading…"));
+        m_response->showReason({});
     });
+    lab().ask(u"exchange"_s, {{u"id"_s, row.id}}, this,
+              [this, row, arrived](const models::Result<QJsonObject>& answer) {
+                  *arrived = true;
+                  if (row == m_shown)
+                      showDetails(answer);
+              });
 }
 
 void TrafficPage::showDetails(const models::Result<QJsonObject>& answer) {
