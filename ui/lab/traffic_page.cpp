@@ -219,8 +219,9 @@ void TrafficPage::makeTable(QWidget* parent) {
                                {u"size"_s, 76},
                                {u"latency"_s, 90}},
                               u"summary"_s);
-    m_table->setNarrow({{u"time"_s, 116}, {u"request"_s, 124}, {u"summary"_s, 170}, {u"result"_s, 150}},
-                       {u"correlation"_s, u"size"_s, u"broker"_s, u"latency"_s});
+    m_table->setNarrow(
+        {{u"time"_s, 116}, {u"client"_s, 116}, {u"request"_s, 124}, {u"summary"_s, 170}, {u"result"_s, 150}},
+        {u"correlation"_s, u"size"_s, u"broker"_s, u"latency"_s});
     m_table->setCellStyle([this](const QModelIndex& index) -> widgets::CellStyle {
         const Exchange& row = m_model->rowAt(index.row());
         switch (index.column()) {
