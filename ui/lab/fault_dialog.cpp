@@ -106,6 +106,10 @@ public:
         completer->setCaseSensitivity(Qt::CaseInsensitive);
         completer->setFilterMode(Qt::MatchContains);
         setCompleter(completer);
+        QPalette colors = completer->popup()->palette();
+        colors.setColor(QPalette::WindowText, theme::of(this).line2); // A plain frame has this color.
+        completer->popup()->setPalette(colors);
+        completer->popup()->setFrameStyle(QFrame::Box | QFrame::Plain);
         connect(completer, qOverload<const QString&>(&QCompleter::activated), this, &QLineEdit::textEdited);
         auto* list = addAction(theme::icon(u"chevron-down"_s), TrailingPosition);
         list->setText(FaultDialog::tr("Show the choices"));
@@ -148,7 +152,7 @@ FaultDialog::FaultDialog(LabTools tools, QList<int> brokers, FaultTarget target,
     , m_verb(new QComboBox(this))
     , m_help(new SpanLabel(this))
     , m_sentence(new SpanLabel(this)) {
-    setPanelSize({736, 700});
+    setPanelSize({736, qRound(624 * theme::of(this).textScale)});
     body()->setSpacing(10);
     m_verb->setAccessibleName(tr("Fault"));
     m_verb->setMaxVisibleItems(static_cast<int>(m_verbs.size()));

@@ -19,6 +19,7 @@
 #include <QPainter>
 #include <QRegularExpression>
 #include <QScrollBar>
+#include <QTimer>
 
 namespace ui::lab {
 
@@ -26,7 +27,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kTrafficEveryMs = 450, kExchangesPerCall = 1000, kChipCharactersMax = 18;
+constexpr int kTrafficEveryMs = 450, kDetailsWaitMs = 200, kExchangesPerCall = 1000, kChipCharactersMax = 18;
 enum TrafficColumn {
     AtColumn,
     ClientColumn,
@@ -101,8 +102,9 @@ public:
             case SummaryColumn:
                 return row.summary;
             case ResultColumn:
-                return row.fault > 0 ? TrafficPage::tr("%1, fault %2").arg(row.result, QString::number(row.fault))
-                                     : row.result;
+                return row.fault > 0 && !row.result.isEmpty()
+                           ? TrafficPage::tr("%1, fault %2").arg(row.result, QString::number(row.fault))
+                           : row.result;
             case SizeColumn:
                 return row.bytes > 0 ? models::format::bytes(row.bytes) : QString();
             default:
@@ -217,8 +219,9 @@ void TrafficPage::makeTable(QWidget* parent) {
                                {u"size"_s, 76},
                                {u"latency"_s, 90}},
                               u"summary"_s);
-    m_table->setNarrow({{u"time"_s, 116}, {u"request"_s, 124}, {u"summary"_s, 170}, {u"result"_s, 150}},
-                       {u"correlation"_s, u"size"_s, u"broker"_s, u"latency"_s});
+    m_table->setNarrow(
+        {{u"time"_s, 116}, {u"client"_s, 116}, {u"request"_s, 124}, {u"summary"_s, 170}, {u"result"_s, 150}},
+        {u"correlation"_s, u"size"_s, u"broker"_s, u"latency"_s});
     m_table->setCellStyle([this](const QModelIndex& index) -> widgets::CellStyle {
         const Exchange& row = m_model->rowAt(index.row());
         switch (index.column()) {
@@ -249,6 +252,7 @@ void TrafficPage::makeTable(QWidget* parent) {
                         [this, row] { addFault({.brokers = {row.broker}, .client = row.clientName}); });
     });
     connect(m_table, &widgets::TableView::currentKeyChanged, this, &TrafficPage::showExchange);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TrafficPage::showExchange);
     // The list follows its end until the reader scrolls away or selects a row.
     auto* scroll = m_table->verticalScrollBar();
     connect(scroll, &QScrollBar::actionTriggered, this,
@@ -344,15 +348,19 @@ void TrafficPage::take(const QJsonObject& answer) {
     m_cursor = answer[u"next"].toInteger();
     m_captured = answer[u"captured"].toInteger();
     m_dropped = answer[u"dropped"].toInteger();
-    if (exchanges.size() >= kExchangesPerCall) // There are more, so the next tick asks again.
+    m_isBehind = exchanges.size() >= kExchangesPerCall;
+    if (m_isBehind) // The next tick asks again.
         m_due = {};
     for (const auto& exchange : exchanges)
         if (exchange.id > m_clearedId)
             m_exchanges.insert(exchange.id, exchange);
-    // The oldest go, except for the selected one and the request that it repeats.
+    // The oldest go, except for the selected one, the request that it repeats, and the newest errors and faults.
+    qsizetype troubles = std::ranges::count_if(std::as_const(m_exchanges), isTrouble);
+    const auto stays = [&](const Exchange& one) {
+        return (isTrouble(one) && troubles-- <= kExchangesMax / 5) || one.id == m_shown.id || one.id == m_shown.first;
+    };
     for (auto oldest = m_exchanges.begin(); m_exchanges.size() > kExchangesMax;)
-        oldest =
-            oldest.key() == m_shown.id || oldest.key() == m_shown.first ? std::next(oldest) : m_exchanges.erase(oldest);
+        oldest = stays(*oldest) ? std::next(oldest) : m_exchanges.erase(oldest);
     if (!exchanges.isEmpty())
         showRows();
 }
@@ -396,6 +404,8 @@ void TrafficPage::showContent() {
         m_live->set(tr("Out of date"), theme::Tone::Bad);
     else if (!known().unheard.isEmpty())
         m_live->set(tr("Incomplete"), theme::Tone::Warn);
+    else if (m_isBehind)
+        m_live->set(tr("Catching up"), theme::Tone::Warn);
     else
         m_live->set(recent > 0 ? tr("Live, %1").arg(models::format::rate(recent / 2.0)) : tr("Live"),
                     theme::Tone::Good);
@@ -462,7 +472,9 @@ void TrafficPage::showFilterMenu() {
 }
 
 void TrafficPage::showExchange() {
-    const Exchange row = m_exchanges.value(m_table->currentKey().toLongLong());
+    // A table that gets the focus makes its first row current, but does not select it.
+    const Exchange row =
+        m_table->selectionModel()->hasSelection() ? m_exchanges.value(m_table->currentKey().toLongLong()) : Exchange();
     if (row == m_shown && row.id != 0)
         return;
     m_followsEnd = m_followsEnd && (row.id == 0 || row.id == m_shown.id);
@@ -473,16 +485,27 @@ void TrafficPage::showExchange() {
     m_noteBox->setVisible(!row.note.isEmpty());
     m_copies->setVisible(!row.place.topic.isEmpty() && row.place.offsets.size() > 1);
     m_first->setVisible(row.first > 0);
-    m_request->setNote(row.id == 0 ? QString() : tr("%1 to broker %2").arg(apiOf(row), QString::number(row.broker)));
+    m_request->setNote(row.correlationId < 0 ? QString()
+                                             : tr("%1 to broker %2").arg(apiOf(row), QString::number(row.broker)));
     m_response->setNote(row.latencyMs < 0 ? QString() : tr("after %1").arg(latencyOf(row)));
-    if (row.id == 0 || row.correlationId < 0) {
+    if (row.correlationId < 0) {
         m_request->showReason(row.id == 0 ? tr("Select a request to see its fields.") : row.summary);
         return m_response->showReason({});
     }
-    lab().ask(u"exchange"_s, {{u"id"_s, row.id}}, this, [this, row](const models::Result<QJsonObject>& answer) {
-        if (row == m_shown)
-            showDetails(answer);
+    // The previous request's fields stay for a moment, so that stepping through the list does not flicker.
+    const auto arrived = std::make_shared<bool>(false);
+    QTimer::singleShot(kDetailsWaitMs, this, [this, row, arrived] {
+        if (*arrived || row != m_shown)
+            return;
+        m_request->showReason(tr("Loading…"));
+        m_response->showReason({});
     });
+    lab().ask(u"exchange"_s, {{u"id"_s, row.id}}, this,
+              [this, row, arrived](const models::Result<QJsonObject>& answer) {
+                  *arrived = true;
+                  if (row == m_shown)
+                      showDetails(answer);
+              });
 }
 
 void TrafficPage::showDetails(const models::Result<QJsonObject>& answer) {
@@ -524,10 +547,10 @@ QStringList TrafficPage::status() const {
     if (!m_cursor)
         return LabPage::status();
     const QString captured = tr("%Ln request(s) captured", nullptr, widgets::many(m_captured));
-    QStringList parts{
-        m_dropped == 0 ? tr("%1, none dropped").arg(captured) : tr("%1, %L2 dropped").arg(captured).arg(m_dropped),
-        m_exchanges.size() >= kExchangesMax ? tr("the newest %L1 are listed").arg(kExchangesMax) : QString(),
-        Wording::unheard(known().unheard), tr("Passwords and tokens are never captured")};
+    QStringList parts{m_dropped == 0 ? tr("%1, none dropped").arg(captured)
+                                     : tr("%1, %L2 dropped").arg(captured).arg(m_dropped),
+                      m_exchanges.size() >= kExchangesMax ? tr("only the newest are listed") : QString(),
+                      Wording::unheard(known().unheard), tr("Passwords and tokens are never captured")};
     parts.removeAll(QString());
     return parts;
 }

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "ui/lab/rows.h"
+#include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/code_editor.h"
 #include "ui/widgets/fields.h"
@@ -53,13 +54,38 @@ public:
     }
 };
 
+class WireTree : public QTreeWidget {
+public:
+    using QTreeWidget::QTreeWidget;
+
+protected:
+    void paintEvent(QPaintEvent* event) override {
+        QTreeWidget::paintEvent(event);
+        if (!hasFocus())
+            return;
+        const QRect row = visualRect(currentIndex());
+        const QRect all = viewport()->rect();
+        QPainter painter(viewport());
+        theme::drawFocusRing(&painter, row.intersects(all) ? QRect(0, row.top(), all.width(), row.height()) : all,
+                             theme::of(this), 4);
+    }
+    void scrollContentsBy(int dx, int dy) override {
+        QTreeWidget::scrollContentsBy(dx, dy);
+        viewport()->update();
+    }
+    void currentChanged(const QModelIndex& current, const QModelIndex& previous) override {
+        QTreeWidget::currentChanged(current, previous);
+        viewport()->update();
+    }
+};
+
 } // namespace
 
 WirePane::WirePane(const QString& title, const LabTools& tools, QWidget* parent)
     : Card(title, {}, parent)
     , m_choice(new widgets::SegmentedChoice({tr("Fields"), u"JSON"_s, tr("Bytes")}, this))
     , m_views(new QStackedWidget(this))
-    , m_tree(new QTreeWidget(m_views))
+    , m_tree(new WireTree(m_views))
     , m_json(new widgets::CodeEditor(widgets::Syntax::Json, m_views))
     , m_bytes(tools.makeBytesView(m_views))
     , m_reason(new SpanLabel(this)) {
@@ -86,13 +112,16 @@ WirePane::WirePane(const QString& title, const LabTools& tools, QWidget* parent)
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_tree->setItemDelegate(new WireDelegate(m_tree));
     m_json->setReadOnly(true);
-    m_views->addWidget(m_tree);
-    m_views->addWidget(m_json);
-    auto* bytes = new QWidget(m_views);
-    auto* inset = new QVBoxLayout(bytes);
-    inset->setContentsMargins(12, 0, 0, 0);
-    inset->addWidget(m_bytes.widget);
-    m_views->addWidget(bytes);
+    const auto addInset = [this](QWidget* view, int left) {
+        auto* box = new QWidget(m_views);
+        auto* inset = new QVBoxLayout(box);
+        inset->setContentsMargins(left, 0, 0, 0);
+        inset->addWidget(view);
+        m_views->addWidget(box);
+    };
+    addInset(m_tree, theme::kGap);
+    addInset(m_json, 0);
+    addInset(m_bytes.widget, 12);
     auto* reason = new QWidget(m_views);
     auto* column = new QVBoxLayout(reason);
     column->setContentsMargins(12, 4, 12, 0);
