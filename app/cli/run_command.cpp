@@ -140,6 +140,8 @@ private:
         const auto fired = m_lab.call("stop-script");
         if (!fired)
             return report(fired.error());
+        if (const auto problem = fieldText(*fired, "problem"); !problem.empty())
+            say(printable(problem));
         for (const auto& line : fieldList(*fired, "neverFired"))
             say("never fired: " + printable(line.is_string() ? line.get<std::string>() : line.dump()));
         const std::string path = m_options.firedFile.empty() ? newFiredFile(m_id) : m_options.firedFile;

@@ -75,7 +75,7 @@ def main():
     parser.add_argument("--core", action="store_true", help="only the short experiments, with 2 rewinds")
     parser.add_argument("--client", action="append", choices=ALL)
     parser.add_argument("--seeds", type=int, nargs="+", default=range(1, 21), help="of the chaos (default: 1 to 20)")
-    parser.add_argument("--faults", type=int, default=4, help="how many faults each seed fires")
+    parser.add_argument("--faults", type=int, default=9, help="per seed; nine include a broker's outage")
     parser.add_argument("--snapshots", type=int, default=20)
     parser.add_argument("--rewinds", type=int)
     parser.add_argument("--requests", type=int, default=2000, help="over which an unused lab's cost is counted")

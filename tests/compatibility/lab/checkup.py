@@ -88,10 +88,8 @@ def planted_silence(rig):
     stuck = rig.consumer("stuck", "idle", group="stuck")
     stuck.wait_for(producer.send(["first"]))
     wait("the consumer has committed", lambda: rig.observer.committed("stuck") == 1)
-    rig.cluster.fault("delay 1ms --client stuck")
     stuck.do("pause")
     producer.send(numbered("v", 20))
-    rig.cluster.heal()
 
     values = rig.producer("writer", "orders").send(["only"])
     vanishing = rig.consumer("vanishing", "orders", group="vanishing", session_ms=6000)

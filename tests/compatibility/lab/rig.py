@@ -17,7 +17,7 @@ from pytest_samsa import Cluster
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 WORK = ROOT / "build/compatibility"
-PATIENCE = 90  # Seconds until something that should happen counts as missing.
+PATIENCE = int(os.environ.get("LAB_PATIENCE", 90))  # Seconds until something that should happen counts as missing.
 
 
 def client_command(kind):
