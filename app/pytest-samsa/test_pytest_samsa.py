@@ -14,7 +14,8 @@ pytest_plugins = ["pytester"]
 
 
 def send(cluster: Cluster, *values: str) -> None:
-    subprocess.run(["kcat", "-P", "-b", cluster.bootstrap_servers, "-t", "orders", "-X", "enable.idempotence=true"],
+    subprocess.run(["kcat", "-P", "-b", cluster.bootstrap_servers, "-t", "orders", "-p", "0",
+                    "-X", "enable.idempotence=true"],
                    input="\n".join(values), text=True, check=True, timeout=60)
 
 

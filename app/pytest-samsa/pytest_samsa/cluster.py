@@ -95,7 +95,7 @@ class Cluster:
         return self.call("fault", rule=rule)
 
     def faults(self) -> list[Json]:
-        """The faults in force, each with its `hits`."""
+        """The faults, each with its `hits`. One that has ended by itself is still listed, with `ended`."""
         return list(self.call("faults")["faults"])
 
     def heal(self, fault: Json | None = None) -> None:

@@ -19,8 +19,7 @@ def playing(rig, name):
 
 
 def has_played(run):
-    fired = run.cluster.call("fired")
-    return not fired["neverFired"] and not run.cluster.faults()
+    return not run.cluster.call("fired")["neverFired"] and all(fault["ended"] for fault in run.cluster.faults())
 
 
 def duplicates_after_timeouts(rig):
@@ -55,11 +54,10 @@ def unknown_member(rig):
     """https://github.com/confluentinc/confluent-kafka-dotnet/issues/875: a commit fails with "Unknown member", and the
     records are consumed again. There is no setting against it, so processing must tolerate repeats."""
     with playing(rig, "unknown-member") as run:
-        consumer = run.consumer("worker", "orders", group="billing", commit="each", work_ms=2000)
         run.producer("shop", "orders").send(["only"])
-        wait("the record is committed", lambda: consumer.said("committed"))
-        assert any("UNKNOWN_MEMBER_ID" in error for error in consumer.said("commit-failed")), consumer.events
-        equal("the deliveries", consumer.received(), ["only", "only"])
+        consumer = run.consumer("worker", "orders", group="billing", commit="each", work_ms=6000)
+        wait("a commit fails", lambda: any("UNKNOWN_MEMBER_ID" in error for error in consumer.said("commit-failed")))
+        wait("the record is consumed again", lambda: consumer.received() == ["only", "only"])
 
 
 def fenced_without_a_rival(rig):

@@ -40,7 +40,7 @@ def wait(what, condition, patience=PATIENCE):
     deadline = time.monotonic() + patience
     while not (result := condition()):
         assert time.monotonic() < deadline, f"waited {patience} s in vain until {what}"
-        time.sleep(0.05)
+        time.sleep(0.1)
     return result
 
 

@@ -91,7 +91,7 @@ public final class SamsaCluster implements AutoCloseable {
         return call("fault", Map.of("rule", rule)).get("id").asInt();
     }
 
-    /** The faults in force, each with its {@code hits}. */
+    /** The faults, each with its {@code hits}. One that has ended by itself is still listed, with {@code ended}. */
     public JsonNode faults() {
         return call("faults", Map.of()).get("faults");
     }
