@@ -41,15 +41,18 @@ CheckupReport::CheckupReport(const nlohmann::json& checkup) {
     std::vector<std::string> gaps;
     if (const auto dropped = fieldText(checkup, "dropped"); !dropped.empty() && dropped != "0")
         gaps.push_back(fmt::format("Observations that were dropped: {}.", dropped));
-    if (const auto unheard = fieldList(checkup, "unheard"); !unheard.empty())
-        gaps.push_back(fmt::format("Brokers that did not answer: {}.", printable(fieldText(checkup, "unheard"))));
+    for (const auto& unheard : fieldList(checkup, "unheard"))
+        gaps.push_back(fmt::format("Broker {} did not answer.", printable(unheard.dump())));
     if (!gaps.empty())
         m_findings.push_back({"coverage", "unknown", "The check-up did not see everything", {}, gaps});
+    if (m_findings.empty())
+        m_findings.push_back({"coverage", "unknown", "There was nothing to check", {},
+                              {"No client produced or consumed. The cluster's address is in BOOTSTRAP_SERVERS."}});
 }
 
 CheckupReport CheckupReport::failed(const std::string& reason) {
     CheckupReport report(nlohmann::json::object());
-    report.m_findings.push_back({"checkup", "error", "The check-up could not be read", {}, {printable(reason)}});
+    report.m_findings.front() = {"checkup", "error", "The check-up could not be read", {}, {printable(reason)}};
     return report;
 }
 

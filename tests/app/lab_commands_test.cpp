@@ -113,7 +113,7 @@ private slots:
         const RealBrokerHome home;
         const QString junit = inHome(u"checkup.xml"_s);
         const auto outcome = runShell({u"--chaos"_s, u"--junit"_s, junit}, u"true"_s);
-        QVERIFY2(outcome.code == 0 && outcome.err.contains("check-up: 0 errors"), outcome.err);
+        QVERIFY2(outcome.code == 0 && outcome.err.contains("0 errors, 0 warnings, 1 unknown"), outcome.err);
         QVERIFY(contentsOf(junit).contains("failures=\"0\""));
         QCOMPARE(QDir(inHome(u"chaos"_s)).entryList(QDir::Files).size(), 1);
         QVERIFY(broker::cluster::clusterNames().empty());

@@ -18,36 +18,37 @@ import unused
 from rig import Rig
 
 ALL = ("java", "librdkafka", "franz-go")
+NATIVE = ("librdkafka", "franz-go")
 ONE = ("librdkafka",)
-# The experiment, its clients, and whether --core includes it.
+# The experiment, its clients, and the clients with which --core runs it.
 EXPERIMENTS = [
-    (unused.unused_lab, ALL, False),
-    (faults.lost_response, ALL, True),
-    (checkup.planted_producers, ALL, True),
-    (checkup.planted_churn, ALL, False),
-    (checkup.planted_consumers, ALL, True),
-    (checkup.planted_rebalances, ALL, False),
-    (checkup.planted_silence, ALL, False),
-    (checkup.correct_under_chaos, ALL, False),
-    (faults.cut_off_leader, ALL, True),
-    (history.snapshots_under_load, ALL, False),
-    (history.kafka_on_a_fork, ("java",), False),
-    (history.rewinds, ALL, True),
-    (history.killed_rewinds, ALL, False),
-    (history.clock, ALL, True),
-    (isolation.other_user, ONE, True),
-    (isolation.no_password_in_captures, ALL, True),
-    (isolation.killed_suites, ONE, True),
-    (reports.duplicates_after_timeouts, ONE, False),
-    (reports.lost_in_a_leader_change, ("java",), False),
-    (reports.unknown_member, ONE, False),
-    (reports.fenced_without_a_rival, ONE, False),
-    (reports.timed_out_despite_retries, ONE, False),
-    (reports.manual_has_the_recipes, ONE, True),
-    (libraries.pytest_plugin, ONE, True),
-    (libraries.junit_extension, ("java",), False),
-    (libraries.go_example, ("franz-go",), False),
-    (libraries.node_example, ("kafkajs",), False),
+    (unused.unused_lab, ALL, ()),
+    (faults.lost_response, ALL, ALL),
+    (checkup.planted_producers, ALL, ALL),
+    (checkup.planted_churn, ALL, ()),
+    (checkup.planted_consumers, ALL, NATIVE),
+    (checkup.planted_rebalances, ALL, ()),
+    (checkup.planted_silence, ALL, ()),
+    (checkup.correct_under_chaos, ALL, ()),
+    (faults.cut_off_leader, ALL, ("franz-go",)),
+    (history.snapshots_under_load, ALL, ()),
+    (history.kafka_on_a_fork, ("java",), ()),
+    (history.rewinds, ALL, ALL),
+    (history.killed_rewinds, ALL, ()),
+    (history.clock, ALL, ONE),
+    (isolation.other_user, ONE, ONE),
+    (isolation.no_password_in_captures, ALL, NATIVE),
+    (isolation.killed_suites, ONE, ONE),
+    (reports.duplicates_after_timeouts, ONE, ()),
+    (reports.lost_in_a_leader_change, ("java",), ()),
+    (reports.unknown_member, ONE, ()),
+    (reports.fenced_without_a_rival, ONE, ()),
+    (reports.timed_out_despite_retries, ONE, ()),
+    (reports.manual_has_the_recipes, ONE, ONE),
+    (libraries.pytest_plugin, ONE, ONE),
+    (libraries.junit_extension, ("java",), ()),
+    (libraries.go_example, ("franz-go",), ()),
+    (libraries.node_example, ("kafkajs",), ()),
 ]
 
 
@@ -86,7 +87,7 @@ def main():
     if unknown := set(options.names) - known:
         parser.error(f"no experiment is named {', '.join(unknown)}; the choices are {', '.join(sorted(known))}")
     chosen = [(experiment, kind) for experiment, kinds, core in EXPERIMENTS for kind in kinds
-              if (core or not options.core) and kind in (options.client or [kind])
+              if (kind in core or not options.core) and kind in (options.client or [kind])
               and (not options.names or {experiment.__name__, experiment.__module__} & set(options.names))]
     with tempfile.TemporaryDirectory(prefix="samsa-lab-", ignore_cleanup_errors=True) as home, \
             concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:

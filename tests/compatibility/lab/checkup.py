@@ -109,9 +109,12 @@ def survive(rig, seed):
         run.clients = rig.clients
         run.start()
         run.observer.create("orders", partitions=3)
-        run.cluster.chaos(seed=seed)
+        run.cluster.observe()
         consumer = run.consumer("billing", "orders", group="billing")
         with run.load(run.producer("shop", "orders")) as acknowledged:
+            wait("the group is stable", consumer.received)  # The chaos picks its targets from what it finds.
+            run.cluster.like_kafka()
+            run.cluster.chaos(seed=seed)
             wait(f"seed {seed} has fired {rig.options.faults} faults",
                  lambda: time.sleep(0.5) or run.cluster.call("faults")["script"]["fired"] >= rig.options.faults, 300)
             fired = run.cluster.call("stop-script")["text"]

@@ -15,7 +15,11 @@ def playing(rig, name):
         run.observer.create("orders")
         run.cluster.chaos((HERE / f"recipes/{name}.faults").read_text(), seed=1)
         yield run
-        equal("the rules that never fired", run.cluster.call("stop-script")["neverFired"], [])
+        equal("the rules that never fired", run.cluster.call("fired")["neverFired"], [])
+
+
+def fired(run):
+    return run.cluster.call("faults")["script"]["fired"]
 
 
 def has_played(run):
@@ -44,7 +48,10 @@ def lost_in_a_leader_change(rig):
     for options in ({"acks": 1, "idempotence": "false"}, {}):
         with playing(rig, "lost-in-a-leader-change") as run:
             with run.load(run.producer("shop", "orders", **options)) as acknowledged:
-                wait("the leader has moved", lambda: has_played(run))
+                wait("records are acknowledged", lambda: len(acknowledged) > 2)
+                goal = fired(run) + 4
+                wait("the leader has moved at least twice", lambda goal=goal: fired(run) >= goal)
+                run.cluster.call("stop-script")
             run.producer("last", "orders").send(["last"])  # At acks=all, so that all earlier records are visible.
             missing = set(acknowledged) - set(run.observer.values("orders"))
             equal(f"whether records are missing with {options}", bool(missing), bool(options))
@@ -68,6 +75,7 @@ def fenced_without_a_rival(rig):
         producer.do("begin")
         producer.send(["expired"])
         wait("the transaction has expired", lambda: has_played(run))
+        run.cluster.call("stop-script")
         answer = producer.attempt("commit")
         assert answer.startswith("failed") and "fenced" in answer.lower(), answer
         for line in ("reopen", "begin", "send again again", "commit"):

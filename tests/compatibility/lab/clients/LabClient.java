@@ -29,6 +29,7 @@ public class LabClient {
         Properties all = new Properties();
         all.put("bootstrap.servers", options.get("servers"));
         all.put("client.id", options.get("id"));
+        all.put("metric.reporters", ""); // JMX is slow to start.
         for (int i = 0; i < pairs.length; i += 2)
             if (options.containsKey(pairs[i + 1])) all.put(pairs[i], options.get(pairs[i + 1]));
         if (options.containsKey("user"))
