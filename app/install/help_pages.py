@@ -169,6 +169,8 @@ def flattened(commands: list[Command]) -> Iterator[Command]:
 
 
 def takes_local_cluster(command: Command) -> bool:
+    if command.examples:  # Only generated commands have examples, and `samsa __complete` knows their arguments.
+        return False
     return command.path[0] in ("cluster", "demo") and any("cluster" in text for _, text in command.positionals)
 
 
