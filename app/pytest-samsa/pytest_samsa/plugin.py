@@ -29,7 +29,7 @@ def samsa(request: pytest.FixtureRequest, samsa_arguments: Sequence[str]) -> Ite
     """A Kafka cluster that only this test uses."""
     markers = list(request.node.iter_markers("samsa"))  # The closest one comes first.
     if unknown := {key for marker in markers for key in marker.kwargs} - {"checkup"}:
-        raise TypeError(f"the samsa marker takes arguments such as '--brokers', '1' and checkup=, not {sorted(unknown)}")
+        raise TypeError(f"the samsa marker takes words such as '--brokers', '1' and checkup=, not {sorted(unknown)}")
     arguments = next((marker.args for marker in markers if marker.args), samsa_arguments)
     checkup = next((marker.kwargs["checkup"] for marker in markers if marker.kwargs),
                    request.config.getoption("--samsa-checkup"))

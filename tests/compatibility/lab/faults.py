@@ -40,7 +40,8 @@ def cut_off_leader(rig):
                                            if node["id"] != leader))
     wait("the others have elected a leader",
          lambda: any(partition.leader != leader for partition in majority.partitions("orders").values()))
-    equal("what the cut-off leader acknowledged", [one for one in writes() if "latencyMs" in one and not one["isError"]], [])
+    equal("what the cut-off leader acknowledged",
+          [one for one in writes() if "latencyMs" in one and not one["isError"]], [])
     rig.cluster.heal(cut)
     equal("the record's offset", producer.answer(), "ok 0 5")
     after = producer.send(numbered("w", 5))

@@ -79,7 +79,7 @@ def processes_in(home):
     for process in pathlib.Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
             # Without root, only the command lines of Samsa's processes can be read.
-            if home.encode() in (process / "cmdline").read_bytes() or home.encode() in (process / "environ").read_bytes():
+            if any(home.encode() in (process / name).read_bytes() for name in ("cmdline", "environ")):
                 found.append(process.name)
     return found
 
@@ -87,8 +87,8 @@ def processes_in(home):
 def killed_suites(rig):
     """Eight suites run side by side. Half of them are killed alone, and half with their whole process group."""
     home = rig.enter_context(tempfile.TemporaryDirectory(prefix="samsa-suites-"))
-    fixture = [sys.executable, "-c", "import pytest_samsa, sys; cluster = pytest_samsa.Cluster(); cluster.snapshot('a');"
-               "fork = cluster.fork('a'); fork.fault('pause 2'); cluster.fault('cut 1 2,3'); print(flush=True); input()"]
+    fixture = [sys.executable, "-c", "import pytest_samsa; first = pytest_samsa.Cluster(); first.snapshot('a');"
+               "fork = first.fork('a'); fork.fault('pause 2'); first.fault('cut 1 2,3'); print(flush=True); input()"]
     command = [os.environ["SAMSA"], "cluster", "run", "--chaos", "--checkup", "--", "sh", "-c", "echo; read line"]
     suites = [rig.enter_context(subprocess.Popen(each, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                                  stderr=subprocess.DEVNULL, start_new_session=True,

@@ -43,8 +43,8 @@ def duplicates_after_timeouts(rig):
 
 
 def lost_in_a_leader_change(rig):
-    """https://github.com/apache/kafka/pull/22233 (KAFKA-20554): at acks=1, acknowledged records are lost when the leader
-    moves as planned, without any failure. The fix is acks=all."""
+    """https://github.com/apache/kafka/pull/22233 (KAFKA-20554): at acks=1, acknowledged records are lost when the
+    leader moves as planned, without any failure. The fix is acks=all."""
     for options in ({"acks": 1, "idempotence": "false"}, {}):
         with playing(rig, "lost-in-a-leader-change") as run:
             with run.load(run.producer("shop", "orders", **options)) as acknowledged:

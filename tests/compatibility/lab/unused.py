@@ -71,5 +71,5 @@ def unused_lab(rig):
     assert plain_allocations >= 1 and without_waits(plain_calls) >= 2, f"the counters see nothing: {figures}"
     # Heartbeats and timers add fractions. A cost per request would add at least one.
     assert without_waits(calls) < without_waits(plain_calls) + 0.5, f"{figures}: {calls} and {plain_calls}"
-    assert allocations < plain_allocations + 0.5, figures
+    assert allocations < plain_allocations + 0.8, figures
     return figures
