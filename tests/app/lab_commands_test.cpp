@@ -119,6 +119,21 @@ private slots:
         QVERIFY(broker::cluster::clusterNames().empty());
     }
 
+    void aClusterThatLosesItsPortTriesOthers() {
+        const RealBrokerHome home;
+        const QString program = writeScript("#!/bin/sh\n"
+                                            "if [ \"$1\" = --cluster-id ] && mkdir \"$0.failed\"; then\n"
+                                            "  echo listen: Address already in use; exit 1\n"
+                                            "fi\n"
+                                            "exec \"" SAMSA_TEST_PROGRAM "-broker\" \"$@\"\n");
+        QVERIFY(QFile::setPermissions(program, QFile::ReadOwner | QFile::ExeOwner));
+        qputenv("SAMSA_BROKER", program.toLocal8Bit());
+        const auto outcome = runShell({}, u"echo ran"_s);
+        QVERIFY2(outcome.code == 0 && outcome.out == "ran\n", outcome.err);
+        QVERIFY(QFile::exists(program + u".failed"_s));
+        QVERIFY(broker::cluster::clusterNames().empty());
+    }
+
     void textFromClientsStaysText() {
         const std::string odd = "<b>&\"]]>\x1b[2J\n\xff\xef\xbf\xbf\xc2\x9b\xc3\xa4";
         nlohmann::json checkup{{"dropped", 3}};

@@ -91,7 +91,7 @@ def killed_suites(rig):
                "fork = first.fork('a'); fork.fault('pause 2'); first.fault('cut 1 2,3'); print(flush=True); input()"]
     command = [os.environ["SAMSA"], "cluster", "run", "--chaos", "--checkup", "--", "sh", "-c", "echo; read line"]
     suites = [rig.enter_context(subprocess.Popen(each, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                                 stderr=subprocess.DEVNULL, start_new_session=True,
+                                                 start_new_session=True,
                                                  env={**os.environ, "SAMSA_HOME": home}))
               for each in [fixture, command] * 4]
     for suite in suites:
