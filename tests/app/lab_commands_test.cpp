@@ -113,9 +113,24 @@ private slots:
         const RealBrokerHome home;
         const QString junit = inHome(u"checkup.xml"_s);
         const auto outcome = runShell({u"--chaos"_s, u"--junit"_s, junit}, u"true"_s);
-        QVERIFY2(outcome.code == 0 && outcome.err.contains("check-up: 0 errors"), outcome.err);
+        QVERIFY2(outcome.code == 0 && outcome.err.contains("0 errors, 0 warnings, 1 unknown"), outcome.err);
         QVERIFY(contentsOf(junit).contains("failures=\"0\""));
         QCOMPARE(QDir(inHome(u"chaos"_s)).entryList(QDir::Files).size(), 1);
+        QVERIFY(broker::cluster::clusterNames().empty());
+    }
+
+    void aClusterThatLosesItsPortTriesOthers() {
+        const RealBrokerHome home;
+        const QString program = writeScript("#!/bin/sh\n"
+                                            "if [ \"$1\" = --cluster-id ] && mkdir \"$0.failed\"; then\n"
+                                            "  echo listen: Address already in use; exit 1\n"
+                                            "fi\n"
+                                            "exec \"" SAMSA_TEST_PROGRAM "-broker\" \"$@\"\n");
+        QVERIFY(QFile::setPermissions(program, QFile::ReadOwner | QFile::ExeOwner));
+        qputenv("SAMSA_BROKER", program.toLocal8Bit());
+        const auto outcome = runShell({}, u"echo ran"_s);
+        QVERIFY2(outcome.code == 0 && outcome.out == "ran\n", outcome.err);
+        QVERIFY(QFile::exists(program + u".failed"_s));
         QVERIFY(broker::cluster::clusterNames().empty());
     }
 

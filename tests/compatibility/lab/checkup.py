@@ -88,10 +88,8 @@ def planted_silence(rig):
     stuck = rig.consumer("stuck", "idle", group="stuck")
     stuck.wait_for(producer.send(["first"]))
     wait("the consumer has committed", lambda: rig.observer.committed("stuck") == 1)
-    rig.cluster.fault("delay 1ms --client stuck")
     stuck.do("pause")
     producer.send(numbered("v", 20))
-    rig.cluster.heal()
 
     values = rig.producer("writer", "orders").send(["only"])
     vanishing = rig.consumer("vanishing", "orders", group="vanishing", session_ms=6000)
@@ -111,9 +109,12 @@ def survive(rig, seed):
         run.clients = rig.clients
         run.start()
         run.observer.create("orders", partitions=3)
-        run.cluster.chaos(seed=seed)
+        run.cluster.observe()
         consumer = run.consumer("billing", "orders", group="billing")
         with run.load(run.producer("shop", "orders")) as acknowledged:
+            wait("the group is stable", consumer.received)  # The chaos picks its targets from what it finds.
+            run.cluster.like_kafka()
+            run.cluster.chaos(seed=seed)
             wait(f"seed {seed} has fired {rig.options.faults} faults",
                  lambda: time.sleep(0.5) or run.cluster.call("faults")["script"]["fired"] >= rig.options.faults, 300)
             fired = run.cluster.call("stop-script")["text"]

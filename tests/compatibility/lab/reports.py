@@ -15,12 +15,15 @@ def playing(rig, name):
         run.observer.create("orders")
         run.cluster.chaos((HERE / f"recipes/{name}.faults").read_text(), seed=1)
         yield run
-        equal("the rules that never fired", run.cluster.call("stop-script")["neverFired"], [])
+        equal("the rules that never fired", run.cluster.call("fired")["neverFired"], [])
+
+
+def fired(run):
+    return run.cluster.call("faults")["script"]["fired"]
 
 
 def has_played(run):
-    fired = run.cluster.call("fired")
-    return not fired["neverFired"] and not run.cluster.faults()
+    return not run.cluster.call("fired")["neverFired"] and all(fault["ended"] for fault in run.cluster.faults())
 
 
 def duplicates_after_timeouts(rig):
@@ -40,12 +43,15 @@ def duplicates_after_timeouts(rig):
 
 
 def lost_in_a_leader_change(rig):
-    """https://github.com/apache/kafka/pull/22233 (KAFKA-20554): at acks=1, acknowledged records are lost when the leader
-    moves as planned, without any failure. The fix is acks=all."""
+    """https://github.com/apache/kafka/pull/22233 (KAFKA-20554): at acks=1, acknowledged records are lost when the
+    leader moves as planned, without any failure. The fix is acks=all."""
     for options in ({"acks": 1, "idempotence": "false"}, {}):
         with playing(rig, "lost-in-a-leader-change") as run:
             with run.load(run.producer("shop", "orders", **options)) as acknowledged:
-                wait("the leader has moved", lambda: has_played(run))
+                wait("records are acknowledged", lambda: len(acknowledged) > 2)
+                goal = fired(run) + 4
+                wait("the leader has moved at least twice", lambda goal=goal: fired(run) >= goal)
+                run.cluster.call("stop-script")
             run.producer("last", "orders").send(["last"])  # At acks=all, so that all earlier records are visible.
             missing = set(acknowledged) - set(run.observer.values("orders"))
             equal(f"whether records are missing with {options}", bool(missing), bool(options))
@@ -55,11 +61,10 @@ def unknown_member(rig):
     """https://github.com/confluentinc/confluent-kafka-dotnet/issues/875: a commit fails with "Unknown member", and the
     records are consumed again. There is no setting against it, so processing must tolerate repeats."""
     with playing(rig, "unknown-member") as run:
-        consumer = run.consumer("worker", "orders", group="billing", commit="each", work_ms=2000)
         run.producer("shop", "orders").send(["only"])
-        wait("the record is committed", lambda: consumer.said("committed"))
-        assert any("UNKNOWN_MEMBER_ID" in error for error in consumer.said("commit-failed")), consumer.events
-        equal("the deliveries", consumer.received(), ["only", "only"])
+        consumer = run.consumer("worker", "orders", group="billing", commit="each", work_ms=6000)
+        wait("a commit fails", lambda: any("UNKNOWN_MEMBER_ID" in error for error in consumer.said("commit-failed")))
+        wait("the record is consumed again", lambda: consumer.received() == ["only", "only"])
 
 
 def fenced_without_a_rival(rig):
@@ -70,6 +75,7 @@ def fenced_without_a_rival(rig):
         producer.do("begin")
         producer.send(["expired"])
         wait("the transaction has expired", lambda: has_played(run))
+        run.cluster.call("stop-script")
         answer = producer.attempt("commit")
         assert answer.startswith("failed") and "fenced" in answer.lower(), answer
         for line in ("reopen", "begin", "send again again", "commit"):
