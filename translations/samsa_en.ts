@@ -1283,6 +1283,91 @@
         </message>
     </context>
     <context>
+        <name>ui::lab::ExperimentsPage</name>
+        <message numerus="yes">
+            <source>%n fault(s)</source>
+            <translation>
+                <numerusform>%n fault</numerusform>
+                <numerusform>%n faults</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1, %Ln partition(s) without a leader</source>
+            <translation>
+                <numerusform>%1, %Ln partition without a leader</numerusform>
+                <numerusform>%1, %Ln partitions without a leader</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::lab::MapLayout</name>
+        <message numerus="yes">
+            <source>%n client(s)</source>
+            <translation>
+                <numerusform>%n client</numerusform>
+                <numerusform>%n clients</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Leads %Ln partition(s)</source>
+            <translation>
+                <numerusform>Leads %Ln partition</numerusform>
+                <numerusform>Leads %Ln partitions</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::lab::ScriptsPage</name>
+        <message numerus="yes">
+            <source>%Ln fault(s) fired so far.</source>
+            <translation>
+                <numerusform>%Ln fault fired so far.</numerusform>
+                <numerusform>%Ln faults fired so far.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::lab::TrafficPage</name>
+        <message numerus="yes">
+            <source>%Ln request(s) captured</source>
+            <translation>
+                <numerusform>%Ln request captured</numerusform>
+                <numerusform>%Ln requests captured</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::lab::Wording</name>
+        <message numerus="yes">
+            <source>%n error(s)</source>
+            <translation>
+                <numerusform>%n error</numerusform>
+                <numerusform>%n errors</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n warning(s)</source>
+            <translation>
+                <numerusform>%n warning</numerusform>
+                <numerusform>%n warnings</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n rule(s) passed</source>
+            <translation>
+                <numerusform>%n rule passed</numerusform>
+                <numerusform>%n rules passed</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln observation(s) dropped.</source>
+            <translation>
+                <numerusform>%Ln observation dropped.</numerusform>
+                <numerusform>%Ln observations dropped.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>ui::localcluster::CloseDialog</name>
         <message numerus="yes">
             <source>%1 and %n more program(s)</source>
