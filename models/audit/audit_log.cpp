@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/user_name.h"
 #include "models/audit/row_claims.h"
+#include "models/base/future_then.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -159,7 +160,7 @@ AuditLog::AuditLog(std::shared_ptr<store::Database> database, QObject* parent)
 template <class T>
 void AuditLog::announce(QFuture<T>& future) {
     // A future carries only one continuation, so the caller gets the future of this one.
-    future = future.then(QtFuture::Launch::Sync, [self = QPointer(this)](const T& result) {
+    future = task::then(future, QtFuture::Launch::Sync, [self = QPointer(this)](const T& result) {
         postChanged(self);
         return result;
     });

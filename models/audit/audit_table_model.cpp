@@ -2,6 +2,7 @@
 
 #include "models/audit/entry_text.h"
 #include "models/base/format.h"
+#include "models/base/future_then.h"
 
 namespace models::audit {
 namespace {
@@ -121,7 +122,7 @@ void AuditTableModel::refresh() {
     if (m_log == nullptr)
         return;
     const auto request = ++m_request;
-    m_log->find(m_query).then(this, [this, request](const Result<QList<AuditEntry>>& entries) {
+    task::then(m_log->find(m_query), this, [this, request](const Result<QList<AuditEntry>>& entries) {
         if (request != m_request)
             return;
         if (!entries) {

@@ -1,5 +1,6 @@
 #include "models/connections/connection_store.h"
 
+#include "models/base/future_then.h"
 #include "models/connections/stored_connections.h"
 
 #include <QDir>
@@ -11,7 +12,7 @@ ConnectionStore::ConnectionStore(std::shared_ptr<store::Database> database, QObj
 
 void ConnectionStore::load() {
     ++m_loading;
-    m_database->run<QList<store::Row>>(selectProfiles).then(this, [this](const Result<QList<store::Row>>& rows) {
+    task::then(m_database->run<QList<store::Row>>(selectProfiles), this, [this](const Result<QList<store::Row>>& rows) {
         --m_loading;
         m_loaded = true;
         m_loadError = rows ? std::optional<Error>() : rows.error();
@@ -65,18 +66,19 @@ void ConnectionStore::scrub(const QStringList& ids) {
         if (ids.contains(m_profiles[i].id))
             store(m_profiles[i], i);
     // secure_delete overwrites the old row in the file; the log and the copies from before a migration still have it.
-    m_database
-        ->run<void*>([path = m_database->path()](store::Connection& connection) -> Result<void*> {
+    const auto cleaned =
+        m_database->run<void*>([path = m_database->path()](store::Connection& connection) -> Result<void*> {
             TRY(connection.query("PRAGMA wal_checkpoint(TRUNCATE)"));
             const QFileInfo file(path);
-            for (const auto& copy : file.dir().entryInfoList({file.fileName() + QStringLiteral(".before-*")}, QDir::Files))
+            for (const auto& copy :
+                 file.dir().entryInfoList({file.fileName() + QStringLiteral(".before-*")}, QDir::Files))
                 QFile::remove(copy.filePath());
             return nullptr;
-        })
-        .then(this, [this](const Result<void*>& done) {
-            if (!done)
-                emit failed(done.error());
         });
+    task::then(cleaned, this, [this](const Result<void*>& done) {
+        if (!done)
+            emit failed(done.error());
+    });
 }
 
 void ConnectionStore::noteCluster(const QString& id, const QString& clusterId) {
@@ -86,7 +88,7 @@ void ConnectionStore::noteCluster(const QString& id, const QString& clusterId) {
             if (m_loading > 0)
                 m_touched.insert(id);
             // Only the ID is written, because a command may have changed or removed the connection meanwhile.
-            storeClusterId(*m_database, id, clusterId).then(this, [this](const Result<void*>& done) {
+            task::then(storeClusterId(*m_database, id, clusterId), this, [this](const Result<void*>& done) {
                 if (!done)
                     emit failed(done.error());
             });
@@ -136,7 +138,7 @@ void ConnectionStore::giveSecrets(const QString& id, const QMap<QString, QString
 }
 
 void ConnectionStore::store(const ConnectionProfile& profile, int position) {
-    storeProfile(*m_database, profile, position).then(this, [this](const Result<void*>& done) {
+    task::then(storeProfile(*m_database, profile, position), this, [this](const Result<void*>& done) {
         if (!done)
             emit failed(done.error());
     });
@@ -146,7 +148,7 @@ void ConnectionStore::remove(const QString& id) {
     m_profiles.removeIf([&id](const ConnectionProfile& profile) { return profile.id == id; });
     if (m_loading > 0)
         m_touched.insert(id);
-    deleteProfile(*m_database, id).then(this, [this](const Result<void*>& done) {
+    task::then(deleteProfile(*m_database, id), this, [this](const Result<void*>& done) {
         if (!done)
             emit failed(done.error());
     });

@@ -1,5 +1,6 @@
 #include "models/maintenance/throttle_cleaner.h"
 
+#include "models/base/future_then.h"
 #include "models/maintenance/throttle_notes.h"
 #include "models/maintenance/throttles.h"
 #include "models/session/cluster_session.h"
@@ -43,7 +44,7 @@ void ThrottleCleaner::check() {
     m_next.start(kCleanerBusyMs);
     if (std::exchange(m_busy, true))
         return;
-    readThrottleNotes(*m_database, m_session->key()).then(this, [this](const Result<ThrottleNotes>& notes) {
+    task::then(readThrottleNotes(*m_database, m_session->key()), this, [this](const Result<ThrottleNotes>& notes) {
         m_busy = false;
         if (notes && notes->own != m_own) {
             m_own = notes->own;

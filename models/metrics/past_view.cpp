@@ -1,5 +1,7 @@
 #include "models/metrics/past_view.h"
 
+#include "models/base/future_then.h"
+
 #include <QDateTime>
 #include <algorithm>
 
@@ -47,18 +49,19 @@ void PastView::want(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs, in
     const auto asked = keys;
     const qint64 from = std::max<qint64>(0, fromMs - span);
     const qint64 to = std::min(toMs + span, live);
-    m_store->history()->read(m_store->cluster(), keys, from, to, step).then(this, [this, request, asked](const Result<Past>& past) {
-        if (request != m_request)
-            return;
-        m_loading = false;
-        m_answeredMs = QDateTime::currentMSecsSinceEpoch();
-        m_problem = past ? Error{} : past.error();
-        if (past) {
-            m_past = *past;
-            m_keys = asked;
-        }
-        emit loaded();
-    });
+    task::then(m_store->history()->read(m_store->cluster(), keys, from, to, step), this,
+               [this, request, asked](const Result<Past>& past) {
+                   if (request != m_request)
+                       return;
+                   m_loading = false;
+                   m_answeredMs = QDateTime::currentMSecsSinceEpoch();
+                   m_problem = past ? Error{} : past.error();
+                   if (past) {
+                       m_past = *past;
+                       m_keys = asked;
+                   }
+                   emit loaded();
+               });
 }
 
 QList<Bucket> PastView::cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const {

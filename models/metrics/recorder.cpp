@@ -1,5 +1,7 @@
 #include "models/metrics/recorder.h"
 
+#include "models/base/future_then.h"
+
 #include <QTimer>
 #include <cmath>
 
@@ -29,7 +31,7 @@ void Recorder::claim(const QString& clusterId) {
         m_waiting.clear(); // measured on its predecessor
     m_claimed = true;
     m_clusterId = clusterId;
-    m_history->claim(m_key, clusterId).then(this, [this](const Result<Extent>& extent) {
+    task::then(m_history->claim(m_key, clusterId), this, [this](const Result<Extent>& extent) {
         if (extent)
             m_store->setPastExtent(extent->firstMs, extent->lastMs);
         else
@@ -82,7 +84,7 @@ void Recorder::flush() {
     if (portion.isEmpty())
         return;
     m_writing = true;
-    m_history->append(m_key, portion).then(this, [this](const Result<void*>& written) {
+    task::then(m_history->append(m_key, portion), this, [this](const Result<void*>& written) {
         m_writing = false;
         m_problem = written ? QString() : written.error().why;
     });

@@ -1,5 +1,6 @@
 #include "models/session/cluster_session.h"
 
+#include "models/base/future_then.h"
 #include "models/client/route_settings.h"
 #include "models/metrics/metrics_store.h"
 #include "models/metrics/recorder.h"
@@ -112,12 +113,13 @@ void ClusterSession::claimHistory() {
         return;
     m_seedRequested = m_connection;
     m_seededMs = 0;
-    m_recorder->history()->readLogEnds(m_config.key).then(this, [this, connection = m_connection](const Result<QList<metrics::LogEnd>>& ends) {
-        if (!ends || connection != m_connection || !m_poll)
-            return;
-        m_poll->seedEnds(*ends);
-        m_seededMs = QDateTime::currentMSecsSinceEpoch();
-    });
+    task::then(m_recorder->history()->readLogEnds(m_config.key), this,
+               [this, connection = m_connection](const Result<QList<metrics::LogEnd>>& ends) {
+                   if (!ends || connection != m_connection || !m_poll)
+                       return;
+                   m_poll->seedEnds(*ends);
+                   m_seededMs = QDateTime::currentMSecsSinceEpoch();
+               });
     // Which groups are behind is known with the first of them.
     auto once = std::make_shared<QMetaObject::Connection>();
     *once = connect(this, &ClusterSession::groupsChanged, this, [this, once, connection = m_connection] {
@@ -133,16 +135,15 @@ void ClusterSession::claimHistory() {
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
         if (lags.isEmpty())
             return;
-        m_recorder->history()
-            ->read(m_config.key, lags, now - kPastLagMs, now, kPastLagStepMs)
-            .then(this, [this, connection](const Result<metrics::Past>& past) {
-                if (!past || connection != m_connection || !m_poll)
-                    return;
-                QHash<QString, PastLag> lagsBefore;
-                for (auto it = past->pieces.cbegin(); it != past->pieces.cend(); ++it)
-                    lagsBefore.insert(it.key().entity, pastLagOf(it.value()));
-                m_poll->seedLags(lagsBefore);
-            });
+        task::then(m_recorder->history()->read(m_config.key, lags, now - kPastLagMs, now, kPastLagStepMs), this,
+                   [this, connection](const Result<metrics::Past>& past) {
+                       if (!past || connection != m_connection || !m_poll)
+                           return;
+                       QHash<QString, PastLag> lagsBefore;
+                       for (auto it = past->pieces.cbegin(); it != past->pieces.cend(); ++it)
+                           lagsBefore.insert(it.key().entity, pastLagOf(it.value()));
+                       m_poll->seedLags(lagsBefore);
+                   });
     });
 }
 
@@ -151,13 +152,15 @@ void ClusterSession::restoreEvents() {
     if (m_recorder->clusterId().isEmpty() || std::exchange(m_eventsRestored, true))
         return;
     const qint64 before = m_events->events().isEmpty() ? QDateTime::currentMSecsSinceEpoch() : m_events->events().first().wallMs;
-    m_recorder->history()->readEvents(m_config.key, before, kEventsRestored).then(this, [this](const Result<QList<metrics::PastEvent>>& past) {
-        QList<Event> events;
-        for (const auto& e : past.value_or(QList<metrics::PastEvent>()))
-            events.append({0, e.timeMs, kindOf(e.kind), e.severity, e.broker, e.topic, e.group, e.title, e.detail, e.sinceMs});
-        if (!events.isEmpty())
-            m_events->restore(events);
-    });
+    task::then(m_recorder->history()->readEvents(m_config.key, before, kEventsRestored), this,
+               [this](const Result<QList<metrics::PastEvent>>& past) {
+                   QList<Event> events;
+                   for (const auto& e : past.value_or(QList<metrics::PastEvent>()))
+                       events.append({0, e.timeMs, kindOf(e.kind), e.severity, e.broker, e.topic, e.group, e.title,
+                                      e.detail, e.sinceMs});
+                   if (!events.isEmpty())
+                       m_events->restore(events);
+               });
 }
 
 void ClusterSession::keepLogEnds() {
@@ -393,27 +396,28 @@ void ClusterSession::refreshConfigs(const client::ConfigResource& resource) {
         return; // under way
     asked = m_connection;
     const auto brokers = m_brokers ? *m_brokers : BrokersSnapshot{};
-    m_poll->configs(resource.kind, {resource.name}, {}, brokers)
-        .then(this, [this, resource, key, connection = m_connection](const Result<wire::ConfigsByName>& all) {
-            if (connection != m_connection)
-                return;
-            using Entries = Result<QList<client::ConfigEntry>>;
-            const Entries leftOut =
-                fail(ErrorCode::Corrupt, resource.name, QStringLiteral("missing from the broker's response"));
-            const Entries answer = all ? all->value(resource.name, leftOut) : Entries(std::unexpected(all.error()));
-            m_configsRequested.remove(key);
-            auto& snapshot = m_configs[key];
-            ++snapshot.generation;
-            snapshot.takenMs = QDateTime::currentMSecsSinceEpoch();
-            snapshot.errors.clear();
-            if (answer)
-                snapshot.data = std::make_shared<const ConfigSnapshot>(ConfigSnapshot{resource, *answer});
-            if (answer && resource.kind == client::ResourceKind::Topic)
-                noteRetention({{resource.name, *answer}});
-            if (!answer)
-                snapshot.errors.append({QStringLiteral("configuration"), answer.error()});
-            emit configChanged(resource);
-        });
+    task::then(m_poll->configs(resource.kind, {resource.name}, {}, brokers), this,
+               [this, resource, key, connection = m_connection](const Result<wire::ConfigsByName>& all) {
+                   if (connection != m_connection)
+                       return;
+                   using Entries = Result<QList<client::ConfigEntry>>;
+                   const Entries leftOut =
+                       fail(ErrorCode::Corrupt, resource.name, QStringLiteral("missing from the broker's response"));
+                   const Entries answer =
+                       all ? all->value(resource.name, leftOut) : Entries(std::unexpected(all.error()));
+                   m_configsRequested.remove(key);
+                   auto& snapshot = m_configs[key];
+                   ++snapshot.generation;
+                   snapshot.takenMs = QDateTime::currentMSecsSinceEpoch();
+                   snapshot.errors.clear();
+                   if (answer)
+                       snapshot.data = std::make_shared<const ConfigSnapshot>(ConfigSnapshot{resource, *answer});
+                   if (answer && resource.kind == client::ResourceKind::Topic)
+                       noteRetention({{resource.name, *answer}});
+                   if (!answer)
+                       snapshot.errors.append({QStringLiteral("configuration"), answer.error()});
+                   emit configChanged(resource);
+               });
 }
 
 void ClusterSession::wantRetention(const QStringList& topics) {
@@ -431,8 +435,9 @@ void ClusterSession::wantRetention(const QStringList& topics) {
     if (asked.isEmpty())
         return;
     m_retentionInFlight = m_connection;
-    m_poll->configs(client::ResourceKind::Topic, asked, keepsNames(), m_brokers ? *m_brokers : BrokersSnapshot{})
-        .then(this, [this, asked, connection = m_connection](const Result<wire::ConfigsByName>& answer) {
+    task::then(
+        m_poll->configs(client::ResourceKind::Topic, asked, keepsNames(), m_brokers ? *m_brokers : BrokersSnapshot{}),
+        this, [this, asked, connection = m_connection](const Result<wire::ConfigsByName>& answer) {
             if (connection != m_connection)
                 return;
             m_retentionInFlight = 0;

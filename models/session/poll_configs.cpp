@@ -1,6 +1,8 @@
 // The settings of topics and brokers, for pages that show them.
 #include "models/session/poll_thread.h"
 
+#include "models/base/future_then.h"
+
 #include <QPromise>
 
 namespace models::session {
@@ -33,21 +35,20 @@ client::Answer<wire::ConfigsByName> PollThread::configs(client::ResourceKind kin
                                                         const QStringList& names, const BrokersSnapshot& brokers) {
     if (!m_client) {
         if (resources.size() == 1 && names.isEmpty())
-            return m_handle->describeConfigs({kind, resources.first()})
-                .then(QtFuture::Launch::Sync,
-                      [name = resources.first()](const Result<QList<client::ConfigEntry>>& answer) {
-                          return Result<wire::ConfigsByName>(wire::ConfigsByName{{name, answer}});
-                      });
-        return m_handle->describeTopicConfigs(resources, names)
-            .then(QtFuture::Launch::Sync,
-                  [](const Result<QHash<QString, QList<client::ConfigEntry>>>& answer) -> Result<wire::ConfigsByName> {
-                      if (!answer)
-                          return std::unexpected(answer.error());
-                      wire::ConfigsByName all;
-                      for (auto it = answer->cbegin(); it != answer->cend(); ++it)
-                          all.insert(it.key(), it.value());
-                      return all;
-                  });
+            return task::then(m_handle->describeConfigs({kind, resources.first()}), QtFuture::Launch::Sync,
+                              [name = resources.first()](const Result<QList<client::ConfigEntry>>& answer) {
+                                  return Result<wire::ConfigsByName>(wire::ConfigsByName{{name, answer}});
+                              });
+        return task::then(
+            m_handle->describeTopicConfigs(resources, names), QtFuture::Launch::Sync,
+            [](const Result<QHash<QString, QList<client::ConfigEntry>>>& answer) -> Result<wire::ConfigsByName> {
+                if (!answer)
+                    return std::unexpected(answer.error());
+                wire::ConfigsByName all;
+                for (auto it = answer->cbegin(); it != answer->cend(); ++it)
+                    all.insert(it.key(), it.value());
+                return all;
+            });
     }
     const unsigned turn = m_configsTurn++;
     const auto* broker = whoKnows(kind, resources.value(0), brokers, turn);

@@ -3,6 +3,7 @@
 // to its queue, at most one request of a kind is under way per broker, and nothing here waits for a single answer, so one broker that
 // hangs costs only its own numbers.
 
+#include "models/base/future_then.h"
 #include "models/client/cluster_handle.h"
 #include "models/session/cluster_session.h"
 #include "models/session/cluster_view.h"
@@ -145,10 +146,11 @@ private:
     /// Sends the answer of a future to the queue as a message.
     template <class T, class ResponseHandler>
     void whenDone(client::Answer<T> answer, ResponseHandler take) {
-        answer.then(QtFuture::Launch::Sync, [weak = weak_from_this(), take = std::move(take)](const Result<T>& result) {
-            if (const auto self = weak.lock())
-                self->post([raw = self.get(), take, result] { take(raw, result); });
-        });
+        task::then(answer, QtFuture::Launch::Sync,
+                   [weak = weak_from_this(), take = std::move(take)](const Result<T>& result) {
+                       if (const auto self = weak.lock())
+                           self->post([raw = self.get(), take, result] { take(raw, result); });
+                   });
     }
 
     const std::shared_ptr<client::ClusterHandle> m_handle;

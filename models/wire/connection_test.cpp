@@ -2,6 +2,7 @@
 
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
+#include "models/base/future_then.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/route_settings.h"
 #include "models/wire/connection_probe.h"
@@ -286,7 +287,8 @@ bool ConnectionTest::Private::loginByClient() {
     if (!opened)
         return fails(TestStep::Login, Finding::SettingsUnusable, QStringLiteral("%1: %2").arg(opened.error().what, opened.error().why));
     (*opened)->setTimeout(limits.library);
-    (*opened)->metadata().then([shared](const Result<client::ClusterMetadata>& answer) { shared->settle(answer); });
+    task::then((*opened)->metadata(),
+               [shared](const Result<client::ClusterMetadata>& answer) { shared->settle(answer); });
     pollfd fds[2] = {{shared->fd, POLLIN, 0}, {cancelSignal->fd(), POLLIN, 0}};
     while (::poll(fds, 2, static_cast<int>(limits.library.count()) + 1000) < 0 && errno == EINTR) {}
     (*opened)->close();

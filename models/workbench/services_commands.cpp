@@ -2,6 +2,7 @@
 
 #include "models/workbench/services.h"
 
+#include "models/base/future_then.h"
 #include "models/base/task.h"
 #include "models/changes/command_notes.h"
 #include "models/workbench/user_profile.h"
@@ -32,17 +33,16 @@ void Services::followCommands() {
     // the file would fire before the commit can be read.
     const auto version = std::make_shared<std::optional<qint64>>();
     const auto poll = [this, version] {
-        database
-            ->run<qint64>([](store::Connection& connection) -> Result<qint64> {
-                return TRY(connection.query("PRAGMA data_version")).value(0).value(0).toLongLong();
-            })
-            .then(this, [this, version](const Result<qint64>& now) {
-                const bool changed = now && std::exchange(*version, *now).value_or(*now) != *now;
-                if (changed || connections->loadError())
-                    connections->load();
-                if (changed)
-                    emit audit->changed();
-            });
+        const auto read = database->run<qint64>([](store::Connection& connection) -> Result<qint64> {
+            return TRY(connection.query("PRAGMA data_version")).value(0).value(0).toLongLong();
+        });
+        task::then(read, this, [this, version](const Result<qint64>& now) {
+            const bool changed = now && std::exchange(*version, *now).value_or(*now) != *now;
+            if (changed || connections->loadError())
+                connections->load();
+            if (changed)
+                emit audit->changed();
+        });
     };
     auto* timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this, poll);

@@ -198,6 +198,7 @@ private slots:
         QTest::newRow("one way to run background work")
             << uR"(\)\.detach\(|globalInstance\(\)->start|QtConcurrent::run)"_s
             << QStringList{u"models/base"_s, u"embedded-broker"_s};
+        QTest::newRow("continuations go through task::then") << uR"(^[^/]*\.then\()"_s << QStringList{u"models/base"_s};
         QTest::newRow("one place checks the lock")
             << uR"(\block(On|ById)\()"_s << QStringList{u"models/connections"_s, u"models/workbench"_s};
         QTest::newRow("style sheets") << u"setStyleSheet\\s*\\("_qs << QStringList{};

@@ -3,6 +3,7 @@
 #include "models/audit/audit_export.h"
 #include "models/audit/audit_table_model.h"
 #include "models/audit/entry_text.h"
+#include "models/base/future_then.h"
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
 #include "models/changes/undo_record.h"
@@ -271,28 +272,29 @@ void AuditPage::hideEvent(QHideEvent* event) {
 void AuditPage::fillChoices() {
     if (!m_tools.log)
         return;
-    m_tools.log->choices().then(this, [this](const models::Result<models::audit::AuditChoices>& choices) {
-        if (!choices || *choices == m_choices)
-            return;
-        m_choices = *choices;
-        const auto fill = [](QComboBox* box, const QList<std::pair<QString, QString>>& values) {
-            const QString now = box->currentData().toString(), text = box->currentText();
-            while (box->count() > 1)
-                box->removeItem(1);
-            for (const auto& [value, shown] : values)
-                box->addItem(shown, value);
-            if (!now.isEmpty() && box->findData(now) < 0)
-                box->addItem(text, now);
-            box->setCurrentIndex(std::max(0, box->findData(now)));
-        };
-        auto clusters = m_choices.clusters; // Changes to saved connections belong to no cluster.
-        clusters.removeIf([](const auto& cluster) { return cluster.first.isEmpty(); });
-        fill(m_cluster, clusters);
-        QList<std::pair<QString, QString>> kinds;
-        for (const auto& kind : m_choices.kinds)
-            kinds.append({kind, models::audit::kindText(m_tools.registry, kind)});
-        fill(m_kind, kinds);
-    });
+    models::task::then(m_tools.log->choices(), this,
+                       [this](const models::Result<models::audit::AuditChoices>& choices) {
+                           if (!choices || *choices == m_choices)
+                               return;
+                           m_choices = *choices;
+                           const auto fill = [](QComboBox* box, const QList<std::pair<QString, QString>>& values) {
+                               const QString now = box->currentData().toString(), text = box->currentText();
+                               while (box->count() > 1)
+                                   box->removeItem(1);
+                               for (const auto& [value, shown] : values)
+                                   box->addItem(shown, value);
+                               if (!now.isEmpty() && box->findData(now) < 0)
+                                   box->addItem(text, now);
+                               box->setCurrentIndex(std::max(0, box->findData(now)));
+                           };
+                           auto clusters = m_choices.clusters; // Changes to saved connections belong to no cluster.
+                           clusters.removeIf([](const auto& cluster) { return cluster.first.isEmpty(); });
+                           fill(m_cluster, clusters);
+                           QList<std::pair<QString, QString>> kinds;
+                           for (const auto& kind : m_choices.kinds)
+                               kinds.append({kind, models::audit::kindText(m_tools.registry, kind)});
+                           fill(m_kind, kinds);
+                       });
 }
 
 void AuditPage::search() {

@@ -1,6 +1,7 @@
 #include "ui/deadletters/dead_letters_page.h"
 
 #include "models/base/format.h"
+#include "models/base/future_then.h"
 #include "models/base/task.h"
 #include "models/deadletters/dead_letter_topics.h"
 #include "models/masking/cluster_masks.h"
@@ -392,7 +393,7 @@ void DeadLettersPage::showDetails() {
     m_details->showLoading();
     auto fetched =
         models::replay::fetchMessage(m_session->config().client, m_place.name, letter->partition, letter->offset);
-    fetched.then(this, [this, number](const models::Result<models::client::Record>& record) {
+    models::task::then(fetched, this, [this, number](const models::Result<models::client::Record>& record) {
         if (number != m_request)
             return;
         if (!record) {

@@ -2,6 +2,7 @@
 
 #include "models/audit/record_read.h"
 #include "models/base/format.h"
+#include "models/base/future_then.h"
 #include "models/changes/principal.h"
 #include "models/masking/masker.h"
 #include "models/session/cluster_session.h"
@@ -107,10 +108,12 @@ shell::RunningTask startExport(const ExportOrder& order, const models::session::
         for (const auto& [topic, count] : exported->counts.asKeyValueRange()) {
             ++state->entriesPending;
             const QString detail = savedSentence(count, path);
-            models::audit::recordRead(*audit, key, name, QStringLiteral("ExportMessages"), topic,
-                                      topic == unmasked ? ExportTask::tr("%1, without masking").arg(detail) : detail,
-                                      QStringLiteral("window"), principal)
-                .then(runner, [state](const models::Result<qint64>& entry) {
+            models::task::then(
+                models::audit::recordRead(*audit, key, name, QStringLiteral("ExportMessages"), topic,
+                                          topic == unmasked ? ExportTask::tr("%1, without masking").arg(detail)
+                                                            : detail,
+                                          QStringLiteral("window"), principal),
+                runner, [state](const models::Result<qint64>& entry) {
                     --state->entriesPending;
                     if (!entry)
                         state->warn(

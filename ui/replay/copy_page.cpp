@@ -1,5 +1,6 @@
 #include "ui/replay/copy_page.h"
 
+#include "models/base/future_then.h"
 #include "models/client/registry_settings.h"
 #include "ui/replay/copy_source.h"
 #include "ui/replay/copy_templates.h"
@@ -383,11 +384,11 @@ void CopyPage::loadFields() {
     order->options.filter = {};
     order->options.masks.clear();
     order->from = order->until = {};
-    models::replay::previewOf(*order).then(
-        this, [this, wanted, offer](const models::Result<models::replay::EditPreview>& preview) {
-            if (preview && wanted == m_fieldsOf)
-                offer(preview->fields);
-        });
+    models::task::then(models::replay::previewOf(*order), this,
+                       [this, wanted, offer](const models::Result<models::replay::EditPreview>& preview) {
+                           if (preview && wanted == m_fieldsOf)
+                               offer(preview->fields);
+                       });
 }
 
 void CopyPage::showPlanned(const QList<models::replay::Prepared>& parts) {

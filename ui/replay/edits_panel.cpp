@@ -1,6 +1,7 @@
 #include "ui/replay/edits_panel.h"
 
 #include "models/base/format.h"
+#include "models/base/future_then.h"
 #include "models/base/snapshot_table_model.h"
 #include "models/replay/edits.h"
 #include "ui/replay/form_parts.h"
@@ -236,16 +237,16 @@ void EditsPanel::preview() {
         return;
     m_note->setInk(theme::Ink::Secondary);
     m_note->setText(tr("Reading the first messages…"));
-    models::replay::previewOf(*order).then(
-        this, [this, number = ++m_request](const models::Result<EditPreview>& editPreview) {
-            if (number != m_request)
-                return;
-            if (editPreview)
-                return showEditPreview(*editPreview);
-            m_rows->setRows({});
-            m_note->setInk(theme::Ink::Bad);
-            m_note->setText(shell::whatFailed(editPreview.error()));
-        });
+    models::task::then(models::replay::previewOf(*order), this,
+                       [this, number = ++m_request](const models::Result<EditPreview>& editPreview) {
+                           if (number != m_request)
+                               return;
+                           if (editPreview)
+                               return showEditPreview(*editPreview);
+                           m_rows->setRows({});
+                           m_note->setInk(theme::Ink::Bad);
+                           m_note->setText(shell::whatFailed(editPreview.error()));
+                       });
 }
 
 void EditsPanel::showEditPreview(const EditPreview& editPreview) {

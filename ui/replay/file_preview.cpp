@@ -1,6 +1,7 @@
 #include "ui/replay/file_preview.h"
 
 #include "models/base/format.h"
+#include "models/base/future_then.h"
 
 #include <QFileInfo>
 
@@ -38,11 +39,11 @@ void FilePreview::look(const QString& path, const models::replay::ImportOptions&
         return;
     setText(tr("Reading the file…"));
     m_control = std::make_shared<ReplayControl>();
-    models::replay::inspectFileAsync(path, options, m_control)
-        .then(this, [this, number](const models::Result<FileFacts>& facts) {
-            if (number == m_request)
-                tell(facts);
-        });
+    models::task::then(models::replay::inspectFileAsync(path, options, m_control), this,
+                       [this, number](const models::Result<FileFacts>& facts) {
+                           if (number == m_request)
+                               tell(facts);
+                       });
 }
 
 void FilePreview::tell(const models::Result<FileFacts>& facts) {

@@ -1,3 +1,4 @@
+#include "models/base/future_then.h"
 #include "models/base/task.h"
 #include "tests/support/test_registry.h"
 
@@ -79,6 +80,25 @@ private slots:
         QVERIFY(started->tryAcquire(blocked, kWaitMs));
         task::start([started] { started->release(); });
         QVERIFY(started->tryAcquire(1, kWaitMs));
+    }
+
+    void aContinuationRunsOnceIfItsFutureIsJustFinishing() {
+        QFutureInterface<int> worker(QFutureInterfaceBase::Started);
+        worker.reportResult(7);
+        worker.QFutureInterfaceBase::reportFinished(); // The worker has not looked for a continuation yet.
+        int sum = 0;
+        task::then(worker.future(), this, [&sum](int value) { sum += value; });
+        worker.reportFinished();
+        QCoreApplication::processEvents();
+        QCOMPARE(sum, 7);
+    }
+
+    void aContinuationIsCancelledWithItsFuture() {
+        auto promise = std::make_unique<QPromise<int>>();
+        promise->start();
+        const auto next = task::then(promise->future(), [](int value) { return value; });
+        promise.reset();
+        QVERIFY(next.isFinished() && next.isCanceled());
     }
 
     void aLongThreadNameIsShortened() {
