@@ -3,6 +3,8 @@
 import argparse
 import concurrent.futures
 import os
+import signal
+import subprocess
 import sys
 import tempfile
 import time
@@ -70,6 +72,12 @@ def run(experiment, kind, options):
     return None
 
 
+def give_up(*_):
+    """Named clusters would outlive this process when a time limit ends it."""
+    subprocess.run([os.environ["SAMSA"], "cluster", "down", "--all", "--delete"], check=False)
+    os._exit(1)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help="an experiment or its module (default: all)")
@@ -92,6 +100,7 @@ def main():
     with tempfile.TemporaryDirectory(prefix="samsa-lab-", ignore_cleanup_errors=True) as home, \
             concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         os.environ["SAMSA_HOME"] = home
+        signal.signal(signal.SIGTERM, give_up)
         failed = [name for name in pool.map(lambda each: run(*each, options), chosen) if name]
     print(f"{len(failed)} of {len(chosen)} experiments failed{': ' if failed else ''}{', '.join(failed)}")
     return 1 if failed or not chosen else 0
