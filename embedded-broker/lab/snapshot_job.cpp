@@ -6,10 +6,13 @@
 #include "embedded-broker/control/channel.h"
 #include "embedded-broker/lab/snapshot_logs.h"
 #include "embedded-broker/metadata/bootstrap.h"
+#include "embedded-broker/protocol/record_batch.h"
 #include "embedded-broker/replication/log_comparison.h"
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <functional>
+#include <set>
 
 namespace broker::lab {
 
@@ -69,23 +72,122 @@ Result<void> recoverNode(NodeId node, const std::vector<std::string>& directorie
     return {};
 }
 
-/// Every in-sync or eligible replica had all committed records, so the one that is ahead of the others has them.
-const RecoveredReplica* bestReplica(const std::vector<RecoveredReplica>& replicas, const Uuid& topicId,
-                                    const metadata::PartitionState& state) {
-    const auto isComplete = [&state](NodeId node) {
-        return state.inIsr(node) || std::ranges::count(state.elr, node) > 0;
-    };
-    for (const bool onlyComplete : {true, false}) {
-        const RecoveredReplica* best = nullptr;
-        for (const auto& replica : replicas)
-            if (replica.topicId == topicId && state.hasReplica(replica.node) &&
-                (!onlyComplete || isComplete(replica.node)) &&
-                (best == nullptr || replica.position.aheadOf(best->position)))
-                best = &replica;
-        if (best != nullptr)
-            return best;
+bool hadAllCommittedRecords(const metadata::PartitionState& state, NodeId node) {
+    return state.inIsr(node) || std::ranges::count(state.elr, node) > 0;
+}
+
+/// A gap is damage unless the replica fetched records that its leader had compacted.
+enum class ReplicaHealth : std::uint8_t { Whole, Gap, Damaged };
+
+/// Reads every batch, because recovery trusts what was once synced. `next` is the offset that should follow.
+Result<ReplicaHealth> checkStoredSegment(const std::string& path, Offset& next) {
+    const auto file = TRY(unsyncedDisk().open(path, OpenMode::Read));
+    const auto size = TRY(file->size());
+    auto health = ReplicaHealth::Whole;
+    std::vector<std::byte> buffer;
+    for (std::uint64_t at = 0; at < size;) {
+        constexpr std::uint64_t kCheckedBytesAtOnce = 1U << 20;
+        buffer.resize(std::min(size - at, std::max<std::uint64_t>(buffer.size(), kCheckedBytesAtOnce)));
+        TRY(file->readAt(at, buffer));
+        protocol::BatchWalker walker(buffer);
+        while (const auto batch = walker.next()) {
+            if (!batch->crcValid())
+                return ReplicaHealth::Damaged;
+            if (batch->baseOffset() > next)
+                health = ReplicaHealth::Gap;
+            next = std::max(next, batch->nextOffset());
+        }
+        at += walker.position();
+        if (walker.position() > 0)
+            continue;
+        const auto claimed = protocol::RecordBatchView::claimedSize(buffer).value_or(0);
+        if (claimed <= buffer.size() || claimed > size - at)
+            return ReplicaHealth::Damaged;
+        buffer.resize(claimed);
     }
-    return nullptr;
+    return health;
+}
+
+ReplicaHealth checkReplica(const RecoveredCluster& cluster, const TopicPartition& partition,
+                           const RecoveredReplica& replica) {
+    const std::string directory = replica.logDirectory + '/' + storage::directoryName(partition);
+    const auto entries = unsyncedDisk().list(directory);
+    if (!entries)
+        return ReplicaHealth::Damaged;
+    std::set<std::string> segments;
+    for (const auto& entry : *entries)
+        if (entry.name.ends_with(".log"))
+            segments.insert(directory + '/' + entry.name);
+    const auto& cleaned = cluster.offsets.at(replica.logDirectory).cleaned;
+    const auto compacted = cleaned.find(partition);
+    Offset next = std::max(replica.position.start, compacted == cleaned.end() ? Offset{0} : compacted->second);
+    auto health = ReplicaHealth::Whole;
+    for (const auto& path : segments)
+        health = std::max(health, checkStoredSegment(path, next).value_or(ReplicaHealth::Damaged));
+    return health;
+}
+
+/// Of logs that end alike, the leader's is taken: a replica that is down may have missed a deletion of records.
+const RecoveredReplica* takeFurthestReplica(std::vector<const RecoveredReplica*>& candidates, NodeId leader) {
+    const auto rank = [leader](const RecoveredReplica* one) {
+        return std::pair(one->node == leader, one->position.start);
+    };
+    const RecoveredReplica* best = nullptr;
+    for (const auto* each : candidates)
+        if (best == nullptr || each->position.aheadOf(best->position) ||
+            (!best->position.aheadOf(each->position) && rank(each) > rank(best)))
+            best = each;
+    std::erase(candidates, best);
+    return best;
+}
+
+/// Every in-sync or eligible replica had all committed records, so the one that is ahead of the others has them,
+/// unless its files are damaged. A restore would copy that damage to all replicas.
+const RecoveredReplica* bestReplica(RecoveredCluster& cluster, const TopicPartition& partition, const Uuid& topicId,
+                                    const metadata::PartitionState& state) {
+    std::vector<const RecoveredReplica*> candidates;
+    for (const auto& replica : cluster.replicas[partition])
+        if (replica.topicId == topicId && state.hasReplica(replica.node))
+            candidates.push_back(&replica);
+    const auto isComplete = [&state](const RecoveredReplica* one) { return hadAllCommittedRecords(state, one->node); };
+    if (std::ranges::any_of(candidates, isComplete))
+        std::erase_if(candidates, std::not_fn(isComplete));
+    const auto* best = takeFurthestReplica(candidates, state.leader);
+    auto health = candidates.empty() ? ReplicaHealth::Whole : checkReplica(cluster, partition, *best);
+    while (health != ReplicaHealth::Whole && !candidates.empty()) {
+        const auto* other = takeFurthestReplica(candidates, state.leader);
+        if (health == ReplicaHealth::Gap && best->position.aheadOf(other->position))
+            break;
+        if (const auto found = checkReplica(cluster, partition, *other); found < health) {
+            best = other;
+            health = found;
+        }
+    }
+    return best;
+}
+
+struct UnreadableNode {
+    NodeId id = kNoNode;
+    Error why;
+};
+
+/// Leaves out one node whose files cannot be opened, if the others have the metadata.
+Result<std::optional<UnreadableNode>> recoverNodes(const Json& nodes, RecoveredCluster& cluster) {
+    const auto votes = [](const Json& node) { return node.at("controller").get<bool>(); };
+    const auto voters = std::count_if(nodes.begin(), nodes.end(), votes);
+    std::optional<UnreadableNode> unreadable;
+    for (const auto& node : nodes) {
+        const auto id = node.at("id").get<NodeId>();
+        const auto recovered = recoverNode(id, node.at("directories").get<std::vector<std::string>>(), cluster);
+        if (recovered)
+            continue;
+        if (unreadable || recovered.error().code == ErrorCode::NoSpace || (votes(node) && voters < 3))
+            return std::unexpected(recovered.error());
+        unreadable = UnreadableNode{id, recovered.error()};
+        for (auto& [partition, replicas] : cluster.replicas)
+            std::erase_if(replicas, [id](const RecoveredReplica& replica) { return replica.node == id; });
+    }
+    return unreadable;
 }
 
 Result<Json> dispatchSnapshotJob(std::string_view text) {
@@ -101,8 +203,7 @@ Result<Json> dispatchSnapshotJob(std::string_view text) {
 
 Result<Json> settleSnapshot(const Json& job) {
     RecoveredCluster cluster;
-    for (const auto& node : job.at("nodes"))
-        TRY(recoverNode(node.at("id").get<NodeId>(), node.at("directories").get<std::vector<std::string>>(), cluster));
+    const auto unreadable = TRY(recoverNodes(job.at("nodes"), cluster));
     if (!cluster.metadata.image || cluster.metadata.image->features().empty())
         return fail(ErrorCode::InvalidArgument, "the cluster has no data yet; start it first");
 
@@ -113,7 +214,11 @@ Result<Json> settleSnapshot(const Json& job) {
     for (const auto& [name, topic] : cluster.metadata.image->topics()) {
         for (std::size_t index = 0; index < topic->partitions.size(); ++index) {
             const TopicPartition partition{name, static_cast<PartitionIndex>(index)};
-            const auto* best = bestReplica(cluster.replicas[partition], topic->id, *topic->partitions[index]);
+            const auto& state = *topic->partitions[index];
+            const auto* best = bestReplica(cluster, partition, topic->id, state);
+            if (unreadable && state.hasReplica(unreadable->id) &&
+                (best == nullptr || !hadAllCommittedRecords(state, best->node)))
+                return std::unexpected(unreadable->why);
             if (best == nullptr)
                 continue; // It was just created. A restore makes it an empty log.
             const std::string directory = '/' + storage::directoryName(partition);

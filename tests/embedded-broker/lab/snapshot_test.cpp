@@ -249,6 +249,28 @@ private slots:
         QCOMPARE(values(), "a,b");
     }
 
+    void oneDamagedDiskIsNotCopiedToTheOthers() {
+        LAB_OK(write("fragile"));
+        LAB_OK(write("last"));
+        LAB_OK(snapshot("sound"));
+        LAB_OK(m_rig->stop());
+        for (const broker::NodeId node : {1, 2, 3}) {
+            LAB_OK(rewind("sound"));
+            const auto segment = paths().logDirectory(node) + '/' + m_tp.topic + "-0/00000000000000000000.log";
+            auto bytes = LAB_VALUE(broker::cluster::readFile(segment, 1U << 20));
+            bytes.at(bytes.find("fragile")) = 'F';
+            std::ofstream(segment, std::ios::binary) << bytes;
+            const auto tag = "flipped" + std::to_string(node);
+            LAB_OK(snapshot(tag));
+            const auto stored = broker::cluster::snapshotPaths(paths(), tag).directory + "/logs/" + m_tp.topic +
+                                "-0/00000000000000000000.log";
+            QVERIFY(LAB_VALUE(broker::cluster::readFile(stored, 1U << 20)).contains("fragile"));
+        }
+        LAB_OK(rewind("sound"));
+        LAB_OK(m_rig->start());
+        QCOMPARE(values(), "fragile,last");
+    }
+
     void aKilledCallerLeavesOldOrNew() {
         LAB_OK(write("a"));
         LAB_OK(snapshot("killed"));
