@@ -332,8 +332,11 @@ QString outcomeOf(const LabAction& action, const QJsonObject& result) {
         clients.append(client[u"client"].toString());
     if (!clients.isEmpty())
         parts.append(LabText::tr("restart %1").arg(QLocale().createSeparatedList(clients)));
-    if (!result[u"unheard"].toArray().isEmpty())
-        parts.append(LabText::tr("it is not complete on %1").arg(brokerListText(result[u"unheard"])));
+    if (!result[u"unheard"].toArray().isEmpty()) {
+        const QString text = action.kind == Kind::Rewind ? LabText::tr("the clients of %1 could not be checked")
+                                                         : LabText::tr("it is not complete on %1");
+        parts.append(text.arg(brokerListText(result[u"unheard"])));
+    }
     return parts.join(u"; ");
 }
 
