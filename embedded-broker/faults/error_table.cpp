@@ -40,6 +40,14 @@ std::string errorChoices(const ApiErrors& row, bool onlyAfter) {
     return listOf(names, "or");
 }
 
+/// Kafka does send these, but they create or end a session, and a fault's error changes no state.
+bool isAboutSession(protocol::ApiKey api, KafkaError error) {
+    using enum KafkaError;
+    if (api == protocol::ApiKey::Fetch)
+        return hasError({FetchSessionIdNotFound, InvalidFetchSessionEpoch, FetchSessionTopicIdError}, error);
+    return api == protocol::ApiKey::JoinGroup && error == MemberIdRequired;
+}
+
 std::vector<ApiErrors> makeErrorTable() {
     using enum KafkaError;
     using protocol::ApiKey;
@@ -194,6 +202,10 @@ Result<void> chooseError(Rule& rule, std::string_view word, bool after) {
                     fmt::format("--after does not apply to {}; it applies to Produce, OffsetCommit, TxnOffsetCommit "
                                 "and EndTxn",
                                 api));
+    if (!rule.unrealistic && isAboutSession(row.api, *error))
+        return fail(ErrorCode::InvalidArgument,
+                    fmt::format("Samsa cannot imitate how Kafka answers {} with {}; add --unrealistic, or choose {}",
+                                api, protocol::name(*error), errorChoices(row, false)));
     if (!rule.unrealistic && !canBeInstead && !canBeAfter)
         return fail(ErrorCode::InvalidArgument,
                     fmt::format("Kafka does not answer {} with {}; add --unrealistic, or choose {}", api,

@@ -97,6 +97,8 @@ private slots:
             {"error CreateTopics REQUEST_TIMED_OUT --unrealistic", "choose Produce, Fetch"},
             {"error Produce NONE", "'NONE' is not one of Kafka's errors"},
             {"error Produce NOT_COORDINATOR", "add --unrealistic, or choose CONCURRENT_TRANSACTIONS"},
+            {"error Fetch FETCH_SESSION_ID_NOT_FOUND", "cannot imitate how Kafka answers Fetch"},
+            {"error JoinGroup MEMBER_ID_REQUIRED", "cannot imitate how Kafka answers JoinGroup"},
             {"error Produce NOT_ENOUGH_REPLICAS --after", "after it has taken effect"},
             {"error Fetch NOT_LEADER_OR_FOLLOWER --after", "--after does not apply to Fetch"},
             {"lose-response Producer", "'Producer' is not an API"},
