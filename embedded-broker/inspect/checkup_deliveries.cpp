@@ -51,7 +51,7 @@ public:
         if (m_sawActiveGroup)
             findings.push_back({.rule = "stuck",
                                 .title = "No group is stuck",
-                                .detail = "No group with lag went 60 s without fetching."});
+                                .detail = "No group with lag has gone the last 60 s without fetching."});
     }
 
 private:
@@ -77,6 +77,15 @@ private:
         excuse(reader->next, kEndlessOffset, reader->lastMs, std::max(endMs, reader->lastMs));
     }
 
+    /// Whether the client may have fetched from the partition for a group other than this one.
+    bool readsForAnother(const ObservedClient& client, const ConsumingGroup& group, const TopicPartition& partition) {
+        const auto& groups = m_ledger.groups();
+        return std::ranges::any_of(client.groups, [&](const std::string& name) {
+            const auto other = groups.find(name);
+            return other != groups.end() && &other->second != &group && other->second.partitions.contains(partition);
+        });
+    }
+
     /// Adds the skipped messages to `tally`. Returns why there may be more, or nothing.
     std::string_view judgeSkips(const ConsumingGroup& group, const TopicPartition& partition,
                                 const GroupProgress& progress, Tally& tally) {
@@ -91,6 +100,7 @@ private:
         Offset lowest = kEndlessOffset;
         Offset listed = kNoOffset;
         bool wasFetched = false;
+        bool isShared = false;
         if (const auto readers = m_ledger.readers().find(partition); readers != m_ledger.readers().end()) {
             for (const auto& [client, reader] : readers->second) {
                 const auto isSame = [&info = client->info](const auto& each) { return each.second->info.mayBe(info); };
@@ -100,6 +110,7 @@ private:
                     continue;
                 clients.insert(client);
                 wasFetched = wasFetched || reader.lastMs != 0;
+                isShared = isShared || readsForAnother(*client, group, partition);
                 lowest = std::min(lowest, reader.lowest);
                 listed = std::max(listed, reader.listed);
             }
@@ -114,6 +125,8 @@ private:
             subtractDeliveries(*client, partition, progress.committedMs, gaps, certain);
         gaps.remove(certain);
         std::string_view doubt = gaps.empty() ? "" : "Some fetches were not seen, or came from an unknown process.";
+        if (isShared)
+            doubt = "Its fetches cannot be told from those of another group in the same process.";
         tally.isLowerBound = tally.isLowerBound || certain.size() > kGapsAskedMax;
         std::size_t asked = 0;
         for (const auto& [from, to] : certain) {

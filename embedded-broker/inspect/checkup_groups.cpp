@@ -63,9 +63,10 @@ public:
                                 .detail = "No member was removed for polling too late."});
         }
         if (m_sawLeave)
-            findings.push_back({.rule = "no-close",
-                                .title = "Consumers leave their groups when they end",
-                                .detail = "No member was removed by its session timeout."});
+            findings.push_back(
+                {.rule = "no-close",
+                 .title = "No member's session has timed out so far",
+                 .detail = "A consumer that ends without leaving is noticed only when its session times out."});
     }
 
 private:

@@ -34,7 +34,7 @@ def samsa(request: pytest.FixtureRequest, samsa_arguments: Sequence[str]) -> Ite
     checkup = next((marker.kwargs["checkup"] for marker in markers if marker.kwargs),
                    request.config.getoption("--samsa-checkup"))
     with Cluster(*map(str, arguments)) as cluster:
-        if "--kafka-home" not in arguments:  # Apache Kafka has no check-up.
+        if cluster.call("status")["engine"] == "samsa":  # Apache Kafka has no check-up.
             cluster.observe()
         if checkup:
             request.node.stash[_CHECKED] = cluster

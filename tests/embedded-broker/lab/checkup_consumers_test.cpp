@@ -58,6 +58,17 @@ private slots:
         QCOMPARE(rig.finding("skipped").title, finding.title);
     }
 
+    void fetchesOfAnotherGroupProveNothing() {
+        Rig rig;
+        const auto client = rig.client("rdkafka");
+        jump(rig, client);
+        rig.see(client, {.kind = Kind::Member, .name = "audit"});
+        rig.see(client, {.kind = Kind::Resumed, .next = -1, .name = "audit"});
+        QCOMPARE(rig.level("skipped"), "error");
+        fetch(rig, client, 0, 30);
+        QCOMPARE(rig.level("skipped"), "unknown");
+    }
+
     void findsACommitAheadOfTheFetches() {
         Rig rig;
         const auto client = rig.client("worker");

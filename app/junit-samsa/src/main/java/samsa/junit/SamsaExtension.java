@@ -1,6 +1,6 @@
 package samsa.junit;
 
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -71,7 +71,8 @@ final class SamsaExtension implements ParameterResolver, AfterTestExecutionCallb
         }
         SamsaCluster cluster = new SamsaCluster(arguments);
         try {
-            if (!List.of(arguments).contains("--kafka-home")) cluster.observe(); // Apache Kafka has no check-up.
+            // Apache Kafka has no check-up.
+            if (cluster.call("status", Map.of()).path("engine").asText().equals("samsa")) cluster.observe();
         } catch (SamsaException error) {
             cluster.close();
             throw error;
