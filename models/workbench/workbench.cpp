@@ -61,10 +61,13 @@ Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
 
 Result<ResolvedCluster> resolveLocal(const QString& name, const ClusterAddress& address) {
     const auto cluster = TRY(localcluster::findCluster(name));
-    if (!cluster.up && address.onlyIdentity)
-        return ResolvedCluster{
+    if (!cluster.up && address.onlyIdentity) {
+        ResolvedCluster stopped{
             .info = {.key = localKey(name), .name = name, .local = true, .commandOptions = {u"-c"_s, address.name}},
             .localClusterId = cluster.clusterId};
+        stopped.info.config.bootstrapServers = cluster.bootstrapServers; // A connection to them locks it all the same.
+        return stopped;
+    }
     if (!cluster.up)
         return fail(ErrorCode::Unreachable, name,
                     Text::tr("this local cluster is stopped; start it with samsa cluster up %1").arg(name));

@@ -325,6 +325,18 @@ private slots:
         }
     }
 
+    void aStoppedClusterStaysLocked() {
+        if (!std::exchange(m_isPristine, false))
+            startCluster();
+        must(u"connection add prod --production --servers "_s + m_servers);
+        const auto stopped = tests::samsa(u"cluster down dev"_s.split(u' '));
+        VERIFY_EXIT(stopped, 0);
+        const auto locked = run(u"cluster snapshot seeded"_s.split(u' '));
+        QCOMPARE(locked.json().value(u"error")[u"code"].toString(), u"ReadOnly"_s);
+        const auto unlocked = run(u"cluster snapshot seeded --unlock prod"_s.split(u' '));
+        VERIFY_EXIT(unlocked, 0);
+    }
+
     void aChangeIsPlannedLockedAuditedAndUndone_data() { addRows(true); }
     void aChangeIsPlannedLockedAuditedAndUndone() {
         QFETCH(QString, id);
