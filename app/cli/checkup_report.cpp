@@ -46,7 +46,10 @@ CheckupReport::CheckupReport(const nlohmann::json& checkup) {
     if (!gaps.empty())
         m_findings.push_back({"coverage", "unknown", "The check-up did not see everything", {}, gaps});
     if (m_findings.empty())
-        m_findings.push_back({"coverage", "unknown", "There was nothing to check", {},
+        m_findings.push_back({"coverage",
+                              "unknown",
+                              "There was nothing to check",
+                              {},
                               {"No client produced or consumed. The cluster's address is in BOOTSTRAP_SERVERS."}});
 }
 

@@ -281,32 +281,31 @@ void InterruptedReplays::plan(const Copy& copy, bool startOver) {
         change.further.append(order);
     }
     change.order = change.further.takeFirst();
-    service->plan(change, this,
-                  [this, service = QPointer(service), copy, startOver](const Result<operations::Plan>& plan) {
-                      if (!plan)
-                          return m_main.notify({ui::shell::failureSentence(plan.error()), Tone::Bad});
-                      if (!service)
-                          return;
-                      auto shown = *plan;
-                      shown.action = startOver ? tr("Start over") : tr("Continue");
-                      auto* dialog = ui::changes::openPlan(shown, service, m_main, &m_main);
-                      connect(dialog, &ui::widgets::PlanDialog::approved, this,
-                              [this, service, plan = *plan, copy, startOver, dialog] {
-                                  dialog->dismiss();
-                                  if (!service)
-                                      return;
-                                  if (startOver)
-                                      forget(copy);
-                                  m_interrupted.removeIf(
-                                      [&copy](const Copy& each) { return each.first().id == copy.first().id; });
-                                  m_continued.removeIf([](const auto& each) { return each.expired(); });
-                                  m_continued.append(
-                                      ui::replay::startReplayTask(service, plan, m_main, [self = QPointer(this)] {
-                                          if (self)
-                                              self->look();
-                                      }));
-                              });
-                  });
+    service->plan(
+        change, this, [this, service = QPointer(service), copy, startOver](const Result<operations::Plan>& plan) {
+            if (!plan)
+                return m_main.notify({ui::shell::failureSentence(plan.error()), Tone::Bad});
+            if (!service)
+                return;
+            auto shown = *plan;
+            shown.action = startOver ? tr("Start over") : tr("Continue");
+            auto* dialog = ui::changes::openPlan(shown, service, m_main, &m_main);
+            connect(dialog, &ui::widgets::PlanDialog::approved, this,
+                    [this, service, plan = *plan, copy, startOver, dialog] {
+                        dialog->dismiss();
+                        if (!service)
+                            return;
+                        if (startOver)
+                            forget(copy);
+                        m_interrupted.removeIf(
+                            [&copy](const Copy& each) { return each.first().id == copy.first().id; });
+                        m_continued.removeIf([](const auto& each) { return each.expired(); });
+                        m_continued.append(ui::replay::startReplayTask(service, plan, m_main, [self = QPointer(this)] {
+                            if (self)
+                                self->look();
+                        }));
+                    });
+        });
 }
 
 void InterruptedReplays::forget(const Copy& copy) {

@@ -139,7 +139,8 @@ Result<UniqueFd> createCluster(const ClusterSpec& spec, const ClusterPaths& path
 } // namespace
 
 bool ClusterStatus::serving() const {
-    return !nodes.empty() && std::ranges::all_of(nodes, [](const NodeStatus& node) { return node.state == NodeState::Running; });
+    return !nodes.empty() &&
+           std::ranges::all_of(nodes, [](const NodeStatus& node) { return node.state == NodeState::Running; });
 }
 
 // --- the connection --------------------------------------------------------------------------------------------------

@@ -56,6 +56,7 @@ public:
         : m_lab(lab)
         , m_target(target)
         , m_stopped(lockFile(target.paths.lock(), false)) {}
+    // NOLINTNEXTLINE(bugprone-exception-escape): building the message throws only if its own literals are malformed
     ~BrokerHold() {
         if (m_held)
             static_cast<void>(release(Json::object()));

@@ -25,8 +25,8 @@ struct ClusterView {
     };
 
     std::vector<Broker> brokers = {};
-    std::vector<Partition> partitions = {};     ///< Of user topics, sorted.
-    std::vector<std::string> groups = {};       ///< Those that have members, sorted.
+    std::vector<Partition> partitions = {}; ///< Of user topics, sorted.
+    std::vector<std::string> groups = {};   ///< Those that have members, sorted.
     std::vector<std::string> stableGroups = {};
     /// Every broker runs and has answered, the partitions are all listed, and no other fault affects a broker.
     bool isWhole = false;

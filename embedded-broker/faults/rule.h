@@ -62,7 +62,7 @@ struct Trigger {
     std::int64_t nth = 0;
     std::int64_t times = 0; ///< Ends after this many hits.
     double chance = 1;
-    Duration lasts{}; ///< --for. Zero means until it is healed.
+    Duration lasts{};                       ///< --for. Zero means until it is healed.
     std::optional<std::uint64_t> seed = {}; ///< Of `chance`.
     /// Whether the supervisor has to count the matches.
     [[nodiscard]] bool isCounted() const { return nth > 0 || times > 0; }

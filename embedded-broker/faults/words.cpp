@@ -22,10 +22,9 @@ struct Unit {
 /// Reads a number without sign or exponent that is followed by one of the units.
 std::optional<double> quantityOf(std::string_view text, std::span<const Unit> units) {
     const auto digits = text.substr(0, text.find_first_not_of("0123456789."));
-    const char* const end = digits.data() + digits.size();
     double value = 0;
-    const auto read = std::from_chars(digits.data(), end, value, std::chars_format::fixed);
-    if (read.ec != std::errc() || read.ptr != end)
+    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), value, std::chars_format::fixed);
+    if (read.ec != std::errc() || read.ptr != digits.data() + digits.size())
         return std::nullopt;
     for (const Unit& unit : units)
         if (text.substr(digits.size()) == unit.name)
@@ -41,9 +40,8 @@ bool isBlank(char character) {
 
 Result<std::int64_t> parseNumber(std::string_view text, std::string_view what, std::int64_t min, std::int64_t max) {
     std::int64_t value = 0;
-    const char* const end = text.data() + text.size();
-    const auto read = std::from_chars(text.data(), end, value);
-    if (read.ec != std::errc() || read.ptr != end || value < min || value > max)
+    const auto read = std::from_chars(text.data(), text.data() + text.size(), value);
+    if (read.ec != std::errc() || read.ptr != text.data() + text.size() || value < min || value > max)
         return fail(ErrorCode::InvalidArgument,
                     fmt::format("{} must be a whole number from {} to {}, not '{}'", what, min, max, text));
     return value;

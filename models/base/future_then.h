@@ -26,7 +26,7 @@ struct FutureHook : QFutureInterfaceBase {
 
 /// Takes the arguments of QFuture::then, and returns the same.
 template <class T, class... Arguments>
-auto then(QFuture<T> future, Arguments&&... arguments) {
+auto then(const QFuture<T>& future, Arguments&&... arguments) {
 #if QT_VERSION < QT_VERSION_CHECK(6, 7, 0)
     // Qt's continuation goes on a second future, which cannot finish before it is attached.
     struct Relay {
@@ -48,7 +48,7 @@ auto then(QFuture<T> future, Arguments&&... arguments) {
     });
     return next;
 #else
-    return future.then(std::forward<Arguments>(arguments)...);
+    return QFuture<T>(future).then(std::forward<Arguments>(arguments)...);
 #endif
 }
 

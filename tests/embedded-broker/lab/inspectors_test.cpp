@@ -212,8 +212,10 @@ private slots:
         LAB_OK(rig.stop());
         const Json stopped = LAB_VALUE(rig.call("segments", orders));
         QVERIFY(stopped.at("segments").at(0).at("bytes") > 180 && !stopped.contains("partial"));
-        QVERIFY(rig.call("batches", {{"topic", "orders"}, {"partition", 1}}).error().code == broker::ErrorCode::NotFound);
-        QVERIFY(rig.call("batches", {{"topic", "../orders"}, {"partition", 0}}).error().code == broker::ErrorCode::InvalidArgument);
+        QVERIFY(rig.call("batches", {{"topic", "orders"}, {"partition", 1}}).error().code ==
+                broker::ErrorCode::NotFound);
+        QVERIFY(rig.call("batches", {{"topic", "../orders"}, {"partition", 0}}).error().code ==
+                broker::ErrorCode::InvalidArgument);
     }
 };
 
