@@ -15,6 +15,7 @@
 #include "ui/widgets/many.h"
 #include "ui/widgets/table_view.h"
 
+#include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
 #include <QRegularExpression>
@@ -53,6 +54,29 @@ QString latencyOf(const models::lab::Exchange& exchange) {
                ? QString()
                : TrafficPage::tr("%L1 ms").arg(exchange.latencyMs, 0, 'f', exchange.latencyMs < 100 ? 1 : 0);
 }
+
+/// Other tables select their first row when they get the focus. Here that would leave the end for the oldest request.
+class RequestTable : public widgets::TableView {
+public:
+    using TableView::TableView;
+
+protected:
+    void focusInEvent(QFocusEvent* event) override {
+        QFocusEvent byMouse(QEvent::FocusIn, Qt::MouseFocusReason);
+        TableView::focusInEvent(selectionModel()->hasSelection() ? event : &byMouse);
+    }
+
+    /// The first arrow takes the lowest row in sight.
+    void keyPressEvent(QKeyEvent* event) override {
+        const bool isArrow = event->key() == Qt::Key_Up || event->key() == Qt::Key_Down;
+        if (!isArrow || selectionModel()->hasSelection() || model()->rowCount() == 0)
+            return TableView::keyPressEvent(event);
+        const int lowest = rowAt(viewport()->height() - 1);
+        selectionModel()->setCurrentIndex(
+            model()->index(lowest >= 0 ? lowest : model()->rowCount() - 1, std::max(0, columnAt(0))),
+            QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    }
+};
 
 class NoteBox : public QWidget {
 public:
@@ -207,7 +231,7 @@ QLayout* TrafficPage::makeBar() {
 
 void TrafficPage::makeTable(QWidget* parent) {
     m_model = new Model(this);
-    m_table = new widgets::TableView(parent);
+    m_table = new RequestTable(parent);
     m_table->setAccessibleName(tr("Requests"));
     m_table->setSource(m_model);
     m_table->setInitialWidths({{u"time"_s, 116},
@@ -472,7 +496,7 @@ void TrafficPage::showFilterMenu() {
 }
 
 void TrafficPage::showExchange() {
-    // A table that gets the focus makes its first row current, but does not select it.
+    // A row can be current without being selected.
     const Exchange row =
         m_table->selectionModel()->hasSelection() ? m_exchanges.value(m_table->currentKey().toLongLong()) : Exchange();
     if (row == m_shown && row.id != 0)
@@ -518,6 +542,10 @@ void TrafficPage::showDetails(const models::Result<QJsonObject>& answer) {
     m_request->showMessage(models::lab::WireMessage::fromJson(answer->value(u"request").toObject()));
     if (const QJsonValue response = answer->value(u"response"); response.isObject())
         m_response->showMessage(models::lab::WireMessage::fromJson(response.toObject()));
+    else if (m_shown.result == u"No response")
+        m_response->showReason(tr("The client got no response."));
+    else if (m_shown.result == u"Waiting")
+        m_response->showReason(tr("The broker has not answered yet."));
     else
         m_response->showReason(tr("The client got no response: %1").arg(m_shown.result));
 }

@@ -310,6 +310,17 @@ private slots:
         QCOMPARE(m_fake->calls(u"traffic"_s).last()[u"payloads"], QJsonValue(false));
     }
 
+    void theKeyboardStartsAtTheNewestRequest() {
+        open<TrafficPage>(FakeLab::busy(1, u"checkout"_s));
+        auto* table = named<TableView>(u"Requests"_s);
+        QFocusEvent focus(QEvent::FocusIn, Qt::TabFocusReason);
+        QCoreApplication::sendEvent(table, &focus);
+        QVERIFY(table->selectedKeys().isEmpty());
+        QTest::keyClick(table, Qt::Key_Down);
+        QCOMPARE(table->currentIndex().row(), 2);
+        QCOMPARE(table->selectedKeys().size(), 1);
+    }
+
     void aFullListKeepsItsErrors() {
         const auto fake = FakeLab::untouched();
         QJsonArray exchanges;
