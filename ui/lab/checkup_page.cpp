@@ -160,8 +160,11 @@ models::lab::MessagePlace CheckupPage::chosenMessages() const {
     const auto evidence = chosen() != nullptr ? chosen()->evidence : QList<Finding::Evidence>();
     if (!m_evidence->selectedKeys().isEmpty())
         return evidence.value(m_evidence->currentKey().toInt()).place;
-    const auto first =
-        std::ranges::find_if(evidence, [](const Finding::Evidence& one) { return !one.place.topic.isEmpty(); });
+    // Evidence from before a rewind has lost its offsets.
+    auto first =
+        std::ranges::find_if(evidence, [](const Finding::Evidence& one) { return !one.place.offsets.isEmpty(); });
+    if (first == evidence.end())
+        first = std::ranges::find_if(evidence, [](const Finding::Evidence& one) { return !one.place.topic.isEmpty(); });
     return first == evidence.end() ? models::lab::MessagePlace() : first->place;
 }
 
