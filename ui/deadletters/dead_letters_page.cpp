@@ -78,13 +78,13 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
                                    {QStringLiteral("consumer"), 150},
                                    {QStringLiteral("count"), 90},
                                    {QStringLiteral("sent"), 90},
-                                   {QStringLiteral("first"), 150},
-                                   {QStringLiteral("last"), 150}},
+                                   {QStringLiteral("first"), 190},
+                                   {QStringLiteral("last"), 190}},
                                   QStringLiteral("exception"));
     m_groupView->setNarrow({{QStringLiteral("exception"), 180},
                             {QStringLiteral("topic"), 110},
-                            {QStringLiteral("first"), 170},
-                            {QStringLiteral("last"), 170}},
+                            {QStringLiteral("first"), 190},
+                            {QStringLiteral("last"), 190}},
                            {QStringLiteral("first"), QStringLiteral("consumer")});
     groups->fill(m_groupView);
     split->addWidget(groups);
@@ -97,12 +97,13 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     m_letterView->setSource(m_rows);
     m_letterView->setAccessibleName(tr("Failed messages"));
     m_letterView->setInitialWidths({{QStringLiteral("place"), 90},
-                                    {QStringLiteral("time"), 110},
+                                    {QStringLiteral("time"), 130},
                                     {QStringLiteral("from"), 90},
                                     {QStringLiteral("key"), 100},
                                     {QStringLiteral("sent"), 110}},
                                    QStringLiteral("said"));
-    m_letterView->setNarrow({{QStringLiteral("said"), 120}}, {QStringLiteral("from"), QStringLiteral("time")});
+    m_letterView->setNarrow({{QStringLiteral("time"), 130}, {QStringLiteral("said"), 120}},
+                            {QStringLiteral("from"), QStringLiteral("time")});
     m_letterView->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
         if (index.column() == LetterTable::KeyColumn)

@@ -396,7 +396,7 @@ void MetadataLogPage::showContent() {
     m_broker->setCurrentIndex(
         static_cast<int>(brokerIds().indexOf(location().view.value(u"broker"_s, u"-1"_s).toInt())) + 1);
     m_card->setNote(m_rows.rows.size() >= kRecordsMax ? tr("the newest %L1 records").arg(kRecordsMax)
-                                                      : tr("what the controllers decided, newest first"));
+                                                      : tr("newest first; the newest may not be committed yet"));
     m_table->setEmptyText(m_error         ? shell::whatFailed(*m_error)
                           : !m_nextOffset ? tr("Loading…")
                                           : tr("No record matches."));

@@ -244,7 +244,7 @@ QWidget* CompactionCard::makeFigures() {
         flow->addWidget(one);
         return made;
     };
-    m_freed = figure(tr("Freed by cleaning now"));
+    m_freed = figure(tr("Freed by a regular cleaning"));
     m_keys = figure(tr("Keys with old values"));
     m_tombstones = figure(tr("Tombstones"));
     m_next = figure(tr("Next cleaning without the changes"));
