@@ -15,15 +15,15 @@ namespace app::cli {
 
 namespace {
 
-volatile pid_t g_child = 0; // only the handler below and runCommand use it
+volatile pid_t runningChild = 0; // only the handler below and runCommand use it
 
 /// What a terminal sends goes to its whole foreground group: the child has it already, and to many programs a second
 /// Ctrl+C means that they shall not clean up.
 void passOn(int signal, siginfo_t* info, void*) {
     const int before = errno;
-    const bool hasIt = info->si_code == SI_KERNEL && ::getpgid(g_child) == ::getpgrp();
-    if (g_child > 0 && !hasIt)
-        ::kill(g_child, signal);
+    const bool hasIt = info->si_code == SI_KERNEL && ::getpgid(runningChild) == ::getpgrp();
+    if (runningChild > 0 && !hasIt)
+        ::kill(runningChild, signal);
     errno = before;
 }
 
@@ -31,6 +31,7 @@ void passOn(int signal, siginfo_t* info, void*) {
 
 int runCommand(const std::vector<std::string>& command, const std::vector<std::string>& environment) {
     std::vector<char*> argv;
+    argv.reserve(command.size() + 1);
     for (const auto& argument : command)
         argv.push_back(const_cast<char*>(argument.c_str()));
     argv.push_back(nullptr);
@@ -62,7 +63,7 @@ int runCommand(const std::vector<std::string>& command, const std::vector<std::s
         fmt::print(stderr, "samsa: cannot run {}: {}\n", command.front(), std::strerror(failed));
         return failed == ENOENT ? 127 : 126;
     }
-    g_child = pid;
+    runningChild = pid;
     struct sigaction action{};
     action.sa_sigaction = passOn;
     action.sa_flags = SA_SIGINFO;
@@ -75,7 +76,7 @@ int runCommand(const std::vector<std::string>& command, const std::vector<std::s
     int status = 0;
     while (::waitpid(pid, &status, 0) < 0 && errno == EINTR)
         ;
-    g_child = 0;
+    runningChild = 0;
     return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 

@@ -193,7 +193,8 @@ private:
         return {};
     }
 
-    Result<std::unique_ptr<GroupMember>> join(const std::string& group, int index, std::vector<std::string> topics, GroupMember::Capacity capacity) {
+    Result<std::unique_ptr<GroupMember>> join(const std::string& group, int index,
+                                              const std::vector<std::string>& topics, GroupMember::Capacity capacity) {
         const std::string name = fmt::format("{}-{}", group, index + 1);
         const common::Properties own{
             {"group.id", group},
@@ -209,7 +210,7 @@ private:
         auto conf = TRY(common::makeConf({&shared, &own, &m_options.properties}));
         rd_kafka_conf_set_log_cb(conf.get(), [](const rd_kafka_t*, int, const char*, const char*) {});
         auto consumer = TRY(common::makeClient(RD_KAFKA_CONSUMER, std::move(conf)));
-        return GroupMember::start(std::move(consumer), std::move(topics), std::move(capacity), name);
+        return GroupMember::start(std::move(consumer), topics, std::move(capacity), name);
     }
 
     Result<void> produceUntilStopped() {

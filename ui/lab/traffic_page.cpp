@@ -420,8 +420,9 @@ void TrafficPage::showContent() {
                                      : tr("Requests appear here as clients send them. Samsa's own are left out."));
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     int recent = 0;
-    for (auto newest = m_exchanges.cend(); newest != m_exchanges.cbegin() && (--newest)->atMs >= nowMs - 3000;)
-        recent += newest->atMs < nowMs - 1000 ? 1 : 0;
+    for (auto after = m_exchanges.cend(); after != m_exchanges.cbegin() && std::prev(after)->atMs >= nowMs - 3000;
+         --after)
+        recent += std::prev(after)->atMs < nowMs - 1000 ? 1 : 0;
     if (m_paused)
         m_live->set(tr("Paused"), theme::Tone::Neutral);
     else if (m_error)

@@ -268,7 +268,7 @@ private slots:
         QFile file(m_home->filePath(u"a.faults"_s));
         const std::u16string text = u"\uFEFFat 1s kill 2\r\nat 2s kil 3\r\n";
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write(reinterpret_cast<const char*>(text.data()), static_cast<qint64>(text.size() * 2));
+        file.write(reinterpret_cast<const char*>(text.data()), static_cast<qint64>(text.size()) * 2);
         file.close();
         m_fake->set(u"check-script"_s, models::fail(models::ErrorCode::Invalid, {}, u"line 2: there is no verb kil"_s));
         page->openFile(file.fileName());
