@@ -225,8 +225,19 @@ private slots:
         m_desktop->key(u"Return"_s);
         EXPECT(u"the plan is shown"_s, sight.over().contains(u"Rewind"_s));
         m_desktop->key(u"Return"_s);
-        EXPECT(u"the pages are reloaded, without the steps"_s,
-               sight.over().isEmpty() && sight.says(u"^local: Rewound"_s) && !sight.says(u"^Go back$"_s), 90'000);
+        // The change and the reload each post a notice, and the later one replaces the other.
+        EXPECT(u"the rewind is done, and the steps are gone"_s,
+               sight.over().isEmpty() && sight.says(u"^(local: Rewound|Rewound local)"_s) &&
+                   !sight.says(u"^Go back$"_s),
+               90'000);
+        EXPECT(u"the window has taken the rewind in"_s, !sight.says(u"^(local: Rewound|Rewound local)"_s), 60'000);
+        QProcess command;
+        command.setProcessEnvironment(m_desktop->environment());
+        command.start(QStringLiteral(SAMSA_TEST_PROGRAM), u"cluster rewind local before-rewind"_s.split(u' '));
+        EXPECT(u"a rewind by command reloads the pages"_s,
+               sight.says(u"^local: Rewound to the snapshot before-rewind"_s), 90'000);
+        QVERIFY(command.state() == QProcess::NotRunning || command.waitForFinished(120'000));
+        QCOMPARE(command.exitCode(), 0);
         goTo(u"topics"_s, u"topics"_s);
         for (const auto& topic : {u"orders"_s, u"payments"_s}) {
             EXPECT(topic + u" has messages"_s, messagesOf(sight, topic) > 0, 60'000);
