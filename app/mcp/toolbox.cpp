@@ -261,7 +261,7 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
         const auto entry = TRY(models::changes::entryToUndo(*log, cluster->info().key, arguments.integer(u"id"_s, 0)));
         // An undo must not reach what the tools do not offer, such as connections, masking rules or local brokers.
         auto undo = TRY(pipeline.planUndo(entry));
-        if (const auto needs = undo.change->type().needs; !needs.kafka && !needs.registry)
+        if (const auto needs = undo.change->type().needs; !needs.kafka && !needs.registry && !needs.service)
             return fail(ErrorCode::Refused, undo.title, u"only the user can undo this"_s);
         return undo;
     }());

@@ -136,6 +136,7 @@ ChangeType Batch::combinedType() const {
         const ChangeType one = change->type();
         all.needs.kafka |= one.needs.kafka;
         all.needs.registry |= one.needs.registry;
+        all.needs.service |= one.needs.service;
         all.needs.localCluster |= one.needs.localCluster;
         all.needs.savedSettings |= one.needs.savedSettings;
         all.exclusive |= one.exclusive;

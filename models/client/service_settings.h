@@ -15,7 +15,10 @@ struct Service {
 };
 
 constexpr Service kSchemaRegistry{QLatin1String("schema.registry."), true};
-constexpr std::array kServices{kSchemaRegistry};
+/// A connection can have any number of Connect clusters. The settings of each begin with "connect.NAME.".
+constexpr Service kConnect{QLatin1String("connect.")};
+constexpr Service kKsql{QLatin1String("ksql.")};
+constexpr std::array kServices{kSchemaRegistry, kConnect, kKsql};
 
 /// Whether a setting belongs to one of these services. librdkafka must not get it.
 inline bool isServiceSetting(const QString& name) {

@@ -13,12 +13,15 @@ namespace models::operations {
 struct Needs {
     bool kafka = false;
     bool registry = false;     ///< The schema registry, which can be used while Kafka is down.
+    bool service = false;      ///< Kafka Connect or ksqlDB, which can be used while Kafka is down, too.
     bool localCluster = false; ///< The supervisor of a cluster on this computer.
     /// What the profile keeps about the cluster, such as its alert rules. An operation that needs nothing else works
     /// while the cluster is stopped or locked.
     bool savedSettings = false;
-    [[nodiscard]] bool cluster() const { return kafka || registry || localCluster || savedSettings; }
-    [[nodiscard]] bool onlySavedSettings() const { return savedSettings && !kafka && !registry && !localCluster; }
+    [[nodiscard]] bool cluster() const { return kafka || registry || service || localCluster || savedSettings; }
+    [[nodiscard]] bool onlySavedSettings() const {
+        return savedSettings && !kafka && !registry && !service && !localCluster;
+    }
 };
 
 struct ClusterInfo {

@@ -18,7 +18,7 @@ struct Parameter {
         Secret, ///< The command line takes --NAME-file or asks on the terminal. MCP clients cannot pass one.
     };
     /// What shell completion offers.
-    enum class Names { None, Topics, Groups, Subjects, Brokers, Connections };
+    enum class Names { None, Topics, Groups, Subjects, Brokers, Connections, Connectors };
 
     QString name; ///< "partitions" is --partitions, or PARTITIONS if it is positional.
     Type type = Type::Text;

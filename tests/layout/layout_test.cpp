@@ -48,7 +48,7 @@ const QList<QStringList>& brokerSteps() {
                                           {u"raft"_qs},
                                           {u"metadata"_qs},
                                           {u"replication"_qs},
-                                          {u"groups"_qs, u"transactions"_qs},
+                                          {u"groups"_qs, u"transactions"_qs, u"share"_s},
                                           {u"handlers"_qs},
                                           {u"node"_qs, u"lab"_s},
                                           {u"cluster"_qs},
@@ -67,9 +67,9 @@ int brokerStep(const QString& name) {
 const QMap<QString, QString> kFolderOrder{
     {u"models"_s,
      u"base < network < http < tokens < client < operations < store < metrics < wire < session < serdes < "
-     "audit < changes < registry < secrets < alerts < localcluster < topics < compaction < maintenance < "
-     "access < groups < connections < masking < lab < messages < search < deadletters < replay < compose < "
-     "workbench"_s},
+     "audit < changes < registry < connect|ksql < secrets < alerts < localcluster < topics < compaction < "
+     "maintenance < access < groups < connections < masking < lab < messages < search < deadletters < replay < "
+     "compose < applications|mirrors < flow < workbench"_s},
     {u"app"_s, u"common < cli < demo|registry|search|replay|watch|mcp|install < commands < desktop"_s}};
 
 /// For two folders under the same top-level folder. Files directly in app/ are programs, and may include all of it.
@@ -106,7 +106,7 @@ QString refusal(const QString& from, const QString& to) {
             return u"a folder that the table does not know"_qs;
         return b < a
                    ? QString()
-                   : u"only folders to the left: base < protocol|net|security|settings|control < storage|faults|inspect < raft < metadata < replication < groups|transactions < handlers < node|lab < cluster"_qs;
+                   : u"only folders to the left: base < protocol|net|security|settings|control < storage|faults|inspect < raft < metadata < replication < groups|transactions|share < handlers < node|lab < cluster"_qs;
     }
     if (fromTop == u"models") {
         if (toTop == u"embedded-broker") {
