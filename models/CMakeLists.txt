@@ -34,6 +34,7 @@ add_subdirectory(search)
 add_subdirectory(compaction)
 add_subdirectory(localcluster)
 add_subdirectory(lab)
+add_subdirectory(ksql)
 add_subdirectory(workbench)
 samsa_cold(models_access models_audit models_changes models_connections models_deadletters models_localcluster models_network
   models_http models_lab models_operations models_registry models_secrets models_tokens models_workbench)

@@ -8,6 +8,7 @@
 #include "ui/connections/vault_dialog.h"
 #include "ui/deadletters/page_specs.h"
 #include "ui/groups/page_specs.h"
+#include "ui/ksql/page_specs.h"
 #include "ui/lab/page_specs.h"
 #include "ui/maintenance/page_specs.h"
 #include "ui/messages/hex_view.h"
@@ -65,6 +66,7 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::replay::pageSpecs(services));
     pages.addAll(ui::deadletters::pageSpecs(services));
     pages.addAll(ui::groups::pageSpecs(services));
+    pages.addAll(ui::ksql::pageSpecs(services));
     pages.addAll(ui::schemas::pageSpecs(services));
     pages.addAll(ui::settings::pageSpecs(services));
     pages.addAll(ui::maintenance::pageSpecs(services));

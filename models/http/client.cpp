@@ -24,10 +24,23 @@ struct Deleter {
 struct BoundedBody {
     QByteArray bytes;
     qsizetype bytesMax = 0;
+    CURL* easy = nullptr;
+    const Request* request = nullptr;
+    bool wasStopped = false;
 };
+
+int statusOf(CURL* easy) {
+    long status = 0;
+    ::curl_easy_getinfo(easy, CURLINFO_RESPONSE_CODE, &status);
+    return static_cast<int>(status);
+}
 
 std::size_t appendToBody(char* data, std::size_t, std::size_t count, void* to) {
     auto& body = *static_cast<BoundedBody*>(to);
+    if (body.request->onBody && statusOf(body.easy) == 200) {
+        body.wasStopped = !body.request->onBody(QByteArrayView(data, static_cast<qsizetype>(count)));
+        return body.wasStopped ? 0 : count;
+    }
     if (body.bytes.size() + static_cast<qsizetype>(count) > body.bytesMax)
         return 0; // libcurl then fails with CURLE_WRITE_ERROR.
     body.bytes.append(data, static_cast<qsizetype>(count));
@@ -148,14 +161,11 @@ Result<CURLcode> runTransfer(CURLM* multi, const Limits& limits) {
 }
 
 Response responseOf(CURL* easy, const QByteArray& body) {
-    long status = 0;
-    ::curl_easy_getinfo(easy, CURLINFO_RESPONSE_CODE, &status);
     curl_off_t retryAfter = 0;
     ::curl_easy_getinfo(easy, CURLINFO_RETRY_AFTER, &retryAfter);
     char* redirect = nullptr;
     ::curl_easy_getinfo(easy, CURLINFO_REDIRECT_URL, &redirect);
-    return {static_cast<int>(status), body,
-            std::chrono::seconds(std::clamp<curl_off_t>(retryAfter, 0, kRetryAfterSecondsMax)),
+    return {statusOf(easy), body, std::chrono::seconds(std::clamp<curl_off_t>(retryAfter, 0, kRetryAfterSecondsMax)),
             QString::fromUtf8(redirect)};
 }
 
@@ -228,14 +238,15 @@ Result<Response> Client::sendOnce(const Request& request, const Limits& limits) 
     if (const auto routed = setRoute(easy, m_endpoint, url, limits); !routed)
         return fail(routed.error().code, url.host(), routed.error().toString());
     setRequest(easy, request);
-    BoundedBody body{{}, limits.responseBytesMax};
+    BoundedBody body{{}, limits.responseBytesMax, easy, &request};
     char reason[CURL_ERROR_SIZE] = "";
     ::curl_easy_setopt(easy, CURLOPT_WRITEDATA, &body);
     ::curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, reason);
     ::curl_multi_add_handle(multi, easy);
     auto response = [&]() -> Result<Response> {
         if (const auto code = TRY(runTransfer(multi, limits)); code != CURLE_OK)
-            return transferError(code, reason);
+            return body.wasStopped ? fail(ErrorCode::Cancelled, {}, QStringLiteral("cancelled"))
+                                   : transferError(code, reason);
         return responseOf(easy, body.bytes);
     }();
     ::curl_multi_remove_handle(multi, easy);

@@ -11,6 +11,9 @@ struct Request {
     QString url; ///< Absolute and percent-encoded.
     const char* method = "GET";
     QByteArray body = {};
+    /// Takes the body of a response with status 200 as it arrives, whatever its size. If it returns false, the request
+    /// ends as Cancelled.
+    std::function<bool(QByteArrayView)> onBody = {};
 };
 
 struct Response {

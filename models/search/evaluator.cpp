@@ -1,4 +1,5 @@
 #include "models/search/decoded_fields.h"
+#include "models/search/envelope_paths.h"
 #include "models/search/expression.h"
 #include "models/search/json_document.h"
 #include "models/search/program.h"
@@ -79,12 +80,16 @@ struct Evaluator::Private {
         , converter(decoders) {
         if (decoders)
             decoded.emplace(decoders);
+        envelopePaths.reserve(program.operands.size());
+        for (const auto& operand : program.operands)
+            envelopePaths.push_back(envelopePathOf(operand.path));
     }
 
     Expression expression; ///< keeps the program
     const Program& program;
     std::optional<Need> need;
     const TextConverter converter;
+    std::vector<EnvelopePath> envelopePaths; ///< One for each operand.
     const wire::RawRecord* record = nullptr;
     int partition = 0;
     Document key, value;
@@ -136,12 +141,27 @@ struct Evaluator::Private {
         const bool ofKey = operand.kind == Operand::Kind::Key;
         if (operand.path.empty())
             return whole(ofKey, number, raw, f);
+        return anyAt(ofKey, pathFor(operand, ofKey), number, raw, f);
+    }
+    /// Adds or removes `payload` where the path as it was written finds nothing in this message's envelope.
+    const std::vector<PathStep>& pathFor(const Operand& operand, bool ofKey) {
+        const auto& other = envelopePaths[static_cast<std::size_t>(&operand - program.operands.data())];
+        if (other.path.empty() || (other.isWrapped && !mayBeWrapped(ofKey ? record->key : record->value)))
+            return operand.path;
+        const auto has = [&](const std::vector<PathStep>& field) {
+            return anyAt(ofKey, field, false, false,
+                         [](const Scalar& scalar) { return scalar.kind != Scalar::Kind::Missing; });
+        };
+        return !has(other.absent) && std::ranges::all_of(other.present, has) ? other.path : operand.path;
+    }
+    template <class F>
+    bool anyAt(bool ofKey, const std::vector<PathStep>& path, bool number, bool raw, F&& f) {
         auto& document = ofKey ? key : value;
         const auto bytes = ofKey ? record->key : record->value;
         qsizetype begin = 0;
         const bool plain = isPlainJson(bytes) && !(comparesFields && serdes::isConnectEnvelope(bytes));
         if (decoded && !plain) {
-            if (decoded->read(*record, ofKey, operand.path, number, raw, &begin))
+            if (decoded->read(*record, ofKey, path, number, raw, &begin))
                 return std::ranges::any_of(decoded->values(), f);
             document.resetTo(bytes.substr(static_cast<std::size_t>(begin)));
         }
@@ -149,7 +169,7 @@ struct Evaluator::Private {
         ondemand::value root;
         const bool isJson = document.root(root);
         bool otherKind = false;
-        if (isJson && walk(root, operand.path, 0, raw, [&](const Scalar& scalar) {
+        if (isJson && walk(root, path, 0, raw, [&](const Scalar& scalar) {
                 otherKind = otherKind || (!nothing(scalar) && scalar.isNumber() != number);
                 return f(scalar);
             }))
@@ -157,7 +177,7 @@ struct Evaluator::Private {
         // The decoder is much slower, so it is asked only where it may know better: about JSON that is not UTF-8, and
         // about Connect's decimals, which look like text, and its dates, which look like numbers.
         if (decoded && plain && (!isJson || (otherKind && serdes::isConnectEnvelope(bytes))) &&
-            decoded->read(*record, ofKey, operand.path, number, raw, &begin))
+            decoded->read(*record, ofKey, path, number, raw, &begin))
             return std::ranges::any_of(decoded->values(), f);
         if (decoded && !isJson && !ofKey && !std::exchange(valueHasNoFields, true))
             ++aside.withoutFields;

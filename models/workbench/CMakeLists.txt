@@ -7,4 +7,4 @@ samsa_qt_library(models_workbench
         models_connections models_groups models_lab models_localcluster models_maintenance models_masking models_compose
         models_messages models_metrics
         models_operations models_registry models_replay models_search models_secrets models_session models_store
-        models_topics models_wire Qt6::Core)
+        models_topics models_wire models_ksql Qt6::Core)

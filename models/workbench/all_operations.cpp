@@ -49,6 +49,9 @@ void registerOperations(operations::Registry& registry);
 namespace models::lab {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::ksql {
+void registerOperations(operations::Registry& registry);
+}
 
 namespace models::workbench {
 
@@ -65,6 +68,7 @@ const operations::Registry& allOperations() {
         access::registerOperations(made);
         registry::registerOperations(made);
         maintenance::registerOperations(made);
+        ksql::registerOperations(made);
         alerts::registerOperations(made);
         connections::registerOperations(made);
         localcluster::registerOperations(made);

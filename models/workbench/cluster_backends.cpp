@@ -3,6 +3,7 @@
 #include "models/audit/audit_log.h"
 #include "models/client/cluster_handle.h"
 #include "models/compaction/survey_estimator.h"
+#include "models/ksql/ksql_client.h"
 #include "models/localcluster/local_control.h"
 #include "models/registry/subject_client.h"
 #include "models/secrets/secret_client.h"
@@ -30,6 +31,7 @@ void provideServices(operations::Backends& backends, const Result<client::Client
         const auto settings = TRY(config);
         return std::make_shared<registry::SubjectClient>(settings);
     });
+    ksql::provideBackends(backends, config);
 }
 
 void provideProfile(operations::Backends& backends, const Profile& profile) {

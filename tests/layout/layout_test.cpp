@@ -67,8 +67,8 @@ int brokerStep(const QString& name) {
 const QMap<QString, QString> kFolderOrder{
     {u"models"_s,
      u"base < network < http < tokens < client < operations < store < metrics < wire < session < serdes < "
-     "audit < changes < registry < connect|ksql < secrets < alerts < localcluster < topics < compaction < "
-     "maintenance < access < groups < connections < masking < lab < messages < search < deadletters < replay < "
+     "audit < changes < registry < connect < secrets < alerts < localcluster < topics < compaction < "
+     "maintenance < access < groups < connections < masking < ksql|lab < messages < search < deadletters < replay < "
      "compose < applications|mirrors < flow < workbench"_s},
     {u"app"_s, u"common < cli < demo|registry|search|replay|watch|mcp|install < commands < desktop"_s}};
 

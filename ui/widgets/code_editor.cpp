@@ -257,7 +257,7 @@ void CodeEditor::forEachVisibleLine(const std::function<void(const QTextBlock&, 
 // Only lines that are painted get colors, so the cost does not grow with the text.
 void CodeEditor::colorLine(QTextBlock block) {
     const QString line = block.text();
-    const bool inComment = m_syntax == Syntax::Protobuf && beginsInComment(block);
+    const bool inComment = (m_syntax == Syntax::Protobuf || m_syntax == Syntax::Sql) && beginsInComment(block);
     const auto stamp = static_cast<int>(qHashMulti(m_colorGeneration, line, inComment, block.revision()) & 0x7fffffff);
     if (block.userState() == stamp)
         return;

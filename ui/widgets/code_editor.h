@@ -1,6 +1,6 @@
 #pragma once
-// The editor for JSON, Protobuf and plain text, with colors, line numbers, indentation, completion, and problems that
-// are explained under their line. Positions count UTF-16 units of text().
+// The editor for JSON, Protobuf, SQL and plain text, with colors, line numbers, indentation, completion, and problems
+// that are explained under their line. Positions count UTF-16 units of text().
 //
 // Tab moves the focus, unless it accepts a completion or several lines are selected. Ctrl+] and Ctrl+[ indent,
 // Ctrl+Space completes, F8 goes to the next problem and Alt+Enter applies its fix.
@@ -19,7 +19,7 @@ class EditorGutter;
 class EditorLayout;
 class ProblemBar;
 
-enum class Syntax { Plain, Json, Protobuf };
+enum class Syntax { Plain, Json, Protobuf, Sql };
 
 struct TextEdit {
     int from = 0;

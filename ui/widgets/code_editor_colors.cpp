@@ -1,4 +1,4 @@
-// Finds the colors of one line of JSON or Protobuf. The line need not be valid.
+// Finds the colors of one line of JSON, Protobuf or SQL. The line need not be valid.
 #include "ui/widgets/code_editor_parts.h"
 
 namespace ui::widgets {
@@ -7,6 +7,40 @@ namespace {
 
 constexpr int kCommentLookBack = 200;
 constexpr qsizetype kColoredLineMax = 4000; ///< Laying out a line takes quadratic time in the number of its colors.
+
+struct Language {
+    QStringList keywords;
+    QStringList types;
+    QStringView lineComment;
+    Qt::CaseSensitivity sensitivity;
+};
+
+const Language& protobuf() {
+    static const Language language{
+        QStringLiteral("syntax edition package import public option message enum service rpc returns stream oneof "
+                       "map repeated optional required reserved extend extensions to")
+            .split(u' '),
+        QStringLiteral("double float int32 int64 uint32 uint64 sint32 sint64 fixed32 fixed64 sfixed32 sfixed64 bool "
+                       "string bytes")
+            .split(u' '),
+        u"//", Qt::CaseSensitive};
+    return language;
+}
+
+const Language& sql() {
+    static const Language language{
+        QStringLiteral("alter and as between by case cast changes connector create define delete describe drop else "
+                       "emit end exists explain extended final from full group having hopping if in inner insert into "
+                       "is join key left like limit list not null on or outer partition pause primary queries replace "
+                       "resume right select session set show stream streams table tables terminate then topic "
+                       "tumbling values when where window with within")
+            .split(u' '),
+        QStringLiteral("array bigint boolean bytes date decimal double int integer map string struct time timestamp "
+                       "varchar")
+            .split(u' '),
+        u"--", Qt::CaseInsensitive};
+    return language;
+}
 
 class LineColors {
 public:
@@ -36,14 +70,7 @@ public:
         }
     }
 
-    void readProtobuf(bool inComment) {
-        static const QStringList keywords =
-            QStringLiteral("syntax edition package import public option message enum service rpc returns stream oneof "
-                           "map repeated optional required reserved extend extensions to")
-                .split(u' ');
-        static const QStringList types = QStringLiteral("double float int32 int64 uint32 uint64 sint32 sint64 fixed32 "
-                                                        "fixed64 sfixed32 sfixed64 bool string bytes")
-                                             .split(u' ');
+    void readCode(const Language& language, bool inComment) {
         for (qsizetype at = 0; at < m_line.size();) {
             const auto rest = m_line.mid(at);
             qsizetype end = 0;
@@ -52,7 +79,7 @@ public:
                 end = close < 0 ? m_line.size() : close + 2;
                 inComment = false;
                 add(at, end, m_theme.ink3);
-            } else if (rest.startsWith(u"//")) {
+            } else if (rest.startsWith(language.lineComment)) {
                 end = m_line.size();
                 add(at, end, m_theme.ink3);
             } else if (rest.front() == u'"' || rest.front() == u'\'') {
@@ -60,9 +87,9 @@ public:
                 add(at, end, m_theme.good);
             } else if (end = wordEnd(at); end > at) {
                 const auto word = m_line.mid(at, end - at);
-                if (keywords.contains(word))
+                if (language.keywords.contains(word, language.sensitivity))
                     add(at, end, m_theme.info);
-                else if (types.contains(word))
+                else if (language.types.contains(word, language.sensitivity))
                     add(at, end, m_theme.accent);
                 else if (isNumber(word))
                     add(at, end, m_theme.warn);
@@ -137,8 +164,8 @@ QList<QTextLayout::FormatRange> colorsOfLine(const QString& line, Syntax syntax,
     LineColors colors(line, marksPlaceholders, theme);
     if (syntax == Syntax::Json)
         colors.readJson();
-    else if (syntax == Syntax::Protobuf)
-        colors.readProtobuf(inComment);
+    else if (syntax != Syntax::Plain)
+        colors.readCode(syntax == Syntax::Sql ? sql() : protobuf(), inComment);
     colors.markPlaceholders();
     return colors.ranges();
 }

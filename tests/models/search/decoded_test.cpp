@@ -207,6 +207,11 @@ private slots:
         add(connect, "value.payload.after.price == -123456789012345678.91", true);
         add(connect, "value.payload.after.price == -123456789012345678.92", false); // the same double
         add(connect, "value.payload.after.price < -123456789012345678", true);
+        add(connect, "value.before.price == 4.820 and value.after.price < value.before.price", true);
+        add(connect, R"(value.after.day == "2026-11-26")", true);
+        add(connect, "value.before.price != 4.82", false);
+        add(connect, "value.after == null", false);
+        add(connect, R"(value.schema.type == "struct")", true);
         const char* proto = "every type of Protobuf";
         add(proto, "value.state == \"PAID\" && value.gift", true);
         add(proto, "value.customer.invited_by.name == \"bo\"", true);
@@ -228,6 +233,20 @@ private slots:
         QFETCH(QByteArray, condition);
         QFETCH(bool, matches);
         QCOMPARE(ask(condition.constData(), messageOf(message.constData())).matches, matches);
+    }
+
+    void payloadIsOptionalOnlyInEnvelopes() {
+        const auto matches = [this](const char* condition, const char* json) {
+            return ask(condition, {.offset = 0, .key = json, .value = json}).matches;
+        };
+        for (const char* wrapped : {R"({"schema":null,"payload":{"id":7}})", R"({"payload":{"id":7},"schema":null})",
+                                    "{\n  \"schema\": {\"type\": \"struct\"},\n  \"payload\": {\"id\": 7}\n}"})
+            QVERIFY2(matches("value.id == 7 and key.id == 7 and value.payload.id == 7", wrapped), wrapped);
+        QVERIFY(matches("value.payload.after.id == 7", R"({"after":{"id":7},"source":{},"op":"c"})"));
+        QVERIFY(!matches("value.payload.after.id == 7", R"({"after":{"id":7}})"));
+        QVERIFY(!matches("value.payload.id == 7", R"({"id":7,"source":{},"op":"c"})"));
+        QVERIFY(!matches("value.id == 7", R"({"payload":{"id":7}})"));
+        QVERIFY(matches("value.id == 1", R"({"schema":{},"payload":{"id":7},"id":1})"));
     }
 
     void jsonBehindASchemasNumberIsJson() {
