@@ -88,6 +88,9 @@ std::optional<std::int64_t> binaryNumber(std::string_view bytes);
 /// Starts and ends like JSON: no decoder is asked. The start alone proves nothing, because a Protobuf message whose
 /// first field has 123 bytes starts with a line break and `{`.
 inline bool isPlainJson(std::string_view bytes) {
+    // A key of Kafka Streams ends in a time or a number, whose last byte may be a bracket.
+    if (bytes.size() > 8 && (bytes[bytes.size() - 8] == '\0' || bytes[bytes.size() - 4] == '\0'))
+        return false;
     const auto isBlank = [](char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; };
     while (!bytes.empty() && isBlank(bytes.front()))
         bytes.remove_prefix(1);
