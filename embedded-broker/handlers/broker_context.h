@@ -40,6 +40,12 @@ class GroupCoordinator;
 namespace broker::transactions {
 class TransactionCoordinator;
 }
+namespace broker::share {
+class SettingsSource;
+class ShareCoordinator;
+class ShareManager;
+class StatePersister;
+} // namespace broker::share
 namespace broker::security {
 class Authorizer;
 }
@@ -59,6 +65,21 @@ public:
     virtual void forward(RequestContext request) = 0;
     /// Asks the controller to create topics with the broker's defaults, once per name however many ask. For auto-creation.
     virtual void createTopics(const std::vector<std::string>& names) = 0;
+    struct NewTopic {
+        std::string name;
+        std::int32_t partitions = -1; ///< -1: the controller's default
+        std::int16_t replicationFactor = -1;
+        std::map<std::string, std::string> configs = {};
+    };
+    struct TopicCreation {
+        std::string name;
+        protocol::KafkaError error = protocol::KafkaError::None;
+        std::string message = {};
+    };
+    /// Asks the controller to create `topics` on the broker's own authority, so the caller checks the client's rights.
+    /// `done` runs once, in a later turn, with one result for each topic; RequestTimedOut if no controller answered.
+    virtual void createConfiguredTopics(std::vector<NewTopic> topics,
+                                        std::function<void(std::vector<TopicCreation>)> done) = 0;
     /// A block of producer ids of this broker's own: [first, first + count).
     virtual void allocateProducerIds(std::function<void(Result<std::pair<ProducerId, std::int32_t>>)> done) = 0;
 };
@@ -125,6 +146,11 @@ struct BrokerSettings {
     std::int16_t transactionTopicReplicationFactor = 3;
     std::int32_t transactionTopicMinIsr = 2;
     std::int32_t transactionTopicSegmentBytes = 104'857'600;
+    std::int32_t shareTopicPartitions = 50;
+    std::int16_t shareTopicReplicationFactor = 3;
+    std::int32_t shareTopicMinIsr = 2;
+    std::int32_t shareTopicSegmentBytes = 104'857'600;
+    std::int32_t maxShareSessions = 2000; ///< group.share.max.share.sessions
     bool transactionVerification = true; ///< transaction.partition.verification.enable, as it is now
     bool rackAwareFetching = false;      ///< replica.selector.class
     std::int32_t fetchMaxBytes = 57'671'680;
@@ -158,6 +184,10 @@ struct BrokerContext {
     groups::GroupCoordinator* groups = nullptr;            ///< broker role
     transactions::TransactionCoordinator* transactions = nullptr; ///< broker role
     TransactionGate* transactionGate = nullptr;            ///< broker role
+    share::ShareManager* shares = nullptr;                 ///< broker role: share sessions and share partitions
+    share::ShareCoordinator* shareCoordinator = nullptr;   ///< broker role
+    share::StatePersister* sharePersister = nullptr;       ///< broker role
+    const share::SettingsSource* shareSettings = nullptr;  ///< broker role
     raft::RaftDriver* raft = nullptr;
     metadata::QuorumController* controller = nullptr;      ///< controller role
 
