@@ -16,6 +16,8 @@ std::string_view toString(GroupState state) {
         return "Assigning";
     case GroupState::Reconciling:
         return "Reconciling";
+    case GroupState::NotReady:
+        return "NotReady";
     }
     return "Unknown";
 }
@@ -58,6 +60,12 @@ std::string_view toString(GroupError error) {
         return "unreleased instance id";
     case GroupError::FencedMemberEpoch:
         return "fenced member epoch";
+    case GroupError::StreamsInvalidTopology:
+        return "invalid topology";
+    case GroupError::StreamsInvalidTopologyEpoch:
+        return "invalid topology epoch";
+    case GroupError::StreamsTopologyFenced:
+        return "topology fenced";
     case GroupError::StaleMemberEpoch:
         return "stale member epoch";
     case GroupError::NotEnoughReplicas:

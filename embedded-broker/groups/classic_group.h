@@ -25,8 +25,17 @@
 
 namespace broker::groups {
 
-/// Assigning and Reconciling are states of consumer groups only (consumer_group.h).
-enum class GroupState { Empty, PreparingRebalance, CompletingRebalance, Stable, Dead, Assigning, Reconciling };
+/// Classic groups are never Assigning or Reconciling (consumer_group.h), or NotReady (streams_group.h).
+enum class GroupState {
+    Empty,
+    PreparingRebalance,
+    CompletingRebalance,
+    Stable,
+    Dead,
+    Assigning,
+    Reconciling,
+    NotReady
+};
 /// "Empty", "PreparingRebalance", ... as DescribeGroups names them.
 std::string_view toString(GroupState state);
 

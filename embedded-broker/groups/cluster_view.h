@@ -1,5 +1,5 @@
 #pragma once
-// What consumer groups need from the cluster's metadata. node/ plugs in the newest image. Loop thread only.
+// What groups need from the cluster's metadata. node/ plugs in the newest image. Loop thread only.
 
 #include "embedded-broker/base/ids.h"
 #include "embedded-broker/base/uuid.h"
@@ -34,6 +34,12 @@ public:
     /// An offset of the metadata log that rises whenever topics or ACLs have changed.
     [[nodiscard]] virtual Offset version() const { return 0; }
     [[nodiscard]] virtual ConsumerTimings timings(const std::string& /*groupId*/) const { return {}; }
+    /// The group's own value of a number such as "share.session.timeout.ms", kept within the broker's limits
+    /// (group.share.min.session.timeout.ms and its max), or else the broker's (group.share.session.timeout.ms).
+    [[nodiscard]] virtual std::optional<std::int64_t> groupNumber(const std::string& /*groupId*/,
+                                                                  const std::string& /*name*/) const {
+        return {};
+    }
 };
 
 } // namespace broker::groups

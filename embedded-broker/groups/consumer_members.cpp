@@ -19,35 +19,31 @@ GroupResult<void> requireMember(const ConsumerGroup& group, const ConsumerHeartb
 
 } // namespace
 
-ConsumerMembers::~ConsumerMembers() {
-    while (!m_runtimes.empty())
-        dropRuntime(m_runtimes.begin()->first);
-}
+ConsumerMembers::ConsumerMembers(const Seams& seams)
+    : StoredGroups(seams, applyConsumerRecord)
+    , m_config(seams.config)
+    , m_deadlines(seams.scheduler, std::bind_front(&ConsumerMembers::missedDeadline, this)) {}
 
 void ConsumerMembers::adopt(const std::string& groupId) {
-    const ConsumerGroup* group = m_seams.store.find(groupId);
+    const ConsumerGroup* group = find(groupId);
     if (!group)
         return dropRuntime(groupId);
     Runtime& runtime = m_runtimes[groupId];
     runtime.connections.clear();
     runtime.hashVersion.reset();
     runtime.regexVersion.reset();
-    for (const auto timers = runtime.timers; const auto& [memberId, deadlines] : timers)
-        if (!group->member(memberId))
-            dropMemberRuntime(groupId, memberId);
-    // Running timers stay, or repeated rollbacks would keep dead members in the group.
+    m_deadlines.keepMembers(groupId, [group](const std::string& id) { return group->member(id) != nullptr; });
     for (const auto& [memberId, member] : group->members()) {
-        if (runtime.timers[memberId][Deadline::Session] == 0)
-            renewSession(groupId, memberId);
+        m_deadlines.ensure(groupId, memberId, Deadline::Session, sessionTimeoutMs(groupId, member));
         if (member.current.revoking.empty() || member.metadata.classic)
-            clearDeadline(groupId, memberId, Deadline::Revocation);
-        else if (runtime.timers[memberId][Deadline::Revocation] == 0)
-            setDeadline(groupId, memberId, Deadline::Revocation, member.metadata.rebalanceTimeoutMs);
+            m_deadlines.clear(groupId, memberId, Deadline::Revocation);
+        else
+            m_deadlines.ensure(groupId, memberId, Deadline::Revocation, member.metadata.rebalanceTimeoutMs);
     }
 }
 
 void ConsumerMembers::heartbeat(ConsumerHeartbeat request, ConsumerReply reply) {
-    if (request.epoch != kJoinEpoch && !m_seams.store.find(request.groupId))
+    if (request.epoch != kJoinEpoch && !find(request.groupId))
         return reply(refusal(GroupError::GroupIdNotFound, "There is no consumer group with this id."));
     if (request.epoch == kJoinEpoch && request.memberId.empty())
         request.memberId = Uuid::random(m_seams.random).toString();
@@ -63,7 +59,7 @@ void ConsumerMembers::heartbeat(ConsumerHeartbeat request, ConsumerReply reply) 
 GroupResult<ConsumerStatus> ConsumerMembers::serve(const ConsumerHeartbeat& request) {
     const std::string& groupId = request.groupId;
     const std::string& memberId = request.memberId;
-    const ConsumerGroup* existing = m_seams.store.find(groupId);
+    const ConsumerGroup* existing = find(groupId);
     TRY(existing ? admit(*existing, request) : createGroup(request));
     if (request.epoch == kJoinEpoch)
         replaceStaticMember(groupId, {memberId, request.instanceId});
@@ -75,7 +71,7 @@ GroupResult<ConsumerStatus> ConsumerMembers::serve(const ConsumerHeartbeat& requ
     updateTargets(groupId);
     const bool assignmentChanged = reconcile(groupId, memberId, request.owned, subscriptionChanged);
     const ConsumerTimings timings = m_seams.cluster.timings(groupId);
-    setDeadline(groupId, memberId, Deadline::Session, timings.sessionTimeoutMs);
+    m_deadlines.set(groupId, memberId, Deadline::Session, timings.sessionTimeoutMs);
 
     const CurrentAssignment& current = group.member(memberId)->current;
     ConsumerStatus status{memberId, current.epoch, timings.heartbeatIntervalMs, std::nullopt};
@@ -90,15 +86,14 @@ GroupResult<ConsumerStatus> ConsumerMembers::serve(const ConsumerHeartbeat& requ
 }
 
 GroupResult<void> ConsumerMembers::createGroup(const ConsumerHeartbeat& request) {
+    if (m_seams.store.kindOf(request.groupId))
+        return notFound(request.groupId);
     const ClassicGroup* classic = m_seams.findClassic(request.groupId);
     if (classic && !classic->members().empty())
         return upgrade(*classic, request);
     const ConsumerGroup empty;
     TRY(admit(empty, request));
-    if (classic) {
-        m_seams.store.stage(groupTombstone(request.groupId));
-        m_seams.replaceClassic(ClassicGroup(request.groupId, m_seams.scheduler.wallNow()));
-    }
+    replaceEmptyClassic(request.groupId);
     m_seams.store.stage(groupEpochRecord(request.groupId, empty.epoch, empty.metadataHash));
     return {};
 }
@@ -156,7 +151,7 @@ GroupResult<ConsumerStatus> ConsumerMembers::leave(const ConsumerHeartbeat& requ
         current.revoking.clear();
         for (auto& [partition, since] : current.assigned)
             since = kJoinEpoch; // its successor owns them from the start
-        clearDeadline(request.groupId, request.memberId, Deadline::Revocation);
+        m_deadlines.clear(request.groupId, request.memberId, Deadline::Revocation);
         m_seams.store.stage(currentAssignmentRecord(request.groupId, request.memberId, current));
     } else {
         recordTrigger(request.groupId, request.memberId, RebalanceCause::Left);
@@ -174,6 +169,8 @@ void ConsumerMembers::removeMembers(const std::string& groupId, const std::set<s
         return downgrade(groupId, true);
     dropUnusedRegexes(groupId);
     updateGroupEpoch(groupId, true);
+    if (const ConsumerGroup& group = groupOf(groupId); group.members().empty()) // nothing is left to assign
+        m_seams.store.stage(assignmentEpochRecord(groupId, group.epoch, 0));
 }
 
 void ConsumerMembers::recordTrigger(const std::string& groupId, const std::string& memberId, RebalanceCause cause,
@@ -194,44 +191,33 @@ void ConsumerMembers::deleteGroup(const std::string& groupId, WriteDone done) {
     m_seams.store.flush(groupId, std::move(done));
 }
 
+std::int32_t ConsumerMembers::sessionTimeoutMs(const std::string& groupId, const ConsumerMember& member) const {
+    const auto& classic = member.metadata.classic;
+    return classic ? classic->sessionTimeoutMs : m_seams.cluster.timings(groupId).sessionTimeoutMs;
+}
+
 void ConsumerMembers::renewSession(const std::string& groupId, const std::string& memberId) {
-    const auto& classic = groupOf(groupId).member(memberId)->metadata.classic;
-    setDeadline(groupId, memberId, Deadline::Session,
-                classic ? classic->sessionTimeoutMs : m_seams.cluster.timings(groupId).sessionTimeoutMs);
+    m_deadlines.set(groupId, memberId, Deadline::Session,
+                    sessionTimeoutMs(groupId, *groupOf(groupId).member(memberId)));
 }
 
-void ConsumerMembers::setDeadline(const std::string& groupId, const std::string& memberId, Deadline deadline,
-                                  std::int32_t inMs) {
-    // A removal that the log refuses restarts the timer, which must not make the loop spin.
-    constexpr std::int32_t kShortestMs = 100;
-    TimerId& timer = m_runtimes[groupId].timers[memberId][deadline];
-    m_seams.scheduler.cancel(timer);
-    timer = m_seams.scheduler.after(milliseconds(std::max(inMs, kShortestMs)), [this, groupId, memberId, deadline] {
-        log::info("groups", "group {}: removing member {}: its {} timeout expired", groupId, memberId,
-                  deadline == Deadline::Session ? "session" : "rebalance");
-        recordTrigger(groupId, memberId,
-                      deadline == Deadline::Session ? RebalanceCause::SessionTimeout : RebalanceCause::PollTimeout);
-        removeMembers(groupId, {memberId});
-        m_seams.store.flush(groupId);
-    });
-}
-
-void ConsumerMembers::clearDeadline(const std::string& groupId, const std::string& memberId, Deadline deadline) {
-    m_seams.scheduler.cancel(std::exchange(m_runtimes[groupId].timers[memberId][deadline], 0));
+void ConsumerMembers::missedDeadline(const std::string& groupId, const std::string& memberId, Deadline deadline) {
+    log::info("groups", "group {}: removing member {}: its {} timeout expired", groupId, memberId,
+              deadline == Deadline::Session ? "session" : "rebalance");
+    recordTrigger(groupId, memberId,
+                  deadline == Deadline::Session ? RebalanceCause::SessionTimeout : RebalanceCause::PollTimeout);
+    removeMembers(groupId, {memberId});
+    m_seams.store.flush(groupId);
 }
 
 void ConsumerMembers::dropMemberRuntime(const std::string& groupId, const std::string& memberId) {
     m_runtimes[groupId].connections.erase(memberId);
-    if (const auto member = m_runtimes[groupId].timers.extract(memberId))
-        for (const auto& [deadline, timer] : member.mapped())
-            m_seams.scheduler.cancel(timer);
+    m_deadlines.dropMember(groupId, memberId);
 }
 
 void ConsumerMembers::dropRuntime(const std::string& groupId) {
-    if (const auto runtime = m_runtimes.extract(groupId))
-        for (const auto& [memberId, deadlines] : runtime.mapped().timers)
-            for (const auto& [deadline, timer] : deadlines)
-                m_seams.scheduler.cancel(timer);
+    m_runtimes.erase(groupId);
+    m_deadlines.dropGroup(groupId);
 }
 
 } // namespace broker::groups

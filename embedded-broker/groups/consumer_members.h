@@ -1,55 +1,48 @@
 #pragma once
 // Membership in the consumer groups of one shard: heartbeats, timeouts, assignments, and the classic members of a
-// group that is migrating. Every change is a record (consumer_store.h), and no member hears of an assignment before
+// group that is migrating. Every change is a record (group_store.h), and no member hears of an assignment before
 // its record is committed. Loop thread only; owned by GroupShard.
 
-#include "embedded-broker/groups/cluster_view.h"
-#include "embedded-broker/groups/consumer_heartbeat.h"
-#include "embedded-broker/groups/consumer_store.h"
+#include "embedded-broker/groups/consumer_records.h"
+#include "embedded-broker/groups/group_kind.h"
 #include "embedded-broker/groups/group_members.h"
+#include "embedded-broker/groups/member_deadlines.h"
 
 namespace broker::groups {
 
-class ConsumerMembers {
+class ConsumerMembers final : public StoredGroups<ConsumerGroup> {
 public:
-    struct Seams {
-        Scheduler& scheduler;
-        Random& random;
-        const ClusterView& cluster;
-        ConsumerStore& store;
-        std::function<const ClassicGroup*(const std::string& groupId)> findClassic;
-        /// Replaces the classic group with that id. Its offsets stay.
-        std::function<void(ClassicGroup group)> replaceClassic;
-    };
-    ConsumerMembers(const GroupConfig& config, Seams seams)
-        : m_config(config)
-        , m_seams(std::move(seams)) {}
-    ~ConsumerMembers();
-    ConsumerMembers(const ConsumerMembers&) = delete;
-    ConsumerMembers& operator=(const ConsumerMembers&) = delete;
+    static constexpr std::string_view kType = "consumer";
+    explicit ConsumerMembers(const Seams& seams);
 
-    /// After a load or a rollback: makes the timers match the group as it is stored.
-    void adopt(const std::string& groupId);
+    [[nodiscard]] std::string_view type() const override { return kType; }
+    void adopt(const std::string& groupId) override;
+    [[nodiscard]] GroupError checkFetcher(const std::string& groupId, const std::optional<std::string>& memberId,
+                                          std::int32_t epoch) const override;
+    [[nodiscard]] bool keepsOffsets() const override { return true; }
+    [[nodiscard]] GroupState state(const std::string& groupId) const override { return groupOf(groupId).state(); }
+    void deleteGroup(const std::string& groupId, WriteDone done) override;
+    [[nodiscard]] GroupError checkCommitter(const CommitRequest& request, bool transactional) const override;
+    [[nodiscard]] std::set<std::string> topicsInUse(const std::string& groupId) const override {
+        return groupOf(groupId).subscribedTopics();
+    }
+    [[nodiscard]] std::vector<MemberNames> members(const std::string& groupId) const override;
+    void disturb(const std::string& groupId, const std::string& evictedMemberId) override;
+    void renewSession(const std::string& groupId, const std::string& memberId) override;
+
     /// The request has passed validate().
     void heartbeat(ConsumerHeartbeat request, ConsumerReply reply);
 
     // The following require that the consumer group exists.
-    void deleteGroup(const std::string& groupId, WriteDone done);
     void classicJoin(const JoinRequest& request, JoinReply reply);
     void classicSync(const SyncRequest& request, SyncReply reply);
     GroupError classicHeartbeat(const std::string& groupId, std::int32_t generationId, const MemberIdentity& identity);
     /// Also how an administrator removes members of either protocol.
     LeaveResult classicLeave(const std::string& groupId, const std::vector<MemberIdentity>& members);
-    /// See GroupCoordinator::disturb(). The caller flushes the store.
-    void disturb(const std::string& groupId, const std::string& evictedMemberId);
-    void renewSession(const std::string& groupId, const std::string& memberId);
 
 private:
-    /// A member that misses one of these is removed.
-    enum class Deadline : std::uint8_t { Session, Revocation, Join, Sync };
     /// What is not stored about a group.
     struct Runtime {
-        std::map<std::string, std::map<Deadline, TimerId>> timers; ///< by member
         std::map<std::string, std::uint64_t> connections;          ///< of each member's last heartbeat
         std::optional<Offset> hashVersion;                         ///< ClusterView::version() when last checked
         std::optional<Offset> regexVersion;
@@ -57,9 +50,6 @@ private:
         std::int32_t stableEpoch = 0; ///< The last one that the timeline was told of.
         bool rotatesTargets = false;  ///< The next assignment starts from each member having its neighbor's.
     };
-    [[nodiscard]] const ConsumerGroup& groupOf(const std::string& groupId) const {
-        return *m_seams.store.find(groupId);
-    }
 
     // consumer_members.cpp
     GroupResult<ConsumerStatus> serve(const ConsumerHeartbeat& request);
@@ -72,8 +62,8 @@ private:
     /// Tells the timeline that this member causes the group's next epoch.
     void recordTrigger(const std::string& groupId, const std::string& memberId, RebalanceCause cause,
                        const std::string& reason = {}) const;
-    void setDeadline(const std::string& groupId, const std::string& memberId, Deadline deadline, std::int32_t inMs);
-    void clearDeadline(const std::string& groupId, const std::string& memberId, Deadline deadline);
+    [[nodiscard]] std::int32_t sessionTimeoutMs(const std::string& groupId, const ConsumerMember& member) const;
+    void missedDeadline(const std::string& groupId, const std::string& memberId, Deadline deadline);
     void dropMemberRuntime(const std::string& groupId, const std::string& memberId);
     void dropRuntime(const std::string& groupId);
 
@@ -99,7 +89,7 @@ private:
     GroupError askToRejoin(const std::string& groupId, const std::string& memberId);
 
     const GroupConfig& m_config;
-    Seams m_seams;
+    MemberDeadlines m_deadlines;
     std::unordered_map<std::string, Runtime> m_runtimes;
 };
 

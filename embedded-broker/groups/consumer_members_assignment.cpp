@@ -155,9 +155,9 @@ bool ConsumerMembers::reconcile(const std::string& groupId, const std::string& m
     if (next == member.current)
         return false;
     if (next.state == MemberState::UnrevokedPartitions && !member.metadata.classic)
-        setDeadline(groupId, memberId, Deadline::Revocation, member.metadata.rebalanceTimeoutMs);
+        m_deadlines.set(groupId, memberId, Deadline::Revocation, member.metadata.rebalanceTimeoutMs);
     else
-        clearDeadline(groupId, memberId, Deadline::Revocation);
+        m_deadlines.clear(groupId, memberId, Deadline::Revocation);
     const bool changed = next.assigned != member.current.assigned;
     m_seams.store.stage(currentAssignmentRecord(groupId, memberId, next));
     if (timeline::isWanted() && group.state() == GroupState::Stable &&

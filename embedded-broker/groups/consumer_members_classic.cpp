@@ -146,8 +146,8 @@ void ConsumerMembers::classicJoin(const JoinRequest& request, JoinReply reply) {
         result.protocolName = m_seams.findClassic(groupId)->protocolName();
     } else {
         renewSession(groupId, memberId);
-        clearDeadline(groupId, memberId, Deadline::Join);
-        setDeadline(groupId, memberId, Deadline::Sync, request.rebalanceTimeoutMs);
+        m_deadlines.clear(groupId, memberId, Deadline::Join);
+        m_deadlines.set(groupId, memberId, Deadline::Sync, request.rebalanceTimeoutMs);
     }
     m_seams.store.flush(groupId, [result = std::move(result), reply = std::move(reply)](GroupError error) mutable {
         reply(error == GroupError::None ? std::move(result) : joinError(error, {}));
@@ -168,7 +168,7 @@ void ConsumerMembers::classicSync(const SyncRequest& request, SyncReply reply) {
     if (member.current.epoch < group.assignmentEpoch && member.current.state != MemberState::UnrevokedPartitions)
         return refuse(askToRejoin(request.groupId, request.memberId));
     renewSession(request.groupId, request.memberId);
-    clearDeadline(request.groupId, request.memberId, Deadline::Sync);
+    m_deadlines.clear(request.groupId, request.memberId, Deadline::Sync);
     SyncResult result{GroupError::None, request.protocolType, request.protocolName,
                       classicAssignment(classic, member.current.assigned, m_seams.cluster)};
     m_seams.store.flush(request.groupId,
@@ -193,8 +193,8 @@ GroupError ConsumerMembers::classicHeartbeat(const std::string& groupId, std::in
 }
 
 GroupError ConsumerMembers::askToRejoin(const std::string& groupId, const std::string& memberId) {
-    if (m_runtimes[groupId].timers[memberId][Deadline::Join] == 0)
-        setDeadline(groupId, memberId, Deadline::Join, groupOf(groupId).member(memberId)->metadata.rebalanceTimeoutMs);
+    m_deadlines.ensure(groupId, memberId, Deadline::Join,
+                       groupOf(groupId).member(memberId)->metadata.rebalanceTimeoutMs);
     return GroupError::RebalanceInProgress;
 }
 

@@ -42,7 +42,7 @@ void GroupCoordinator::elected(PartitionIndex partition, LeaderEpoch epoch) {
     }
     slot.epoch = epoch;
     slot.loaded = false;
-    slot.shard = std::make_unique<GroupShard>(partition, m_config, m_scheduler, m_random, m_log, *m_cluster,
+    slot.shard = std::make_unique<GroupShard>(partition, m_config, m_scheduler, m_random, m_log, *m_cluster, m_kinds,
                                               [this, partition] { reload(partition); });
     load(partition, epoch);
     if (m_expiryTimer == 0)
@@ -183,19 +183,16 @@ LeaveResult GroupCoordinator::leave(const std::string& groupId, const std::vecto
 void GroupCoordinator::consumerHeartbeat(ConsumerHeartbeat request, ConsumerReply reply) {
     if (const auto valid = validate(request, m_config.consumer); !valid)
         return reply(std::unexpected(valid.error()));
-    const auto [shard, error] = shardServing(request.groupId, request.clientId, request.memberId);
-    if (shard)
-        return shard->consumers().heartbeat(std::move(request), std::move(reply));
-    reply(refusal(error));
+    const auto consumers = serving<ConsumerMembers>(request.groupId, request.clientId, request.memberId);
+    if (!consumers)
+        return reply(std::unexpected(consumers.error()));
+    (*consumers)->heartbeat(std::move(request), std::move(reply));
 }
 
 GroupResult<const ConsumerGroup*> GroupCoordinator::consumerGroup(const std::string& groupId) const {
     if (groupId.empty())
         return refusal(GroupError::InvalidGroupId);
-    const auto [shard, error] = shardOf(groupId);
-    if (shard)
-        return shard->consumerGroup(groupId);
-    return refusal(error);
+    return TRY(holding<ConsumerMembers>(groupId))->committed(groupId);
 }
 
 void GroupCoordinator::whenCommitted(const std::string& groupId, WriteDone done) {

@@ -36,6 +36,8 @@ public:
     void setTopicExists(std::function<bool(const std::string& topic)> exists) { m_topicExists = std::move(exists); }
     /// Before the first election.
     void setCluster(std::unique_ptr<ClusterView> cluster) { m_cluster = std::move(cluster); }
+    /// Before the first election: every shard gets one such object. Consumer groups are built in.
+    void addKind(KindFactory make) { m_kinds.push_back(std::move(make)); }
     [[nodiscard]] const GroupConfig& config() const { return m_config; }
     void shutdown();
     /// Removes expired offsets and groups now. It keeps copies of `held` until the removals are written.
@@ -46,10 +48,22 @@ public:
     GroupError heartbeat(const std::string& groupId, std::int32_t generationId, const std::string& memberId,
         const std::optional<std::string>& groupInstanceId);
     LeaveResult leave(const std::string& groupId, const std::vector<MemberIdentity>& members);
+    /// The object that holds, or would hold, the group of that kind; valid until the coordinator does anything else.
+    /// `Kind::kType` is its type(). The errors are NotCoordinator and CoordinatorLoadInProgress.
+    template <class Kind>
+    [[nodiscard]] GroupResult<Kind*> holding(const std::string& groupId) const {
+        return kindIn<Kind>(shardOf(groupId));
+    }
+    /// The same for a member's request, which the lab may answer as if the group were loading.
+    template <class Kind>
+    [[nodiscard]] GroupResult<Kind*> serving(const std::string& groupId, std::string_view clientId,
+                                             const std::string& memberId) const {
+        return kindIn<Kind>(shardServing(groupId, clientId, memberId));
+    }
     void consumerHeartbeat(ConsumerHeartbeat request, ConsumerReply reply);
     /// The group's committed state; valid until the coordinator does anything else.
     [[nodiscard]] GroupResult<const ConsumerGroup*> consumerGroup(const std::string& groupId) const;
-    /// `done` runs when all changes to a consumer group so far are committed; inside the call if they already are.
+    /// `done` runs when all staged changes to the group are committed; inside the call if they already are.
     void whenCommitted(const std::string& groupId, WriteDone done);
     void commit(CommitRequest request, CommitReply reply);
     void commitInTransaction(TransactionalCommitRequest request, CommitReply reply);
@@ -98,6 +112,14 @@ private:
     /// The same, unless the group seems to be loading.
     [[nodiscard]] std::pair<GroupShard*, GroupError> shardServing(const std::string& groupId, std::string_view clientId,
                                                                   const std::string& memberId) const;
+    template <class Kind>
+    static GroupResult<Kind*> kindIn(const std::pair<GroupShard*, GroupError>& found) {
+        if (!found.first)
+            return refusal(found.second);
+        if (GroupKind* kind = found.first->kind(Kind::kType))
+            return static_cast<Kind*>(kind);
+        return refusal(GroupError::UnsupportedVersion);
+    }
     void load(PartitionIndex partition, LeaderEpoch epoch);
     void reload(PartitionIndex partition);
     void scheduleExpiry();
@@ -109,6 +131,7 @@ private:
     std::int32_t m_partitions = 0;
     std::function<bool(const std::string& topic)> m_topicExists;
     std::unique_ptr<ClusterView> m_cluster = std::make_unique<ClusterView>();
+    std::vector<KindFactory> m_kinds;
     LoadingCheck m_seemsLoading;
     std::map<PartitionIndex, Slot> m_slots;
     TimerId m_expiryTimer = 0;

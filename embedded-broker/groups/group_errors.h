@@ -37,6 +37,9 @@ enum class GroupError {
     UnreleasedInstanceId,
     FencedMemberEpoch,
     StaleMemberEpoch,
+    StreamsInvalidTopology,
+    StreamsInvalidTopologyEpoch,
+    StreamsTopologyFenced,
     NotEnoughReplicas, ///< CoordinatorNotAvailable to clients; nothing was written
     UnknownServerError,
 };

@@ -1,7 +1,16 @@
-// What the lab does to groups of both protocols: forced rebalances, evictions, and a coordinator that seems to load.
+// What the lab does to groups of all kinds: forced rebalances, evictions, and a coordinator that seems to load.
 #include "embedded-broker/groups/group_coordinator.h"
 
+#include <algorithm>
+
 namespace broker::groups {
+namespace {
+
+bool namesMember(const std::vector<MemberNames>& names, const std::string& memberId) {
+    return std::ranges::find(names, memberId, &MemberNames::memberId) != names.end();
+}
+
+} // namespace
 
 std::pair<GroupShard*, GroupError> GroupCoordinator::shardServing(const std::string& groupId, std::string_view clientId,
                                                                   const std::string& memberId) const {
@@ -27,39 +36,33 @@ void GroupCoordinator::disturb(const std::string& groupId, const std::string& ev
 }
 
 GroupResult<std::vector<MemberNames>> GroupShard::members(const std::string& groupId) const {
-    std::vector<MemberNames> names;
-    if (const ConsumerGroup* group = m_store.find(groupId)) {
-        for (const auto& [id, member] : group->members())
-            names.push_back({id, member.metadata.instanceId, member.metadata.clientId});
-    } else if (const Entry* entry = find(groupId)) {
-        for (const auto& [id, member] : entry->group.members())
-            names.push_back({id, member.groupInstanceId, member.clientId});
-    } else {
+    if (const GroupKind* kind = m_store.kindOf(groupId))
+        return kind->members(groupId);
+    const Entry* entry = find(groupId);
+    if (!entry)
         return refusal(GroupError::GroupIdNotFound);
-    }
+    std::vector<MemberNames> names;
+    names.reserve(entry->group.members().size());
+    for (const auto& [id, member] : entry->group.members())
+        names.push_back({id, member.groupInstanceId, member.clientId});
     return names;
 }
 
 void GroupShard::disturb(const std::string& groupId, const std::string& evictedMemberId, WriteDone done) {
-    const auto lacksMember = [&evictedMemberId](const auto& group) {
-        return evictedMemberId.empty() ? group.members().empty() : !group.members().contains(evictedMemberId);
-    };
-    if (const ConsumerGroup* group = m_store.find(groupId)) {
-        if (lacksMember(*group))
-            return done(GroupError::UnknownMemberId);
-        m_consumers.disturb(groupId, evictedMemberId);
+    const auto names = members(groupId);
+    if (!names || names->empty() || (!evictedMemberId.empty() && !namesMember(*names, evictedMemberId)))
+        return done(GroupError::UnknownMemberId);
+    if (GroupKind* kind = m_store.kindOf(groupId)) {
+        kind->disturb(groupId, evictedMemberId);
         return m_store.flush(groupId, std::move(done));
     }
-    Entry* entry = find(groupId);
-    if (!entry || lacksMember(entry->group))
-        return done(GroupError::UnknownMemberId);
-    done(m_members.disturb(entry->group, evictedMemberId));
+    done(m_members.disturb(find(groupId)->group, evictedMemberId));
 }
 
 void GroupShard::keepAlive(const std::string& groupId, const std::string& memberId) {
-    if (const ConsumerGroup* group = m_store.find(groupId)) {
-        if (group->member(memberId))
-            m_consumers.renewSession(groupId, memberId);
+    if (GroupKind* kind = m_store.kindOf(groupId)) {
+        if (namesMember(kind->members(groupId), memberId))
+            kind->renewSession(groupId, memberId);
     } else if (Entry* entry = find(groupId)) {
         if (ClassicMember* member = entry->group.member(memberId); member && !member->isNew)
             m_members.scheduleSession(entry->group, *member, member->sessionTimeoutMs);
@@ -77,6 +80,14 @@ GroupError GroupMembers::disturb(ClassicGroup& group, const std::string& evicted
         return GroupError::RebalanceInProgress;
     }
     return GroupError::None;
+}
+
+std::vector<MemberNames> ConsumerMembers::members(const std::string& groupId) const {
+    std::vector<MemberNames> names;
+    names.reserve(groupOf(groupId).members().size());
+    for (const auto& [id, member] : groupOf(groupId).members())
+        names.push_back({id, member.metadata.instanceId, member.metadata.clientId});
+    return names;
 }
 
 void ConsumerMembers::disturb(const std::string& groupId, const std::string& evictedMemberId) {

@@ -65,7 +65,7 @@ struct GroupEntry {
     std::string group;
     std::optional<Value> value; ///< nullopt = deleted
 };
-/// A key of another kind: of a consumer group (consumer_records.h), or of a share or streams group, which is ignored.
+/// A key of a consumer, share or streams group (group_kind.h), or of a later release.
 struct UnknownEntry {
     std::int16_t keyVersion = 0;
 };

@@ -1,16 +1,17 @@
 #include "embedded-broker/groups/group_shard.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace broker::groups {
 
 GroupShard::GroupShard(PartitionIndex partition, const GroupConfig& config, Scheduler& scheduler, Random& random,
-                       OffsetsLog& log, const ClusterView& cluster, std::function<void()> reload)
+                       OffsetsLog& log, const ClusterView& cluster, const std::vector<KindFactory>& kinds,
+                       std::function<void()> reload)
     : m_partition(partition)
     , m_config(config)
     , m_scheduler(scheduler)
     , m_log(log)
-    , m_cluster(cluster)
     , m_members(config,
                 {.scheduler = scheduler,
                  .random = random,
@@ -21,24 +22,37 @@ GroupShard::GroupShard(PartitionIndex partition, const GroupConfig& config, Sche
                      },
                  .obtain = [this](const std::string& groupId) -> ClassicGroup& { return obtain(groupId).group; },
                  .write = std::bind_front(&GroupShard::writeClassic, this)})
-    , m_store({.write = std::bind_front(&GroupShard::write, this),
-               .rolledBack = [this](const std::string& groupId) { m_consumers.adopt(groupId); },
-               .reload = std::move(reload)})
-    , m_consumers(config, {.scheduler = scheduler,
-                           .random = random,
-                           .cluster = cluster,
-                           .store = m_store,
-                           .findClassic =
-                               [this](const std::string& groupId) {
-                                   const Entry* entry = find(groupId);
-                                   return entry == nullptr ? nullptr : &entry->group;
-                               },
-                           .replaceClassic = std::bind_front(&GroupShard::replaceClassic, this)}) {}
+    , m_store({.write = std::bind_front(&GroupShard::write, this), .reload = std::move(reload)}) {
+    const GroupKind::Seams seams{.scheduler = scheduler,
+                                 .random = random,
+                                 .cluster = cluster,
+                                 .config = config,
+                                 .store = m_store,
+                                 .findClassic =
+                                     [this](const std::string& groupId) {
+                                         const Entry* entry = find(groupId);
+                                         return entry == nullptr ? nullptr : &entry->group;
+                                     },
+                                 .replaceClassic = std::bind_front(&GroupShard::replaceClassic, this)};
+    auto consumers = std::make_unique<ConsumerMembers>(seams);
+    m_consumers = consumers.get();
+    m_kinds.reserve(kinds.size() + 1);
+    m_kinds.push_back(std::move(consumers));
+    for (const auto& make : kinds)
+        m_kinds.push_back(make(seams));
+    for (const auto& each : m_kinds)
+        m_store.addKind(*each);
+}
 
 GroupShard::~GroupShard() {
     *m_alive = false;
     for (auto& [id, entry] : m_groups)
         m_members.clearTimers(entry->group);
+}
+
+GroupKind* GroupShard::kind(std::string_view type) const {
+    const auto found = std::ranges::find(m_kinds, type, &GroupKind::type);
+    return found == m_kinds.end() ? nullptr : found->get();
 }
 
 GroupShard::Entry* GroupShard::find(const std::string& groupId) {
@@ -120,14 +134,12 @@ void GroupShard::writeAll(std::vector<GroupRecord> records, std::move_only_funct
 }
 
 void GroupShard::start() {
-    // Deleted consumer groups leave behind the entries that held their offsets.
+    // Deleted consumer and streams groups leave behind the entries that held their offsets.
     std::erase_if(m_groups, [](const auto& each) {
         const Entry& entry = *each.second;
         return !entry.group.protocolType() && entry.offsets.empty() && entry.unstable.empty();
     });
     m_store.start();
-    for (const auto& [id, group] : m_store.groups())
-        m_consumers.adopt(id);
     for (auto& [id, entry] : m_groups)
         m_members.start(entry->group);
 }

@@ -61,7 +61,7 @@ struct GroupDescription {
     std::string protocolType;
     std::string protocol;
     std::vector<Member> members;
-    bool isConsumerGroup = false; ///< why it was not found
+    bool isOfAnotherKind = false; ///< why it was not found
 };
 
 struct GroupListing {
@@ -71,19 +71,14 @@ struct GroupListing {
     std::string_view type = "classic";
 };
 
-struct MemberNames {
-    std::string memberId;
-    std::optional<std::string> instanceId;
-    std::string clientId;
-};
-
 using OffsetMap = std::map<TopicPartition, CommittedOffset>;
 
 class GroupShard {
 public:
     /// `reload` replaces the shard with one that is loaded from the log.
     GroupShard(PartitionIndex partition, const GroupConfig& config, Scheduler& scheduler, Random& random,
-               OffsetsLog& log, const ClusterView& cluster, std::function<void()> reload);
+               OffsetsLog& log, const ClusterView& cluster, const std::vector<KindFactory>& kinds,
+               std::function<void()> reload);
     ~GroupShard();
     GroupShard(const GroupShard&) = delete;
     GroupShard& operator=(const GroupShard&) = delete;
@@ -99,8 +94,8 @@ public:
     void sync(SyncRequest request, SyncReply reply);
     GroupError heartbeat(const std::string& groupId, std::int32_t generationId, const MemberIdentity& member);
     LeaveResult leave(const std::string& groupId, const std::vector<MemberIdentity>& members);
-    [[nodiscard]] ConsumerMembers& consumers() { return m_consumers; }
-    [[nodiscard]] GroupResult<const ConsumerGroup*> consumerGroup(const std::string& groupId) const;
+    /// Null if no kind of that type was added.
+    [[nodiscard]] GroupKind* kind(std::string_view type) const;
     void whenCommitted(const std::string& groupId, WriteDone done) { m_store.flush(groupId, std::move(done)); }
 
     // For the lab; see GroupCoordinator.
@@ -134,7 +129,7 @@ public:
 
 private:
     struct Entry {
-        ClassicGroup group; ///< empty while the id belongs to a consumer group
+        ClassicGroup group; ///< empty while the id belongs to a group of another kind
         OffsetMap offsets;
         /// Commits on their way into the log. What removes offsets must know them: they come first there, and appear
         /// when they are committed.
@@ -152,8 +147,6 @@ private:
     void eraseIfUnused(const std::string& groupId);
     void replaceClassic(ClassicGroup group);
     void writeClassic(const std::string& groupId, GroupRecord record, WriteDone done);
-    [[nodiscard]] GroupError checkConsumerCommitter(const ConsumerGroup& group, const CommitRequest& request,
-                                                    bool transactional) const;
     /// Partitions that have an offset in the log, or soon will, that is not in Entry::offsets yet.
     [[nodiscard]] static std::set<TopicPartition> partitionsWithPendingOffsets(const Entry& entry);
     [[nodiscard]] std::vector<TopicPartition> expiredOffsets(const Entry& entry) const;
@@ -182,13 +175,13 @@ private:
     const GroupConfig& m_config;
     Scheduler& m_scheduler;
     OffsetsLog& m_log;
-    const ClusterView& m_cluster;
     std::unordered_map<std::string, std::unique_ptr<Entry>> m_groups;
     std::unordered_map<ProducerId, OpenOffsets> m_open; ///< by the producer of the transaction
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true); ///< callbacks of a shard that is gone do nothing
     GroupMembers m_members;
-    ConsumerStore m_store;
-    ConsumerMembers m_consumers;
+    GroupStore m_store;
+    std::vector<std::unique_ptr<GroupKind>> m_kinds;
+    ConsumerMembers* m_consumers = nullptr; ///< the first of m_kinds, which also serves classic members
 };
 
 } // namespace broker::groups

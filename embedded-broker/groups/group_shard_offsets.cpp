@@ -102,9 +102,11 @@ void GroupShard::apply(const GroupEntry& entry) {
 GroupError GroupShard::checkCommitter(const CommitRequest& request, Entry*& entry, bool transactional) {
     if (request.groupId.empty() && request.generationId >= 0)
         return GroupError::InvalidGroupId;
-    if (const ConsumerGroup* consumer = m_store.find(request.groupId)) {
-        entry = &obtain(request.groupId);
-        return checkConsumerCommitter(*consumer, request, transactional);
+    if (const GroupKind* kind = m_store.kindOf(request.groupId)) {
+        const GroupError error = kind->checkCommitter(request, transactional);
+        if (error == GroupError::None)
+            entry = &obtain(request.groupId);
+        return error;
     }
     entry = find(request.groupId);
     if (!entry) {
@@ -190,11 +192,15 @@ std::set<TopicPartition> GroupShard::partitionsWithPendingOffsets(const Entry& e
 }
 
 void GroupShard::deleteGroup(const std::string& groupId, std::move_only_function<void(GroupError)> reply) {
-    const ConsumerGroup* consumer = m_store.find(groupId);
-    Entry* entry = consumer ? &obtain(groupId) : find(groupId);
+    GroupKind* kind = m_store.kindOf(groupId);
+    if (kind && kind->state(groupId) != GroupState::Empty)
+        return reply(GroupError::NonEmptyGroup);
+    if (kind && !kind->keepsOffsets())
+        return kind->deleteGroup(groupId, std::move(reply));
+    Entry* entry = kind ? &obtain(groupId) : find(groupId);
     if (!entry)
         return reply(GroupError::GroupIdNotFound);
-    if ((consumer ? consumer->state() : entry->group.state()) != GroupState::Empty)
+    if (!entry->group.isIn(GroupState::Empty))
         return reply(GroupError::NonEmptyGroup);
     std::vector<GroupRecord> records;
     for (const auto& [tp, committed] : entry->offsets)
@@ -216,16 +222,16 @@ void GroupShard::deleteGroup(const std::string& groupId, std::move_only_function
         (*reply)(error);
     };
     writeAll(std::move(records), done);
-    if (consumer)
-        m_consumers.deleteGroup(groupId, done);
+    if (kind)
+        kind->deleteGroup(groupId, done);
     else
         writeClassic(groupId, groupTombstone(groupId), done);
 }
 
 void GroupShard::deleteOffsets(const std::string& groupId, std::vector<TopicPartition> items,
     std::move_only_function<void(GroupError, std::vector<GroupError>)> reply) {
-    const ConsumerGroup* consumer = m_store.find(groupId);
-    Entry* entry = consumer ? &obtain(groupId) : find(groupId);
+    const GroupKind* kind = m_store.kindOf(groupId);
+    Entry* entry = !kind ? find(groupId) : kind->keepsOffsets() ? &obtain(groupId) : nullptr;
     if (!entry)
         return reply(GroupError::GroupIdNotFound, {});
     const ClassicGroup& group = entry->group;
@@ -233,7 +239,7 @@ void GroupShard::deleteOffsets(const std::string& groupId, std::vector<TopicPart
         return reply(GroupError::NonEmptyGroup, {});
     std::vector<GroupError> errors;
     std::vector<GroupRecord> records;
-    const auto subscribed = consumer ? consumer->subscribedTopics() : group.subscribedTopics();
+    const auto subscribed = kind ? kind->topicsInUse(groupId) : group.subscribedTopics();
     const auto coming = partitionsWithPendingOffsets(*entry);
     for (const auto& tp : items) {
         if (!subscribed || subscribed->contains(tp.topic)) {
@@ -264,6 +270,8 @@ void GroupShard::topicsDeleted(const std::function<bool(const std::string& topic
                 orphans.push_back({id, tp, kNoOffset});
     }
     forget(std::move(orphans));
+    for (const auto& each : m_kinds)
+        each->topicsDeleted(deleted);
 }
 
 void GroupShard::forget(std::vector<Orphan> orphans) {
@@ -314,8 +322,8 @@ std::vector<TopicPartition> GroupShard::expiredOffsets(const Entry& entry) const
     }
     if (expired.empty())
         return expired;
-    if (const ConsumerGroup* consumer = m_store.find(group.groupId()); consumer || !empty) {
-        const auto subscribed = consumer ? consumer->subscribedTopics() : group.subscribedTopics();
+    if (const GroupKind* kind = m_store.kindOf(group.groupId()); kind || !empty) {
+        const auto subscribed = kind ? kind->topicsInUse(group.groupId()) : group.subscribedTopics();
         std::erase_if(expired, [&](const TopicPartition& tp) { return !subscribed || subscribed->contains(tp.topic); });
     }
     std::erase_if(expired, [coming = partitionsWithPendingOffsets(entry)](const TopicPartition& tp) {
@@ -327,18 +335,19 @@ std::vector<TopicPartition> GroupShard::expiredOffsets(const Entry& entry) const
 void GroupShard::expire(const std::shared_ptr<void>& held) {
     std::vector<GroupRecord> records;
     std::vector<std::string> empty;
-    for (const auto& [id, group] : m_store.groups())
-        obtain(id);
+    for (const auto& each : m_kinds)
+        if (each->keepsOffsets())
+            for (const auto& id : each->groupIds())
+                obtain(id);
     for (const auto& [id, entry] : m_groups) {
         const ClassicGroup& group = entry->group;
         const auto expired = expiredOffsets(*entry);
         for (const auto& tp : expired)
             records.push_back(offsetTombstone(id, tp));
-        const ConsumerGroup* consumer = m_store.find(id);
-        if (expired.size() == entry->offsets.size() &&
-            (consumer ? consumer->state() : group.state()) == GroupState::Empty && entry->inFlight.empty() &&
-            entry->unstable.empty() && group.size() == 0 && !m_store.isWriting(id)) {
-            if (!consumer)
+        const GroupKind* kind = m_store.kindOf(id);
+        if (expired.size() == entry->offsets.size() && (kind ? kind->state(id) : group.state()) == GroupState::Empty &&
+            entry->inFlight.empty() && entry->unstable.empty() && group.size() == 0 && !m_store.isWriting(id)) {
+            if (!kind)
                 records.push_back(groupTombstone(id));
             empty.push_back(id);
         }
@@ -351,8 +360,8 @@ void GroupShard::expire(const std::shared_ptr<void>& held) {
                 eraseIfUnused(id);
     });
     for (const auto& id : empty)
-        if (m_store.find(id))
-            m_consumers.deleteGroup(id, [held](GroupError) {});
+        if (GroupKind* kind = m_store.kindOf(id); kind && kind->keepsOffsets())
+            kind->deleteGroup(id, [held](GroupError) {});
 }
 
 // ---------------------------------------------------------------------------------------------------------------------
@@ -362,8 +371,8 @@ GroupDescription GroupShard::describe(const std::string& groupId) const {
     GroupDescription result;
     result.groupId = groupId;
     const Entry* entry = find(groupId);
-    result.isConsumerGroup = m_store.find(groupId) != nullptr;
-    if (!entry || result.isConsumerGroup) {
+    result.isOfAnotherKind = m_store.kindOf(groupId) != nullptr;
+    if (!entry || result.isOfAnotherKind) {
         result.error = GroupError::GroupIdNotFound;
         return result;
     }
@@ -387,10 +396,11 @@ GroupDescription GroupShard::describe(const std::string& groupId) const {
 std::vector<GroupListing> GroupShard::list() const {
     std::vector<GroupListing> all;
     for (const auto& [id, entry] : m_groups)
-        if (!m_store.find(id))
+        if (!m_store.kindOf(id))
             all.push_back({id, entry->group.protocolType().value_or(""), entry->group.state()});
-    for (const auto& [id, group] : m_store.groups())
-        all.push_back({id, "consumer", group.state(), "consumer"});
+    for (const auto& each : m_kinds)
+        for (const auto& id : each->groupIds())
+            all.push_back({id, std::string(each->type()), each->state(id), each->type()});
     return all;
 }
 

@@ -1,11 +1,9 @@
-// Where the two protocols meet: a group id belongs to a consumer group or to a classic group, and its offsets stay
-// when that changes.
+// Where the protocols meet: a group ID belongs to one kind of group, and its offsets stay when that changes.
 #include "embedded-broker/groups/group_shard.h"
 #include "embedded-broker/groups/member_answers.h"
 #include "embedded-broker/groups/reconciliation.h"
 
 #include <algorithm>
-#include <fmt/format.h>
 
 namespace broker::groups {
 namespace {
@@ -17,30 +15,33 @@ GroupError wrongEpoch(const ConsumerMember& member) {
 } // namespace
 
 void GroupShard::join(JoinRequest request, JoinReply reply) {
-    if (const ConsumerGroup* group = m_store.find(request.groupId)) {
-        if (const auto error = m_members.validateJoin(request, !group->members().empty()); error != GroupError::None)
+    if (GroupKind* kind = m_store.kindOf(request.groupId)) {
+        const bool givesWay = kind->keepsOffsets() && kind->state(request.groupId) == GroupState::Empty;
+        if (const auto error = m_members.validateJoin(request, !givesWay); error != GroupError::None)
             return reply(joinError(error, request.memberId));
-        if (!group->members().empty())
-            return m_consumers.classicJoin(request, std::move(reply));
-        m_consumers.deleteGroup(request.groupId, [](GroupError) {});
+        if (!givesWay && kind == m_consumers)
+            return m_consumers->classicJoin(request, std::move(reply));
+        if (!givesWay)
+            return reply(joinError(GroupError::InconsistentGroupProtocol, request.memberId));
+        kind->deleteGroup(request.groupId, [](GroupError) {});
     }
     m_members.join(std::move(request), std::move(reply));
 }
 
 void GroupShard::sync(SyncRequest request, SyncReply reply) {
-    if (m_store.find(request.groupId))
-        return m_consumers.classicSync(request, std::move(reply));
+    if (m_consumers->has(request.groupId))
+        return m_consumers->classicSync(request, std::move(reply));
     m_members.sync(std::move(request), std::move(reply));
 }
 
 GroupError GroupShard::heartbeat(const std::string& groupId, std::int32_t generationId, const MemberIdentity& member) {
-    if (m_store.find(groupId))
-        return m_consumers.classicHeartbeat(groupId, generationId, member);
+    if (m_consumers->has(groupId))
+        return m_consumers->classicHeartbeat(groupId, generationId, member);
     return m_members.heartbeat(groupId, generationId, member.memberId, member.groupInstanceId);
 }
 
 LeaveResult GroupShard::leave(const std::string& groupId, const std::vector<MemberIdentity>& members) {
-    return m_store.find(groupId) ? m_consumers.classicLeave(groupId, members) : m_members.leave(groupId, members);
+    return m_consumers->has(groupId) ? m_consumers->classicLeave(groupId, members) : m_members.leave(groupId, members);
 }
 
 void GroupShard::replaceClassic(ClassicGroup group) {
@@ -53,12 +54,12 @@ void GroupShard::replaceClassic(ClassicGroup group) {
 void GroupShard::writeClassic(const std::string& groupId, GroupRecord record, WriteDone done) {
     if (!m_store.isWriting(groupId))
         return write({std::move(record)}, std::move(done));
-    m_store.stage(std::move(record)); // it must not overtake the end of the consumer group
+    m_store.stage(std::move(record)); // it must not overtake the end of the group that had the ID
     m_store.flush(groupId, std::move(done));
 }
 
-GroupError GroupShard::checkConsumerCommitter(const ConsumerGroup& group, const CommitRequest& request,
-                                              bool transactional) const {
+GroupError ConsumerMembers::checkCommitter(const CommitRequest& request, bool transactional) const {
+    const ConsumerGroup& group = groupOf(request.groupId);
     const std::int32_t epoch = request.generationId;
     if (epoch < 0 && group.members().empty())
         return GroupError::None;
@@ -71,7 +72,7 @@ GroupError GroupShard::checkConsumerCommitter(const ConsumerGroup& group, const 
         return GroupError::UnsupportedVersion;
     // A commit may cross the heartbeat that bumps the epoch. That is harmless for partitions that have not moved.
     const auto unmoved = [&](const CommitRequest::Item& item) {
-        const auto topic = m_cluster.topic(item.tp.topic);
+        const auto topic = m_seams.cluster.topic(item.tp.topic);
         return item.error != GroupError::None ||
                (topic && ownedSince(member->current, {topic->id, item.tp.partition}, epoch));
     };
@@ -81,9 +82,9 @@ GroupError GroupShard::checkConsumerCommitter(const ConsumerGroup& group, const 
     return request.knowsMemberEpochs ? wrongEpoch(*member) : GroupError::IllegalGeneration;
 }
 
-GroupError GroupShard::checkFetcher(const std::string& groupId, const std::optional<std::string>& memberId,
-                                    std::int32_t epoch) const {
-    const ConsumerGroup* group = m_store.findCommitted(groupId);
+GroupError ConsumerMembers::checkFetcher(const std::string& groupId, const std::optional<std::string>& memberId,
+                                         std::int32_t epoch) const {
+    const ConsumerGroup* group = findCommitted(groupId);
     if (!group || (!memberId && epoch < 0))
         return GroupError::None;
     const ConsumerMember* member = group->member(memberId.value_or(""));
@@ -92,11 +93,12 @@ GroupError GroupShard::checkFetcher(const std::string& groupId, const std::optio
     return epoch == member->current.epoch ? GroupError::None : wrongEpoch(*member);
 }
 
-GroupResult<const ConsumerGroup*> GroupShard::consumerGroup(const std::string& groupId) const {
-    if (const ConsumerGroup* group = m_store.findCommitted(groupId))
-        return group;
-    return refusal(GroupError::GroupIdNotFound,
-                   fmt::format("Group {:.1000} {}.", groupId, find(groupId) ? "is not a consumer group" : "not found"));
+GroupError GroupShard::checkFetcher(const std::string& groupId, const std::optional<std::string>& memberId,
+                                    std::int32_t epoch) const {
+    for (const auto& each : m_kinds)
+        if (const auto error = each->checkFetcher(groupId, memberId, epoch); error != GroupError::None)
+            return error;
+    return GroupError::None;
 }
 
 } // namespace broker::groups

@@ -36,24 +36,26 @@ Offset GroupClusterView::version() const {
 }
 
 groups::ConsumerTimings GroupClusterView::timings(const std::string& groupId) const {
+    const auto number = [&](const char* name) {
+        return static_cast<std::int32_t>(groupNumber(groupId, name).value_or(0));
+    };
+    return {number("consumer.session.timeout.ms"), number("consumer.heartbeat.interval.ms"),
+            number("consumer.assignment.interval.ms")};
+}
+
+std::optional<std::int64_t> GroupClusterView::groupNumber(const std::string& groupId, const std::string& name) const {
+    const auto ofBroker = [&](const char* limit) {
+        std::string key = "group." + name;
+        key.insert(key.find('.', key.size() - name.size()) + 1, limit);
+        return settings::wholeNumber(m_configs.ofBroker(*m_image, key));
+    };
     const auto& own = m_image->config(metadata::ResourceType::Group, groupId);
-    const auto number = [](const std::string& text) {
-        return static_cast<std::int32_t>(settings::wholeNumber(text).value_or(0));
-    };
-    const auto ofBroker = [&](const char* name) { return number(m_configs.ofBroker(*m_image, name)); };
-    const auto effective = [&](const char* name, const char* fallback, const char* lowest, const char* highest) {
-        const auto found = own.find(name);
-        if (found == own.end())
-            return ofBroker(fallback);
-        // The broker's limits may have changed since the group's config was set.
-        return std::max(ofBroker(lowest), std::min(number(found->second), ofBroker(highest)));
-    };
-    return {effective("consumer.session.timeout.ms", "group.consumer.session.timeout.ms",
-                      "group.consumer.min.session.timeout.ms", "group.consumer.max.session.timeout.ms"),
-            effective("consumer.heartbeat.interval.ms", "group.consumer.heartbeat.interval.ms",
-                      "group.consumer.min.heartbeat.interval.ms", "group.consumer.max.heartbeat.interval.ms"),
-            effective("consumer.assignment.interval.ms", "group.consumer.assignment.interval.ms",
-                      "group.consumer.min.assignment.interval.ms", "group.consumer.max.assignment.interval.ms")};
+    const auto found = own.find(name);
+    if (found == own.end())
+        return ofBroker("");
+    // The broker's limits may have changed since the group's config was set.
+    const std::int64_t value = settings::wholeNumber(found->second).value_or(0);
+    return std::max(ofBroker("min.").value_or(INT64_MIN), std::min(value, ofBroker("max.").value_or(INT64_MAX)));
 }
 
 } // namespace broker::node

@@ -18,6 +18,8 @@ public:
     void forEachTopic(const std::function<void(const std::string& name)>& visit) const override;
     [[nodiscard]] Offset version() const override;
     [[nodiscard]] groups::ConsumerTimings timings(const std::string& groupId) const override;
+    [[nodiscard]] std::optional<std::int64_t> groupNumber(const std::string& groupId,
+                                                          const std::string& name) const override;
 
 private:
     const metadata::ImagePtr& m_image;

@@ -44,10 +44,19 @@ int main(int argc, char** argv) {
     const auto port = static_cast<std::uint16_t>(std::stoi(servers.substr(colon + 1)));
     int passed = 0;
     int failed = 0;
+    int skipped = 0;
     for (const auto& file : files) {
         try {
             auto commands = parseFile(file);
             Scenario scenario(host, port, fmt::format("-{:06x}", std::random_device{}() & 0xFFFFFFU), admin);
+            if (!commands.empty() && commands.front().words == std::vector<std::string>{"needs", "4.4"}) {
+                if (!scenario.isKafka44OrLater()) {
+                    fmt::print("SKIP {}: it needs Apache Kafka 4.4\n", file);
+                    ++skipped;
+                    continue;
+                }
+                commands.erase(commands.begin());
+            }
             bool good = !commands.empty();
             for (auto& command : commands) {
                 if (!command.expectedSince44.empty() && scenario.isKafka44OrLater())
@@ -73,6 +82,6 @@ int main(int argc, char** argv) {
             ++failed;
         }
     }
-    fmt::print("{} passed, {} failed\n", passed, failed);
+    fmt::print("{} passed, {} failed{}\n", passed, failed, skipped > 0 ? fmt::format(", {} skipped", skipped) : "");
     return failed == 0 ? 0 : 1;
 }

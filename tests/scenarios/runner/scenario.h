@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <typeindex>
 #include <vector>
 
 namespace scenarios {
@@ -23,7 +24,7 @@ struct Command {
     int line = 0;
     std::vector<std::string> words;
     std::vector<std::string> expected;
-    std::vector<std::string> expectedSince44; ///< where Apache Kafka 4.4 answers differently
+    std::vector<std::string> expectedSince44; ///< where Kafka 4.4 answers differently from 4.3
 };
 
 /// Throws ScenarioError for a file that cannot be read.
@@ -39,7 +40,7 @@ public:
     }
     /// What the cluster answered, as lines.
     std::vector<std::string> run(const Command& command);
-    /// By the newest metadata.version that a broker supports.
+    /// By the newest metadata.version that a broker supports; true for our engine.
     bool isKafka44OrLater();
 
 private:
@@ -181,6 +182,23 @@ private:
     Lines consumerClassicSync(const Options& given);
     Lines consumerEvict(const Options& given);
 
+    // Each of these families of commands lives in a file of its own, which also defines its class. A nested class may
+    // use everything here, and keeps what the family's commands remember.
+    class ShareCommands;
+    class QueueCommands;
+    class StreamsCommands;
+    Lines share(const Command& command);
+    Lines queue(const Command& command);
+    Lines streams(const Command& command);
+    /// This scenario's object of that class, constructed from the scenario on first use.
+    template <class Commands>
+    Commands& family() {
+        auto& object = m_families[typeid(Commands)];
+        if (!object)
+            object = std::make_shared<Commands>(*this);
+        return *static_cast<Commands*>(object.get());
+    }
+
     std::string m_host;
     std::uint16_t m_port;
     std::string m_suffix;
@@ -192,6 +210,7 @@ private:
     std::map<std::string, Producer> m_producers;
     std::map<std::string, std::int64_t> m_lastIds; ///< producer id that a transactional id had last
     std::map<std::string, Member> m_members;
+    std::map<std::type_index, std::shared_ptr<void>> m_families;
 };
 
 } // namespace scenarios

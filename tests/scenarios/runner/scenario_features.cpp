@@ -40,13 +40,9 @@ std::string withoutNodes(const std::string& message) {
 
 bool Scenario::isKafka44OrLater() {
     constexpr std::int16_t kLastLevelOf43 = 30;
-    const auto features = askFeatures(admin()).supportedFeatures;
-    const bool apache = std::ranges::any_of(features, [](const auto& feature) {
-        return feature.name == "share.version" && feature.maxVersion > 0; // our engine has 4.4's levels, but not this
+    return std::ranges::any_of(askFeatures(admin()).supportedFeatures, [](const auto& feature) {
+        return feature.name == "metadata.version" && feature.maxVersion > kLastLevelOf43;
     });
-    return apache && std::ranges::any_of(features, [](const auto& feature) {
-               return feature.name == "metadata.version" && feature.maxVersion > kLastLevelOf43;
-           });
 }
 
 /// NAME: what the asked broker says of it.

@@ -1,6 +1,7 @@
-#include "embedded-broker/groups/consumer_store.h"
+#include "embedded-broker/groups/group_store.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/groups/group_kind.h"
 #include "embedded-broker/groups/member_answers.h"
 
 #include <algorithm>
@@ -8,30 +9,48 @@
 
 namespace broker::groups {
 
-const ConsumerGroup* ConsumerStore::find(const std::string& groupId) const {
-    const auto found = m_latest.find(groupId);
-    return found == m_latest.end() ? nullptr : &found->second;
+Result<bool> GroupStore::replay(const GroupRecord& record) {
+    for (GroupKind* kind : m_kinds)
+        if (TRY(kind->applyCommitted(record)))
+            return true;
+    return false;
 }
 
-const ConsumerGroup* ConsumerStore::findCommitted(const std::string& groupId) const {
-    const auto found = m_committed.find(groupId);
-    return found == m_committed.end() ? nullptr : &found->second;
+void GroupStore::replayClassic(const std::string& groupId) {
+    for (GroupKind* kind : m_kinds)
+        kind->supersede(groupId);
 }
 
-void ConsumerStore::stage(GroupRecord record) {
-    const auto applied = applyConsumerRecord(m_latest, record);
-    assert(applied.has_value());
-    m_staged.reversible &= applied.value_or(false); // classic groups keep no committed state to return to
+void GroupStore::start() {
+    for (GroupKind* kind : m_kinds)
+        kind->finishLoading();
+    for (GroupKind* kind : m_kinds)
+        for (const auto& groupId : kind->groupIds())
+            kind->adopt(groupId);
+}
+
+GroupKind* GroupStore::kindOf(const std::string& groupId) const {
+    const auto found = std::ranges::find_if(m_kinds, [&](const GroupKind* kind) { return kind->has(groupId); });
+    return found == m_kinds.end() ? nullptr : *found;
+}
+
+void GroupStore::stage(GroupRecord record) {
+    // Classic groups keep no committed state to return to.
+    m_staged.reversible &= std::ranges::any_of(m_kinds, [&record](GroupKind* kind) {
+        const auto applied = kind->applyStaged(record);
+        assert(applied.has_value());
+        return applied.value_or(false);
+    });
     m_staged.bytes += record.key.size() + (record.value ? record.value->size() : 0);
     m_staged.records.push_back(std::move(record));
 }
 
-void ConsumerStore::stage(std::vector<GroupRecord> records) {
+void GroupStore::stage(std::vector<GroupRecord> records) {
     for (auto& record : records)
         stage(std::move(record));
 }
 
-void ConsumerStore::flush(const std::string& groupId, WriteDone done) {
+void GroupStore::flush(const std::string& groupId, WriteDone done) {
     constexpr std::size_t kMergedBytesMax = 32U << 10;
     Batch staged = std::exchange(m_staged, {});
     const bool idle = !isWriting(groupId);
@@ -43,13 +62,13 @@ void ConsumerStore::flush(const std::string& groupId, WriteDone done) {
     Batch& last = queue.back();
     std::ranges::move(staged.records, std::back_inserter(last.records));
     last.bytes += staged.bytes;
-    last.reversible &= staged.reversible && find(groupId) != nullptr; // a classic group may take a deleted group's id
+    last.reversible &= staged.reversible && kindOf(groupId) != nullptr; // a classic group may take a deleted group's id
     last.waiting.push_back(std::move(done));
     if (idle)
         writeFirst(groupId);
 }
 
-void ConsumerStore::writeFirst(const std::string& groupId) {
+void GroupStore::writeFirst(const std::string& groupId) {
     m_seams.write(m_queues.at(groupId).front().records, [this, alive = m_alive, groupId](GroupError error) {
         if (!*alive)
             return;
@@ -60,12 +79,12 @@ void ConsumerStore::writeFirst(const std::string& groupId) {
     });
 }
 
-void ConsumerStore::committed(const std::string& groupId) {
+void GroupStore::committed(const std::string& groupId) {
     auto& queue = m_queues.at(groupId);
     Batch batch = std::move(queue.front());
     queue.pop_front();
     for (const auto& record : batch.records)
-        (void)applyConsumerRecord(m_committed, record); // checked when it was staged
+        (void)replay(record); // checked when it was staged
     if (queue.empty())
         m_queues.erase(groupId);
     else
@@ -74,16 +93,14 @@ void ConsumerStore::committed(const std::string& groupId) {
         done(GroupError::None);
 }
 
-void ConsumerStore::failed(const std::string& groupId, GroupError error) {
+void GroupStore::failed(const std::string& groupId, GroupError error) {
     log::warning("groups", "group {}: could not write its state: {}", groupId, toString(error));
     auto queue = std::move(m_queues.extract(groupId).mapped());
     const bool refused = error == GroupError::NotEnoughReplicas || error == GroupError::InvalidCommitOffsetSize;
     if (refused && std::ranges::all_of(queue, &Batch::reversible)) {
-        if (const ConsumerGroup* group = findCommitted(groupId))
-            m_latest[groupId] = *group;
-        else
-            m_latest.erase(groupId);
-        m_seams.rolledBack(groupId);
+        for (GroupKind* kind : m_kinds)
+            if (kind->rollBack(groupId))
+                kind->adopt(groupId);
     } else {
         std::exchange(m_seams.reload, {})();
     }
@@ -94,7 +111,7 @@ void ConsumerStore::failed(const std::string& groupId, GroupError error) {
             done(std::exchange(told, GroupError::CoordinatorNotAvailable));
 }
 
-void ConsumerStore::resign() {
+void GroupStore::resign() {
     *m_alive = false;
     for (auto& [groupId, queue] : std::exchange(m_queues, {}))
         for (auto& batch : queue)

@@ -1,45 +1,47 @@
 #pragma once
-// The consumer groups of one shard, and the way of their records into the log. Loop thread only.
+// How the records of one shard's consumer, share and streams groups get into the log. Loop thread only.
 //
-// Each group exists twice: as it is with all records that were staged, which decisions are based on, and as it is
+// Each group exists twice (group_kind.h): with all records that were staged, which decisions are based on, and
 // with the committed ones. A group has at most one batch in flight, so that a refused batch leaves no gap in its
 // history: the group returns to its committed state. If a write's outcome is unknown, or a migration fails, only the
 // log knows the truth, and the shard is reloaded.
 
-#include "embedded-broker/groups/consumer_records.h"
+#include "embedded-broker/groups/group_records.h"
 
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 
 namespace broker::groups {
 
+class GroupKind;
 using WriteDone = std::move_only_function<void(GroupError)>;
 
-class ConsumerStore {
+class GroupStore {
 public:
     struct Seams {
         std::function<void(std::vector<GroupRecord> records, WriteDone done)> write;
-        std::function<void(const std::string& groupId)> rolledBack;
         std::function<void()> reload; ///< destroys the store
     };
-    explicit ConsumerStore(Seams seams)
+    explicit GroupStore(Seams seams)
         : m_seams(std::move(seams)) {}
-    ~ConsumerStore() { *m_alive = false; }
-    ConsumerStore(const ConsumerStore&) = delete;
-    ConsumerStore& operator=(const ConsumerStore&) = delete;
+    ~GroupStore() { *m_alive = false; }
+    GroupStore(const GroupStore&) = delete;
+    GroupStore& operator=(const GroupStore&) = delete;
 
-    /// Loading ends with start().
-    Result<bool> replay(const GroupRecord& record) { return applyConsumerRecord(m_committed, record); }
-    /// Any record of a classic group supersedes the consumer group with that id.
-    void replayClassic(const std::string& groupId) { m_committed.erase(groupId); }
-    void start() { m_latest = m_committed; }
+    /// Before loading. The kind must live as long as the store is used.
+    void addKind(GroupKind& kind) { m_kinds.push_back(&kind); }
+    /// Loading ends with start(). False for a record that no kind knows.
+    Result<bool> replay(const GroupRecord& record);
+    /// Any record of a classic group supersedes another group with that ID.
+    void replayClassic(const std::string& groupId);
+    void start();
     /// All who wait get NotCoordinator.
     void resign();
 
-    [[nodiscard]] const ConsumerGroupMap& groups() const { return m_latest; }
-    [[nodiscard]] const ConsumerGroup* find(const std::string& groupId) const;
-    [[nodiscard]] const ConsumerGroup* findCommitted(const std::string& groupId) const;
+    /// The kind that has a group with this ID, counting staged records; null for a classic or unknown group.
+    [[nodiscard]] GroupKind* kindOf(const std::string& groupId) const;
     [[nodiscard]] bool isWriting(const std::string& groupId) const { return m_queues.contains(groupId); }
 
     /// Takes effect at once. flush() must follow before another group is touched.
@@ -61,8 +63,7 @@ private:
     void failed(const std::string& groupId, GroupError error);
 
     Seams m_seams;
-    ConsumerGroupMap m_latest;
-    ConsumerGroupMap m_committed;
+    std::vector<GroupKind*> m_kinds;
     Batch m_staged;
     std::map<std::string, std::deque<Batch>> m_queues; ///< by group; the first batch is in flight
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
