@@ -186,10 +186,15 @@ int runCluster(int argc, char** argv) {
     command->add_option("-n,--lines", options.lines, "lines from each broker (default: 100)")
         ->check(CLI::Range(0, 1'000'000));
     command->add_flag("-f,--follow", options.follow, "keep printing new lines");
-    addName(add("upgrade",
+    command = add("upgrade",
                 "raise a cluster's feature levels to those of this version; metadata.version cannot be lowered again",
-                upgrade),
-            options);
+                upgrade);
+    addName(command, options);
+    command
+        ->add_option("--feature", options.features,
+                     "raise only this feature, such as share.version=2 for dead-letter queues; may be repeated")
+        ->type_name("NAME=LEVEL")
+        ->allow_extra_args(false);
     addName(add("reset", "delete a cluster's data; its name, ports and settings are kept", reset), options);
     command = add("env", "print a cluster's addresses as NAME=VALUE lines", environment);
     addName(command, options);

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <functional>
 
 namespace app::cli {
@@ -125,7 +126,7 @@ int resetNow(const Options& options) {
 }
 
 int upgradeNow(const Options& options) {
-    const auto raised = upgradeFeatures(options.name);
+    const auto raised = upgradeFeatures(options.name, options.features);
     if (!raised)
         return report(raised.error());
     print(options.json ? toJson(*raised) + '\n' : describe(options.name, *raised));
@@ -246,7 +247,9 @@ int reset(const Options& options) {
 }
 
 int upgrade(const Options& options) {
-    return changeCluster(options, "UpgradeCluster", {}, "the feature levels of this version",
+    const std::string levels = options.features.empty() ? "the feature levels of this version"
+                                                        : fmt::to_string(fmt::join(options.features, ", "));
+    return changeCluster(options, "UpgradeCluster", {}, levels,
                          [&] { return upgradeNow(options); });
 }
 

@@ -17,6 +17,7 @@ struct Options {
     std::optional<int> racks;
     std::optional<std::uint16_t> port;
     std::vector<std::string> settings; ///< "KEY=VALUE"
+    std::vector<std::string> features; ///< "FEATURE=LEVEL"
     std::vector<std::string> listen;
     std::vector<std::string> advertise; ///< in the order of `listen`
     bool withoutPassword = false;

@@ -53,6 +53,7 @@ public:
         if (m_options.local)
             m_checkout = TRY(makeProducer(Role::Checkout));
         TRY(joinGroups());
+        const auto queue = m_options.startQueue ? m_options.startQueue() : nullptr;
         m_begin = Clock::now();
         TRY(produceUntilStopped());
         for (auto& member : m_billing)

@@ -11,6 +11,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,6 +27,8 @@ struct LoadOptions {
     bool local = false;               ///< one of Samsa's own clusters
     /// Asked once, before anything is written; its error ends the load.
     std::function<broker::Result<void>()> mayWrite;
+    /// Starts the share group of queue.h, which runs until the result is destroyed. Null: the load has no queue.
+    std::function<std::shared_ptr<void>()> startQueue;
 };
 
 /// What was seen so far, in all.

@@ -89,7 +89,8 @@ private:
 
 int main(int argc, char** argv) {
     broker::allowNoDump();
-    CLI::App app("Produce orders, payments and shipments, and consume them in the groups billing and warehouse.",
+    CLI::App app("Produce orders, payments and shipments, and consume them in the groups billing and warehouse.\n"
+                 "On a local cluster, the share group couriers also works through the shipments.",
                  "samsa demo");
     app::demo::TargetOptions wanted;
     app::demo::LoadOptions options;

@@ -3,6 +3,7 @@
 #include "app/common/open_cluster.h"
 #include "app/common/rdkafka.h"
 #include "app/common/terminal.h"
+#include "app/demo/queue.h"
 #include "app/demo/target.h"
 #include "models/client/properties_file.h"
 #include "models/client/route_settings.h"
@@ -106,6 +107,8 @@ int Target::open(TargetOptions wanted, LoadOptions& options) {
     options.bootstrapServers = info.config.bootstrapServers.toStdString();
     options.properties = std::move(*properties);
     options.local = info.local;
+    if (info.local)
+        options.startQueue = [config = info.config] { return startQueue(config); };
     options.mayWrite = [target = state->cluster.get(),
                         unlock = QString::fromStdString(wanted.unlock)]() -> broker::Result<void> {
         if (const auto passed = passLock(*target, unlock); !passed)

@@ -1,5 +1,6 @@
 #include "embedded-broker/cluster/cluster_file.h"
 
+#include "embedded-broker/base/file_copy.h"
 #include "embedded-broker/cluster/disks.h"
 #include "embedded-broker/cluster/files.h"
 #include "embedded-broker/cluster/listeners.h"
@@ -223,6 +224,8 @@ std::string nodeProperties(const ClusterFile& file, const NodePlan& node, const 
         {"offsets.topic.replication.factor", std::to_string(file.replicationFactor)},
         {"transaction.state.log.replication.factor", std::to_string(file.replicationFactor)},
         {"transaction.state.log.min.isr", std::to_string(file.minInsyncReplicas)},
+        {"share.coordinator.state.topic.replication.factor", std::to_string(file.replicationFactor)},
+        {"share.coordinator.state.topic.min.isr", std::to_string(file.minInsyncReplicas)},
         {"broker.session.timeout.ms", "1500"}, // a paused broker costs at most two seconds
         {"broker.heartbeat.interval.ms", "300"},
         {"group.initial.rebalance.delay.ms", "0"}};
@@ -233,10 +236,8 @@ std::string nodeProperties(const ClusterFile& file, const NodePlan& node, const 
         all.emplace_back("broker.rack", fmt::format("rack-{}", (node.id - 1) % file.racks + 1));
         all.emplace_back("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
     }
-    if (file.engine == Engine::Apache) {
-        all.emplace_back("share.coordinator.state.topic.replication.factor", std::to_string(file.replicationFactor));
-        all.emplace_back("share.coordinator.state.topic.min.isr", std::to_string(file.minInsyncReplicas));
-    }
+    if (file.engine != Engine::Apache && pathExists(paths.directory + '/' + kRewindMarksFile))
+        all.emplace_back("samsa.rewound", "true");
     const auto listeners = listenerProperties(file, node);
     all.insert(all.begin() + 2, listeners.begin(), listeners.end());
     for (const auto& [key, value] : extra)

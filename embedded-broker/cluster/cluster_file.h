@@ -7,6 +7,9 @@
 
 namespace broker::cluster {
 
+/// In a cluster's directory once it has been rewound.
+inline constexpr const char* kRewindMarksFile = "rewind-marks.json";
+
 struct NodePlan {
     NodeId id = kNoNode;
     std::uint16_t port = 0;           ///< PLAINTEXT

@@ -245,7 +245,7 @@ Result<void> stageSnapshot(const Snapshot& snapshot, const ClusterFile& file, co
         TRY(runSnapshotJob(job));
         return {};
     }
-    const std::string marksFile = rewound->directory + "/rewind-marks.json";
+    const std::string marksFile = rewound->directory + '/' + kRewindMarksFile;
     // The abandoned logs usually hold the same marks, so a file that cannot be read is no reason to refuse.
     const Json marks = Json::parse(readFile(marksFile, kSmallJsonBytesMax).value_or(""), nullptr, false);
     job["marks"] = marks.is_object() ? marks : Json::object();

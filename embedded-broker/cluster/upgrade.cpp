@@ -8,7 +8,7 @@
 
 namespace broker::cluster {
 
-Result<std::vector<FeatureLevel>> upgradeFeatures(const std::string& name) {
+Result<std::vector<FeatureLevel>> upgradeFeatures(const std::string& name, const std::vector<std::string>& wanted) {
     const auto cluster = TRY(clusterStatus(name));
     if (cluster.engine == Engine::Apache)
         return fail(ErrorCode::Unsupported,
@@ -20,8 +20,11 @@ Result<std::vector<FeatureLevel>> upgradeFeatures(const std::string& name) {
                     fmt::format("not every node of the cluster '{0}' is running, and all of them must support a new "
                                 "feature level; start the cluster with 'samsa cluster up {0}'",
                                 name));
-    const auto ran = TRY(outputOf(
-        {programPath("SAMSA_BROKER", "samsa-broker"), "--upgrade-features", cluster.nodes.front().propertiesFile}));
+    std::vector<std::string> command{programPath("SAMSA_BROKER", "samsa-broker"), "--upgrade-features",
+                                     cluster.nodes.front().propertiesFile};
+    for (const auto& feature : wanted)
+        command.insert(command.end(), {"--feature", feature});
+    const auto ran = TRY(outputOf(command));
     if (!ran.succeeded)
         return fail(ErrorCode::Unavailable,
                     fmt::format("the feature levels of the cluster '{}' were not raised: {}", name, ran.lastLine()));

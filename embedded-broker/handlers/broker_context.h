@@ -17,6 +17,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -158,6 +159,8 @@ struct BrokerSettings {
     std::int32_t maxRequestPartitionSizeLimit = 2000; ///< max.request.partition.size.limit
 };
 
+using EndOffsets = std::map<TopicPartition, std::expected<Offset, protocol::KafkaError>>;
+
 struct BrokerContext {
     Scheduler& scheduler;
     Random& random;
@@ -188,6 +191,8 @@ struct BrokerContext {
     share::ShareCoordinator* shareCoordinator = nullptr;   ///< broker role
     share::StatePersister* sharePersister = nullptr;       ///< broker role
     const share::SettingsSource* shareSettings = nullptr;  ///< broker role
+    /// Broker role: asks the partitions' leaders for their high watermarks. `done` may run inside the call.
+    std::function<void(const std::set<TopicPartition>&, std::function<void(const EndOffsets&)> done)> endOffsets = nullptr;
     raft::RaftDriver* raft = nullptr;
     metadata::QuorumController* controller = nullptr;      ///< controller role
 

@@ -35,7 +35,7 @@ void handle(BrokerContext& broker, Request<protocol::DescribeGroupsRequest> requ
             if (request.version() >= 6) {
                 each.errorCode = errorCode(description.error);
                 each.errorMessage = fmt::format("Group {} {}.", groupId,
-                                                description.isConsumerGroup ? "is not a classic group" : "not found");
+                                                description.isOfAnotherKind ? "is not a classic group" : "not found");
             }
         } else if (description.error != groups::GroupError::None) {
             each.errorCode = errorCode(description.error);

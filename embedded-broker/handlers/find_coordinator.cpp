@@ -1,5 +1,5 @@
-// FindCoordinator (10): the leader of the partition of __consumer_offsets that a group belongs to, or of __transaction_state for a
-// transactional id. The first question creates the topic.
+// FindCoordinator (10): the leader of the partition of __consumer_offsets that a group belongs to, of __transaction_state for a
+// transactional id, or of __share_group_state for a share partition. The first question creates the topic.
 #include "embedded-broker/base/java_hash.h"
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
@@ -10,6 +10,7 @@
 #include "embedded-broker/protocol/kafka_error.h"
 #include "embedded-broker/protocol/messages/find_coordinator_request.h"
 #include "embedded-broker/protocol/messages/find_coordinator_response.h"
+#include "embedded-broker/share/state_records.h"
 
 #include <algorithm>
 
@@ -21,6 +22,8 @@ using protocol::KafkaError;
 constexpr std::string_view kTransactionTopic = "__transaction_state";
 constexpr std::int8_t kGroupKey = 0;
 constexpr std::int8_t kTransactionKey = 1;
+constexpr std::int8_t kSharePartitionKey = 2;
+constexpr std::int16_t kFirstVersionWithShareKeys = 6;
 
 struct Found {
     KafkaError error = KafkaError::None;
@@ -43,22 +46,31 @@ Found find(BrokerContext& broker, const RequestContext& request, const std::stri
         found.error = KafkaError::TransactionalIdAuthorizationFailed;
         return found;
     }
-    if (keyType != kGroupKey && keyType != kTransactionKey) {
+    std::optional<share::StateKey> shareKey;
+    if (keyType == kSharePartitionKey && request.version() >= kFirstVersionWithShareKeys) {
+        if (!access.cluster(Operation::ClusterAction)) {
+            found.error = KafkaError::ClusterAuthorizationFailed;
+            return found;
+        }
+        shareKey = share::parseCoordinatorKey(key);
+    }
+    if (keyType != kGroupKey && keyType != kTransactionKey && !shareKey) {
         found.error = KafkaError::InvalidRequest;
-        found.message = "This cluster coordinates consumer groups and transactions only.";
+        found.message = "The key must be a group, a transactional ID or, from version 6, GROUP:TOPIC-ID:PARTITION.";
         return found;
     }
     found.error = errorInsteadForGroup(request, key);
     if (found.error != KafkaError::None)
         return found;
-    const std::string_view name = keyType == kGroupKey ? kOffsetsTopic : kTransactionTopic;
+    const std::string_view name = shareKey ? share::kStateTopic : keyType == kGroupKey ? kOffsetsTopic : kTransactionTopic;
     const metadata::TopicImage* topic = broker.image->topic(name);
     if (topic == nullptr) {
         broker.controllerGate->createTopics({std::string(name)});
         found.error = KafkaError::CoordinatorNotAvailable;
         return found;
     }
-    const auto index = partitionOfId(key, static_cast<std::int32_t>(topic->partitions.size()));
+    const auto count = static_cast<std::int32_t>(topic->partitions.size());
+    const auto index = shareKey ? share::statePartitionOf(*shareKey, count) : partitionOfId(key, count);
     const auto& partition = *topic->partitions[static_cast<std::size_t>(index)];
     const metadata::BrokerImage* leader = broker.image->broker(partition.leader);
     const metadata::BrokerEndpoint* endpoint = leader != nullptr ? leader->endpoint(listener) : nullptr;

@@ -45,6 +45,12 @@ protocol::KafkaError kafkaError(groups::GroupError error) {
         return KafkaError::FencedMemberEpoch;
     case GroupError::StaleMemberEpoch:
         return KafkaError::StaleMemberEpoch;
+    case GroupError::StreamsInvalidTopology:
+        return KafkaError::StreamsInvalidTopology;
+    case GroupError::StreamsInvalidTopologyEpoch:
+        return KafkaError::StreamsInvalidTopologyEpoch;
+    case GroupError::StreamsTopologyFenced:
+        return KafkaError::StreamsTopologyFenced;
     case GroupError::UnknownServerError: return KafkaError::UnknownServerError;
     }
     return KafkaError::UnknownServerError;

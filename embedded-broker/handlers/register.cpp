@@ -1,6 +1,9 @@
 #include "embedded-broker/handlers/register.h"
 
 #include "embedded-broker/handlers/handler.h"
+#include "embedded-broker/handlers/share_fetch.h"
+#include "embedded-broker/handlers/share_handlers.h"
+#include "embedded-broker/handlers/streams_handlers.h"
 
 namespace broker::handlers {
 
@@ -28,6 +31,12 @@ HandlerTable allHandlers(bool broker) {
     if (broker) {
         addReplicationHandlers(table);
         addGroupHandlers(table);
+        addShareGroupHandlers(table);
+        addShareOffsetHandlers(table);
+        addShareStateHandlers(table);
+        addShareFetch(table);
+        addShareAcknowledge(table);
+        addStreamsHandlers(table);
         addTransactionHandlers(table);
     }
     return table;

@@ -3,6 +3,7 @@
 // blocks.
 
 #include "embedded-broker/groups/consumer_records.h"
+#include "embedded-broker/groups/share_group.h"
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/net/disk_pool.h"
 #include "embedded-broker/net/event_loop.h"
@@ -35,7 +36,7 @@ struct OfflineLogs {
 struct RewindMarks {
     LeaderEpoch leaderEpoch = 0;
     ProducerId nextProducerId = 0;
-    std::int32_t generation = 0; ///< Also the epochs of consumer groups.
+    std::int32_t generation = 0; ///< Also the epochs of the other kinds of groups.
 
     void raiseTo(const RewindMarks& other);
 };
@@ -49,6 +50,7 @@ struct StoredMetadata {
 struct StoredGroups {
     std::map<std::string, groups::GroupEntry::Value> classic;
     groups::ConsumerGroupMap consumer;
+    groups::ShareGroupMap share;
     std::int32_t highestGeneration = 0;
 };
 

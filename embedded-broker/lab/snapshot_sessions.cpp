@@ -105,6 +105,16 @@ Result<std::int32_t> emptyStoredGroups(storage::Log& log, const StoredGroups& st
         records.push_back(groups::groupEpochRecord(id, groupEpoch, 0));
         records.push_back(groups::assignmentEpochRecord(id, groupEpoch, 0));
     }
+    // Their state needs no change. It names only committed records, and the new leader epoch is above its own.
+    for (const auto& [id, group] : stored.share) {
+        if (!floor && group.members.empty())
+            continue;
+        for (const auto& [member, state] : group.members)
+            std::ranges::move(groups::shareMemberTombstones(id, member), std::back_inserter(records));
+        const std::int32_t groupEpoch = after(group.epoch);
+        records.push_back(groups::shareEpochRecord(id, groupEpoch, 0));
+        records.push_back(groups::shareAssignmentEpochRecord(id, groupEpoch, 0));
+    }
     TRY(appendKeyedRecords(log, records, epoch, now));
     return highest;
 }

@@ -33,6 +33,8 @@ std::vector<Record> bootstrapRecords(const ConfigMap& staticConfig) {
     feature(kMetadataVersionFeature, kMetadataVersion);
     feature(kElrVersionFeature, 1);
     feature(kGroupVersionFeature, 1);
+    feature(kShareVersionFeature, 1);
+    feature(kStreamsVersionFeature, 1);
     feature(kTransactionVersionFeature, 2);
     if (const auto it = staticConfig.find("min.insync.replicas"); it != staticConfig.end()) {
         protocol::ConfigRecord record;

@@ -59,6 +59,8 @@ FeatureRange supportedRange(std::string_view feature) {
 std::int16_t usualLevel(std::string_view feature) {
     if (feature == kKraftVersionFeature)
         return 0;
+    if (feature == kShareVersionFeature)
+        return 1;
     return feature == kMetadataVersionFeature ? kMetadataVersion : supportedRange(feature).max;
 }
 

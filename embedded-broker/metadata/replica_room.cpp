@@ -14,7 +14,7 @@ ReplicaRoom::ReplicaRoom(const MetadataImage& image)
 
 std::optional<std::string> ReplicaRoom::problem(std::string_view topic, const Placement& placement) {
     // No group or transaction works without these, and no client would see why they were refused.
-    if (topic == "__consumer_offsets" || topic == "__transaction_state")
+    if (topic == "__consumer_offsets" || topic == "__transaction_state" || topic == "__share_group_state")
         return std::nullopt;
     std::map<NodeId, std::size_t> added;
     for (const auto& replicas : placement)

@@ -60,27 +60,50 @@ private:
 };
 
 /// With the broker's defaults; the topics of coordinators as these need them.
-void addTopic(protocol::CreateTopicsRequest& request, const std::string& name, const handlers::BrokerSettings& settings) {
-    auto& topic = request.topics.emplace_back();
-    topic.name = name;
-    topic.numPartitions = -1;
-    topic.replicationFactor = -1;
-    const auto set = [&](std::string key, std::string value) {
-        topic.configs.push_back({.name = std::move(key), .value = std::move(value), .unknownTaggedFields = {}});
-    };
+handlers::ControllerGate::NewTopic autoCreatedTopic(const std::string& name, const handlers::BrokerSettings& settings) {
+    handlers::ControllerGate::NewTopic topic{name};
     if (name == "__consumer_offsets") {
-        topic.numPartitions = settings.offsetsTopicPartitions;
+        topic.partitions = settings.offsetsTopicPartitions;
         topic.replicationFactor = settings.offsetsTopicReplicationFactor;
-        set("cleanup.policy", "compact");
-        set("segment.bytes",
-            settings::valueOf("offsets.topic.segment.bytes", {nullptr, nullptr, &settings.staticConfig}));
+        topic.configs["cleanup.policy"] = "compact";
+        topic.configs["segment.bytes"] = settings::valueOf("offsets.topic.segment.bytes", {nullptr, nullptr, &settings.staticConfig});
     } else if (name == "__transaction_state") {
-        topic.numPartitions = settings.transactionTopicPartitions;
+        topic.partitions = settings.transactionTopicPartitions;
         topic.replicationFactor = settings.transactionTopicReplicationFactor;
-        set("cleanup.policy", "compact");
-        set("min.insync.replicas", std::to_string(settings.transactionTopicMinIsr));
-        set("segment.bytes", std::to_string(settings.transactionTopicSegmentBytes));
-        set("unclean.leader.election.enable", "false");
+        topic.configs["cleanup.policy"] = "compact";
+        topic.configs["min.insync.replicas"] = std::to_string(settings.transactionTopicMinIsr);
+        topic.configs["segment.bytes"] = std::to_string(settings.transactionTopicSegmentBytes);
+        topic.configs["unclean.leader.election.enable"] = "false";
+    } else if (name == "__share_group_state") {
+        topic.partitions = settings.shareTopicPartitions;
+        topic.replicationFactor = settings.shareTopicReplicationFactor;
+        topic.configs["cleanup.policy"] = "delete"; // The coordinator deletes what it no longer needs.
+        topic.configs["compression.type"] = "producer";
+        topic.configs["min.insync.replicas"] = std::to_string(settings.shareTopicMinIsr);
+        topic.configs["retention.ms"] = "-1";
+        topic.configs["segment.bytes"] = std::to_string(settings.shareTopicSegmentBytes);
+    }
+    return topic;
+}
+
+/// Leaves the results of topics that the response does not name as they are.
+void readTopicCreations(const Slice& frame, std::int16_t version,
+                        std::vector<handlers::ControllerGate::TopicCreation>& results) {
+    protocol::Reader reader(frame);
+    if (!protocol::decodeResponseHead(reader, protocol::CreateTopicsResponse::kApiKey, version))
+        return;
+    const auto response = protocol::CreateTopicsResponse::decode(reader, version);
+    if (!response)
+        return;
+    std::map<std::string_view, std::size_t> positions;
+    for (std::size_t i = 0; i < response->topics.size(); ++i)
+        positions.emplace(response->topics[i].name, i);
+    for (auto& result : results) {
+        if (const auto found = positions.find(result.name); found != positions.end()) {
+            const auto& topic = response->topics[found->second];
+            result.error = static_cast<protocol::KafkaError>(topic.errorCode);
+            result.message = topic.errorCode == 0 ? "" : topic.errorMessage.value_or(std::string(protocol::name(result.error)));
+        }
     }
 }
 
@@ -298,42 +321,56 @@ void ControllerChannel::forwardByEnvelope(handlers::RequestContext request) {
 }
 
 void ControllerChannel::createTopics(const std::vector<std::string>& names) {
-    protocol::CreateTopicsRequest request;
+    std::vector<NewTopic> topics;
     const Instant now = m_broker.scheduler.now();
     std::erase_if(m_creating, [&](const auto& item) { return item.second <= now; });
-    for (const std::string& name : names) {
-        if (!m_creating.emplace(name, now + seconds(5)).second)
-            continue;
-        addTopic(request, name, m_broker.settings);
-    }
-    if (request.topics.empty())
+    for (const std::string& name : names)
+        if (m_creating.emplace(name, now + seconds(5)).second)
+            topics.push_back(autoCreatedTopic(name, m_broker.settings));
+    if (topics.empty())
         return;
+    createConfiguredTopics(std::move(topics), [this](const std::vector<TopicCreation>& results) {
+        using enum protocol::KafkaError;
+        for (const auto& [name, error, message] : results) {
+            m_creating.erase(name);
+            if (error != None && error != TopicAlreadyExists && error != RequestTimedOut)
+                log::warning("node", "auto-creation of {} failed: {}", name, message);
+        }
+    });
+}
+
+void ControllerChannel::createConfiguredTopics(std::vector<NewTopic> topics,
+                                               std::function<void(std::vector<TopicCreation>)> done) {
+    protocol::CreateTopicsRequest request;
     request.timeoutMs = 5000;
+    std::vector<TopicCreation> results;
+    results.reserve(topics.size());
+    for (auto& wanted : topics) {
+        results.push_back({wanted.name, protocol::KafkaError::RequestTimedOut, "The controller did not answer."});
+        auto& topic = request.topics.emplace_back();
+        topic.name = std::move(wanted.name);
+        topic.numPartitions = wanted.partitions;
+        topic.replicationFactor = wanted.replicationFactor;
+        for (const auto& [name, value] : wanted.configs)
+            topic.configs.push_back({.name = name, .value = value, .unknownTaggedFields = {}});
+    }
     // Inside an envelope, as Kafka does it: CreateTopics has no error of its own to say "not the controller".
     constexpr std::int16_t kVersion = 7;
     protocol::EnvelopeRequest envelope;
-    envelope.requestPrincipal.reset();
+    envelope.requestPrincipal.reset(); // This broker speaks for itself.
     envelope.requestData = flatten(protocol::encodeRequest(request, kVersion, 0, std::string("samsa-broker")));
-    // Without a principal: this broker speaks for itself. Whoever made it create a topic was asked for the right to do so before.
     envelope.clientHostAddress = addressBytes("127.0.0.1");
-    std::vector<std::string> asked;
-    for (const auto& topic : request.topics)
-        asked.push_back(topic.name);
-    call<protocol::EnvelopeResponse>(std::move(envelope), 0, seconds(5), [this, asked](Result<protocol::EnvelopeResponse> response) {
-        for (const auto& name : asked)
-            m_creating.erase(name);
-        if (!response || !response->responseData)
-            return;
-        protocol::Reader reader(*response->responseData);
-        if (!protocol::decodeResponseHead(reader, protocol::CreateTopicsResponse::kApiKey, kVersion))
-            return;
-        const auto answer = protocol::CreateTopicsResponse::decode(reader, kVersion);
-        if (!answer)
-            return;
-        for (const auto& topic : answer->topics)
-            if (topic.errorCode != 0 && topic.errorCode != static_cast<std::int16_t>(protocol::KafkaError::TopicAlreadyExists))
-                log::warning("node", "auto-creation of {} failed: {}", topic.name, topic.errorMessage.value_or("error " + std::to_string(topic.errorCode)));
-    });
+    call<protocol::EnvelopeResponse>(
+        std::move(envelope), 0, seconds(5),
+        [&scheduler = m_broker.scheduler, alive = m_alive, results = std::move(results),
+         done = std::move(done)](const Result<protocol::EnvelopeResponse>& response) mutable {
+            if (response && response->responseData)
+                readTopicCreations(*response->responseData, kVersion, results);
+            scheduler.post([alive, results = std::move(results), done = std::move(done)]() mutable {
+                if (*alive)
+                    done(std::move(results));
+            });
+        });
 }
 
 void ControllerChannel::allocateProducerIds(std::function<void(Result<std::pair<ProducerId, std::int32_t>>)> done) {

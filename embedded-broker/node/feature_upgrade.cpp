@@ -74,7 +74,11 @@ void FeatureUpgrade::ask() {
                 return askNext();
             for (const auto& feature : response->finalizedFeatures)
                 m_before.emplace(feature.name, feature.maxVersionLevel);
-            raise(raisable(*response));
+            auto levels = m_wanted.empty() ? raisable(*response) : m_wanted;
+            std::erase_if(levels, [this](const auto& each) {
+                return m_before.contains(each.first) && m_before.at(each.first) == each.second;
+            });
+            raise(std::move(levels));
         });
 }
 

@@ -31,6 +31,8 @@ public:
     FeatureUpgrade(const FeatureUpgrade&) = delete;
     FeatureUpgrade& operator=(const FeatureUpgrade&) = delete;
 
+    /// Raises these features to these levels, instead of all to their usual ones.
+    void only(std::map<std::string, std::int16_t> levels) { m_wanted = std::move(levels); }
     /// `done`, once: what was raised, nothing where all is at its highest level, or the controller's sentence; TimedOut when no active
     /// controller was found before `deadline`.
     void run(Duration deadline, std::function<void(Result<std::vector<RaisedFeature>>)> done);
@@ -49,6 +51,7 @@ private:
     std::vector<Controller> m_controllers;
     std::size_t m_asked = 0;                        ///< index of who is asked
     std::map<std::string, std::int16_t> m_before;   ///< levels when we came
+    std::map<std::string, std::int16_t> m_wanted;
     std::function<void(Result<std::vector<RaisedFeature>>)> m_done;
     TimerId m_deadlineTimer = 0;
     TimerId m_retryTimer = 0;

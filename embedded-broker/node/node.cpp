@@ -219,6 +219,8 @@ void Node::Impl::brokerFact(NodeId node, PeerChannel::Fact fact) {
 }
 
 void Node::Impl::connectionClosed(std::uint64_t connection) {
+    if (m_sharePartitions)
+        m_sharePartitions->connectionClosed(connection);
     const auto peer = m_peerOf.find(connection);
     if (peer == m_peerOf.end())
         return;
@@ -250,6 +252,10 @@ void Node::Impl::closeAll() {
             m_groups->shutdown();
         if (m_transactions)
             m_transactions->shutdown();
+        if (m_sharePartitions)
+            m_sharePartitions->shutdown();
+        if (m_shareState)
+            m_shareState->shutdown();
         const auto noted = noteUnconfirmedLogs(m_config, m_seams.disk, m_replicas && m_replicas->doubtsCrashedLogs());
         if (m_replicas)
             m_replicas->stop();

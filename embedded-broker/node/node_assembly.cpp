@@ -3,6 +3,7 @@
 #include "embedded-broker/node/node_impl.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/groups/streams_members.h"
 #include "embedded-broker/handlers/replica_selector.h"
 #include "embedded-broker/metadata/bootstrap.h"
 #include "embedded-broker/node/describe_broker.h"
@@ -129,6 +130,8 @@ Result<void> Node::Impl::buildQuorum() {
         if (!deleted.empty())
             m_groups->topicsDeleted(deleted);
         m_transactions->recheck();
+        m_shareState->imageChanged(!deleted.empty());
+        m_sharePartitions->imageChanged();
     };
     callbacks.brokerBack = [this](NodeId node) {
         if (m_replicas)
@@ -214,12 +217,15 @@ void Node::Impl::buildBroker() {
                                                           *m_groupLog);
     m_groups->setTopicExists([this](const std::string& topic) { return m_context->image->topic(topic) != nullptr; });
     m_groups->setCluster(std::make_unique<GroupClusterView>(m_context->image, m_topicConfigs));
+    m_groups->addKind(groups::makeStreamsMembers);
     m_context->groups = m_groups.get();
-    m_transactions = std::make_unique<TransactionParts>(
-        m_config, *m_context, m_security.networkFor(m_config.interBrokerListener, m_seams.network),
-        m_security.linkSecret());
+    Network& peerNetwork = m_security.networkFor(m_config.interBrokerListener, m_seams.network);
+    m_transactions = std::make_unique<TransactionParts>(m_config, *m_context, peerNetwork, m_security.linkSecret());
+    m_shareState = std::make_unique<ShareStateParts>(m_config, m_topicConfigs, *m_context, peerNetwork, m_security.linkSecret());
+    m_sharePartitions = std::make_unique<SharePartitionParts>(m_config, *m_context, peerNetwork, m_security.linkSecret());
     m_replicas->onRoleChange([this](const TopicPartition& tp, replication::Partition::Role role, LeaderEpoch epoch) {
         m_transactions->roleChanged(tp, role, epoch);
+        m_shareState->roleChanged(tp, role == replication::Partition::Role::Leader, epoch);
         if (tp.topic != kOffsetsTopic)
             return;
         if (role == replication::Partition::Role::Leader)

@@ -14,6 +14,8 @@
 #include "embedded-broker/node/quorum_transport.h"
 #include "embedded-broker/node/replication_links.h"
 #include "embedded-broker/node/security_setup.h"
+#include "embedded-broker/node/share_partition_parts.h"
+#include "embedded-broker/node/share_state_parts.h"
 #include "embedded-broker/node/socket_server.h"
 #include "embedded-broker/node/topic_config.h"
 #include "embedded-broker/node/transaction_parts.h"
@@ -134,6 +136,8 @@ private:
     std::unique_ptr<GroupLog> m_groupLog;
     std::unique_ptr<groups::GroupCoordinator> m_groups;
     std::unique_ptr<TransactionParts> m_transactions;
+    std::unique_ptr<ShareStateParts> m_shareState;
+    std::unique_ptr<SharePartitionParts> m_sharePartitions;
     std::unique_ptr<metadata::QuorumController> m_controller;
     std::unique_ptr<BrokerLifecycle> m_lifecycle;
     std::unique_ptr<SocketServer> m_socketServer;

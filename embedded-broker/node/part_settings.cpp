@@ -51,6 +51,11 @@ handlers::BrokerSettings brokerSettings(const BrokerConfig& config, const std::s
     settings.transactionTopicReplicationFactor = static_cast<std::int16_t>(config.number("transaction.state.log.replication.factor"));
     settings.transactionTopicMinIsr = static_cast<std::int32_t>(config.number("transaction.state.log.min.isr"));
     settings.transactionTopicSegmentBytes = static_cast<std::int32_t>(config.number("transaction.state.log.segment.bytes"));
+    settings.shareTopicPartitions = static_cast<std::int32_t>(config.number("share.coordinator.state.topic.num.partitions"));
+    settings.shareTopicReplicationFactor = static_cast<std::int16_t>(config.number("share.coordinator.state.topic.replication.factor"));
+    settings.shareTopicMinIsr = static_cast<std::int32_t>(config.number("share.coordinator.state.topic.min.isr"));
+    settings.shareTopicSegmentBytes = static_cast<std::int32_t>(config.number("share.coordinator.state.topic.segment.bytes"));
+    settings.maxShareSessions = static_cast<std::int32_t>(config.number("group.share.max.share.sessions"));
     settings.transactionVerification = config.flag("transaction.partition.verification.enable");
     settings.fetchMaxBytes = static_cast<std::int32_t>(config.number("fetch.max.bytes"));
     settings.maxRequestPartitionSizeLimit = static_cast<std::int32_t>(config.number("max.request.partition.size.limit"));

@@ -192,7 +192,7 @@ constexpr auto kNode = std::to_array<Setting>({
     {"delete.records.purgatory.purge.interval.requests", Int, "1", any(), None, Medium, ReadOnly,
      "How often finished record deletions are removed from the wait queue.", kPurgatory},
     {"share.fetch.purgatory.purge.interval.requests", Int, "1000", any(), None, Medium, ReadOnly,
-     "How often finished share fetches are removed from the wait queue.", kShare},
+     "How often finished share fetches are removed from the wait queue.", kPurgatory},
     // quotas and metrics
     {"quota.window.num", Int, "11", atLeast(1), None, Low, ReadOnly,
      "How many samples are used to measure client quotas."},
@@ -226,6 +226,8 @@ constexpr auto kNode = std::to_array<Setting>({
      "Java classes that report metrics through the legacy interface.", kMetrics},
     {"telemetry.max.bytes", Int, "1048576", atLeast(1), Bytes, Low, ReadOnly,
      "The largest metrics report that a client may send.", kTelemetry},
+    {"samsa.rewound", Boolean, "false", any(), None, Internal, ReadOnly,
+     "Set by the lab after a rewind: members of groups that no longer exist are told to join again."},
     {"samsa.log.level", String, "info", oneOf("debug, info, warning, error"), None, Low, ReadOnly,
      "How much the node writes to standard error."},
 });

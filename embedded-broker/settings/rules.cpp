@@ -50,6 +50,8 @@ constexpr auto kGroupLimits = std::to_array<Limits>({
     {"streams.assignment.interval.ms", "group.streams.min.assignment.interval.ms",
      "group.streams.max.assignment.interval.ms"},
     {"streams.num.standby.replicas", "", "group.streams.max.standby.replicas"},
+    {"streams.num.warmup.replicas", "", "group.streams.max.warmup.replicas"},
+    {"streams.task.offset.interval.ms", "group.streams.min.task.offset.interval.ms", ""},
     {"share.session.timeout.ms", "group.share.min.session.timeout.ms", "group.share.max.session.timeout.ms"},
     {"share.heartbeat.interval.ms", "group.share.min.heartbeat.interval.ms", "group.share.max.heartbeat.interval.ms"},
     {"share.assignment.interval.ms", "group.share.min.assignment.interval.ms",
@@ -138,6 +140,15 @@ Result<Values> readGroup(const Values& own, const BrokerLayers& broker) {
         };
         if (value(session) <= value(heartbeat))
             return bad(fmt::format("{} must be greater than {}", session, heartbeat));
+    }
+    if (const auto topic = read->find("errors.deadletterqueue.topic.name");
+        topic != read->end() && topic->second.starts_with("__"))
+        return bad("errors.deadletterqueue.topic.name must not begin with __, which marks internal topics");
+    if (const auto tags = own.find("streams.rack.aware.assignment.tags"); tags != own.end()) {
+        auto names = splitList(tags->second);
+        std::ranges::sort(names);
+        if (std::ranges::adjacent_find(names) != names.end())
+            return bad("streams.rack.aware.assignment.tags must not name a tag twice");
     }
     return read;
 }

@@ -1,6 +1,7 @@
 #pragma once
-// The one table of settings: those of topics, groups, client metrics and brokers, as Apache Kafka 4.3 has them, and a
-// few of our own. Whoever reads a properties file, checks a change, answers DescribeConfigs, guides a person or prints
+// The one table of settings: those of topics, groups, client metrics and brokers, as Apache Kafka 4.3 has them, with
+// those that 4.4 adds for share and streams groups, and a few of our own.
+// Whoever reads a properties file, checks a change, answers DescribeConfigs, guides a person or prints
 // docs/settings.md asks here.
 
 #include <cstdint>

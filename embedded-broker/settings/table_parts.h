@@ -38,8 +38,7 @@ constexpr Allowed orNoLimit(Allowed allowed = {}) {
 
 // Why several settings have no effect here.
 inline constexpr std::string_view kTiers = "there is no tiered storage; records stay on the brokers' disks";
-inline constexpr std::string_view kShare = "share groups are not supported";
-inline constexpr std::string_view kStreams = "the streams group protocol is not supported";
+inline constexpr std::string_view kOffload = "assignments are computed on the event loop";
 inline constexpr std::string_view kTelemetry = "clients are not asked for metrics";
 inline constexpr std::string_view kMetrics = "there are no metrics reporters";
 inline constexpr std::string_view kLimits = "only the limit of open files bounds the number of connections";

@@ -23,6 +23,8 @@ constexpr auto kTopic = std::to_array<Setting>({
      "The compression level when compression.type is zstd: higher is smaller and slower; negative levels are the fastest.", "", "compression.zstd.level"},
     {"delete.retention.ms", Long, "86400000", atLeast(0), Milliseconds, Medium, ClusterWide,
      "How long a tombstone stays readable after compaction first reaches it. A consumer that starts from the beginning must finish within this time.", "", "log.cleaner.delete.retention.ms"},
+    {"errors.deadletterqueue.group.enable", Boolean, "false", any(), None, Medium, ClusterWide,
+     "Whether share groups may use this topic as their dead-letter queue."},
     {"file.delete.delay.ms", Long, "60000", atLeast(0), Milliseconds, Medium, ClusterWide,
      "How long the file of a removed segment stays on disk.", "", "log.segment.delete.delay.ms"},
     {"flush.messages", Long, "9223372036854775807", atLeast(1), None, Medium, ClusterWide,

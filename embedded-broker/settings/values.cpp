@@ -167,33 +167,38 @@ bool isReplica(std::string_view text) {
     return colon != std::string_view::npos && digits(text.substr(0, colon)) && digits(text.substr(colon + 1));
 }
 
-/// ISO 8601 as Java's Duration reads it, not negative: P1D, PT2H30M, PT4.5S.
-bool isDuration(std::string_view text) {
+} // namespace
+
+std::optional<std::int64_t> isoDurationMs(std::string_view text) {
     const std::string low = lowered(text);
     std::string_view rest = low;
-    const auto take = [&](char unit) {
+    double total = 0;
+    const auto take = [&](char unit, double unitMs) {
         const auto end = rest.find_first_not_of(unit == 's' ? "0123456789." : "0123456789");
-        if (end == 0 || end == std::string_view::npos || rest[end] != unit || !decimalNumber(rest.substr(0, end)))
+        if (end == 0 || end == std::string_view::npos || rest[end] != unit)
             return false;
+        const auto count = decimalNumber(rest.substr(0, end));
+        if (!count)
+            return false;
+        total += *count * unitMs;
         rest.remove_prefix(end + 1);
         return true;
     };
     if (!rest.starts_with('p'))
-        return false;
+        return std::nullopt;
     rest.remove_prefix(1);
-    const bool days = take('d');
-    if (rest.empty())
-        return days;
-    if (!rest.starts_with('t'))
-        return false;
-    rest.remove_prefix(1);
-    const bool hours = take('h');
-    const bool minutes = take('m');
-    const bool withSeconds = take('s');
-    return (hours || minutes || withSeconds) && rest.empty();
+    bool complete = take('d', 86'400'000);
+    if (rest.starts_with('t')) {
+        rest.remove_prefix(1);
+        const bool hours = take('h', 3'600'000);
+        const bool minutes = take('m', 60'000);
+        complete = take('s', 1000) || hours || minutes;
+    }
+    constexpr double kLongestMs = 1e18;
+    if (!complete || !rest.empty())
+        return std::nullopt;
+    return static_cast<std::int64_t>(std::min(total + 0.5, kLongestMs));
 }
-
-} // namespace
 
 std::optional<std::int64_t> wholeNumber(std::string_view text) {
     text = trimmed(text);
@@ -297,7 +302,7 @@ Result<std::string> readValue(const Setting& setting, std::string_view given) {
         if (allowed.form == Form::OffsetReset) {
             constexpr std::string_view byDuration = "by_duration:";
             if (value != "latest" && value != "earliest" &&
-                !(value.starts_with(byDuration) && isDuration(value.substr(byDuration.size()))))
+                !(value.starts_with(byDuration) && isoDurationMs(value.substr(byDuration.size()))))
                 return refuse(
                     value, "The value must be earliest, latest, or by_duration: and an ISO 8601 duration such as PT1H");
         }

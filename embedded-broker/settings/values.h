@@ -29,6 +29,8 @@ Result<std::string> readGiven(const Setting& setting, std::string_view given);
 
 [[nodiscard]] std::optional<std::int64_t> wholeNumber(std::string_view text);
 [[nodiscard]] std::optional<double> decimalNumber(std::string_view text);
+/// ISO 8601 as Java's Duration reads it, not negative: P1D, PT2H30M, PT4.5S.
+[[nodiscard]] std::optional<std::int64_t> isoDurationMs(std::string_view text);
 /// Elements of a list, trimmed; an empty text has none. "a," has an empty second one.
 [[nodiscard]] std::vector<std::string> splitList(std::string_view value);
 [[nodiscard]] std::string joinList(const std::vector<std::string>& elements);

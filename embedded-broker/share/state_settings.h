@@ -27,7 +27,7 @@ struct GroupSettings {
 class SettingsSource {
 public:
     virtual ~SettingsSource() = default;
-    /// Cached until the cluster's configs or features change, so it can be called for every request.
+    /// Cached until the metadata change, so it can be called for every request.
     [[nodiscard]] virtual GroupSettings of(const std::string& groupId) const = 0;
 };
 

@@ -2,7 +2,7 @@
 //
 //   samsa-broker [--cluster-id ID [--scram-users FILE] [--formatted | --replace-disk]] [--ready-fd N]
 //                [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties
-//   samsa-broker --upgrade-features FILE.properties
+//   samsa-broker --upgrade-features [--feature NAME=LEVEL]... FILE.properties
 //   samsa-broker --enforce-settings NAMES FILE.properties
 //   samsa-broker [--die-with-parent] --snapshot-job FILE.json
 //
@@ -36,6 +36,7 @@
 #include "embedded-broker/node/format.h"
 #include "embedded-broker/node/node.h"
 #include "embedded-broker/settings/reference_page.h"
+#include "embedded-broker/settings/values.h"
 #include "embedded-broker/tools/broker_disk.h"
 #include "embedded-broker/tools/enforce_settings.h"
 #include "embedded-broker/tools/upgrade_features.h"
@@ -73,6 +74,7 @@ struct Options {
     int readyDescriptor = -1;
     int controlDescriptor = -1;
     bool dieWithParent = false;
+    std::map<std::string, std::int16_t> features;
     bool upgradeFeatures = false;
     bool snapshotJob = false;
     bool checkOnly = false;     ///< whether a node could start with the file
@@ -85,7 +87,7 @@ constexpr const char* kUsage =
     "usage: samsa-broker [--cluster-id ID [--scram-users FILE] [--formatted | "
     "--replace-disk]] [--ready-fd N] [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties\n"
     "       samsa-broker --enforce-settings NAMES FILE.properties\n"
-    "       samsa-broker --upgrade-features FILE.properties\n"
+    "       samsa-broker --upgrade-features [--feature NAME=LEVEL]... FILE.properties\n"
     "       samsa-broker --snapshot-job FILE.json\n"
     "       samsa-broker --check FILE.properties\n"
     "       samsa-broker --settings";
@@ -122,6 +124,14 @@ Result<Options> parseArguments(int argc, char** argv) {
             options.unformatted = node::Unformatted::Replaced;
         } else if (argument == "--snapshot-job") {
             options.snapshotJob = true;
+        } else if (argument == "--feature" && hasValue) {
+            const std::string_view value = argv[++i];
+            const auto equals = value.find('=');
+            const auto level = settings::wholeNumber(value.substr(equals + 1));
+            if (equals == std::string_view::npos || !level || *level < 0 || *level > INT16_MAX)
+                return fail(ErrorCode::InvalidArgument,
+                            fmt::format("--feature needs NAME=LEVEL, such as share.version=2, not \"{}\".", value));
+            options.features[std::string(value.substr(0, equals))] = static_cast<std::int16_t>(*level);
         } else if (argument == "--upgrade-features") {
             options.upgradeFeatures = true;
         } else if (!argument.starts_with("--") && options.file.empty()) {
@@ -253,7 +263,7 @@ Result<void> run(const Options& options) {
     if (options.checkOnly)
         return {};
     if (options.upgradeFeatures)
-        return tools::upgradeFeatures(*config, *disk);
+        return tools::upgradeFeatures(*config, *disk, options.features);
     if (!options.enforcedSettingsFile.empty())
         return tools::enforceSettings(*config, *disk, options.enforcedSettingsFile);
     log::setLevel(levelOf(config->text("samsa.log.level")));

@@ -16,7 +16,7 @@ constexpr Duration kDeadline = seconds(30);
 
 } // namespace
 
-Result<void> upgradeFeatures(const node::BrokerConfig& config, Disk& disk) {
+Result<void> upgradeFeatures(const node::BrokerConfig& config, Disk& disk, const std::map<std::string, std::int16_t>& wanted) {
     net::EventLoop loop;
     net::TcpNetwork plain(loop);
     node::SecuritySetup security;
@@ -24,6 +24,7 @@ Result<void> upgradeFeatures(const node::BrokerConfig& config, Disk& disk) {
         return loaded;
     Result<void> outcome;
     node::FeatureUpgrade upgrade(config, security.networkFor(config.controllerListenerNames.front(), plain), loop, security.linkSecret());
+    upgrade.only(wanted);
     upgrade.run(kDeadline, [&](const Result<std::vector<node::RaisedFeature>>& raised) {
         if (raised)
             for (const auto& feature : *raised)

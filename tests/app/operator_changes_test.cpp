@@ -208,8 +208,6 @@ private slots:
     }
 
     void resetAShareGroup() {
-        if (!m_apache)
-            QSKIP("our engine has no share groups");
         task([&](User&) {
             UNTIL(m_raw->joinShareGroup(u"jobs"_s, u"orders"_s));
             UNTIL(m_raw->joinShareGroup(u"jobs"_s, u"orders"_s, true));

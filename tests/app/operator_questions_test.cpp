@@ -98,13 +98,11 @@ private slots:
             user.row("Consumer groups", uR"(^billing\|classic\|)"_s);
             user.row("Consumer groups", uR"(^workers\|connect\|.*no offsets\|.*Kafka Connect)"_s);
             user.row("Consumer groups", uR"(^modern\|consumer\|)"_s);
-            if (m_apache) {
-                UNTIL(m_raw->joinShareGroup(u"queue"_s, u"orders"_s));
-                UNTIL(m_raw->joinStreamsGroup(u"counts"_s, u"orders"_s));
-                user.row("Consumer groups", uR"(^queue\|share\|)"_s);
-                user.row("Consumer groups", uR"(^counts\|streams\|)"_s);
-                listed += u"(?=.*queue +Share)(?=.*counts +Streams)"_s;
-            }
+            UNTIL(m_raw->joinShareGroup(u"queue"_s, u"orders"_s));
+            UNTIL(m_raw->joinStreamsGroup(u"counts"_s, u"orders"_s));
+            user.row("Consumer groups", uR"(^queue\|share\|)"_s);
+            user.row("Consumer groups", uR"(^counts\|streams\|)"_s);
+            listed += u"(?=.*queue +Share)(?=.*counts +Streams)"_s;
             done();
             agrees(u"groups @ --list"_s, listed);
         });

@@ -34,6 +34,16 @@ is_modern() { # GROUP
   seen=$("$kafka/bin/kafka-consumer-groups.sh" --bootstrap-server "$servers" --list --type consumer 2>&1) || true
   grep -q "^$1 " <<<"$seen"
 }
+share_from_start() { # GROUP
+  seen=$("$kafka/bin/kafka-configs.sh" --bootstrap-server "$servers" --alter --entity-type groups --entity-name "$1" \
+    --add-config share.auto.offset.reset=earliest 2>&1)
+}
+share_consume() { # GROUP WHO COUNT: the share group gets exactly these records, and none that it has accepted before
+  seen=$("$kafka/bin/kafka-console-share-consumer.sh" --bootstrap-server "$servers" --topic graduate --group "$1" \
+    --max-messages "$3" --timeout-ms 120000 2>&1) || true
+  [ "$(grep "^$2 [0-9]*$" <<<"$seen" | sort -u | wc -l)" = "$3" ] || fail "a share group gets the records of $2, and no others" "$seen"
+  ok "a share group gets the records of $2, and no others"
+}
 committed() { # GROUP SUM
   seen=$("$kafka/bin/kafka-consumer-groups.sh" --bootstrap-server "$servers" --timeout 60000 --describe --group "$1" 2>&1) || true
   [ "$(awk '$2=="graduate" {sum+=$4} END {print sum+0}' <<<"$seen")" = "$2" ]

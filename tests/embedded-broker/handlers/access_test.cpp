@@ -10,6 +10,7 @@
 #include "tests/support/manual_scheduler.h"
 #include "tests/support/test_registry.h"
 
+#include <QDir>
 #include <QFile>
 #include <QTest>
 #include <set>
@@ -52,11 +53,13 @@ private slots:
         std::set<std::string> tried{
             "ApiVersions", "SaslHandshake", "SaslAuthenticate", // for everybody
             "UnregisterController"}; // below: Apache Kafka has it since 4.4, the scenarios run on 4.3
-        QFile file(QStringLiteral(SAMSA_SOURCE_DIR "/tests/scenarios/secure/acls.scenario"));
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        for (const QByteArray& line : file.readAll().split('\n'))
-            if (line.startsWith("# API: "))
-                tried.insert(line.mid(7).toStdString());
+        for (const auto& entry : QDir(QStringLiteral(SAMSA_SOURCE_DIR "/tests/scenarios/secure")).entryInfoList(QDir::Files)) {
+            QFile file(entry.filePath());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            for (const QByteArray& line : file.readAll().split('\n'))
+                if (line.startsWith("# API: "))
+                    tried.insert(line.mid(7).toStdString());
+        }
         int served = 0;
         for (const auto& api : protocol::apiTable()) {
             if (table.find(Role::Broker, api.key) == nullptr)
@@ -65,7 +68,7 @@ private slots:
             const std::string name(protocol::apiName(api.key));
             QVERIFY2(tried.contains(name), ("no scenario tries " + name).c_str());
         }
-        QVERIFY(served > 35);
+        QCOMPARE(served, 77); // as many as a broker of Apache Kafka 4.4.0
     }
     void whoMayNotAlterTheClusterUnregistersNoController() {
         tests::ManualScheduler scheduler;

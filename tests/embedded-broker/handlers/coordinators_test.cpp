@@ -75,6 +75,7 @@ class NoController final : public handlers::ControllerGate {
 public:
     void forward(handlers::RequestContext request) override { request.refuse("no controller here"); }
     void createTopics(const std::vector<std::string>&) override {}
+    void createConfiguredTopics(std::vector<NewTopic>, std::function<void(std::vector<TopicCreation>)>) override {}
     void allocateProducerIds(std::function<void(Result<std::pair<ProducerId, std::int32_t>>)> done) override {
         done(fail(ErrorCode::Unavailable, "no controller here"));
     }

@@ -6,9 +6,15 @@
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/snapshot_copy.h"
 #include "embedded-broker/cluster/snapshot_store.h"
+#include "embedded-broker/protocol/messages/alter_share_group_offsets_request.h"
+#include "embedded-broker/protocol/messages/alter_share_group_offsets_response.h"
 #include "embedded-broker/protocol/messages/api_versions_request.h"
 #include "embedded-broker/protocol/messages/offset_for_leader_epoch_request.h"
 #include "embedded-broker/protocol/messages/offset_for_leader_epoch_response.h"
+#include "embedded-broker/protocol/messages/share_fetch_request.h"
+#include "embedded-broker/protocol/messages/share_fetch_response.h"
+#include "embedded-broker/protocol/messages/share_group_heartbeat_request.h"
+#include "embedded-broker/protocol/messages/share_group_heartbeat_response.h"
 #include "tests/embedded-broker/lab/lab_rig.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/test_registry.h"
@@ -66,6 +72,52 @@ class SnapshotTest : public QObject {
         auto connection = TRY(m_rig->client().connectToLeader(m_tp));
         const auto response = TRY(connection.ask<broker::protocol::OffsetForLeaderEpochResponse>(request, 4));
         return response.topics.at(0).partitions.at(0).endOffset;
+    }
+
+    /// Repeats a request to the group's coordinator while that is not ready.
+    template <class Response, class Request>
+    broker::Result<Response> askCoordinator(const Request& request) {
+        broker::Result<Response> response;
+        tests::labWaitFor([&] {
+            auto client = m_rig->client();
+            response = client.groupCoordinator(request.groupId)
+                           .and_then([&](broker::NodeId node) { return client.connect(node); })
+                           .and_then([&](tests::RawConnection connection) {
+                               return connection.ask<Response>(request, Request::kMaxVersion);
+                           });
+            const auto error = static_cast<KafkaError>(response ? response->errorCode : 0);
+            return response && error != KafkaError::CoordinatorLoadInProgress && error != KafkaError::NotCoordinator;
+        });
+        return response;
+    }
+    broker::Result<broker::protocol::ShareGroupHeartbeatResponse> shareHeartbeat(const std::string& group, std::int32_t epoch) {
+        broker::protocol::ShareGroupHeartbeatRequest request;
+        request.groupId = group;
+        request.memberId = "worker";
+        request.memberEpoch = epoch;
+        request.subscribedTopicNames = {m_tp.topic};
+        return askCoordinator<broker::protocol::ShareGroupHeartbeatResponse>(request);
+    }
+    /// The group "jobs" acquires the next records and accepts them. Returns their offsets as "FIRST-LAST".
+    broker::Result<std::string> acceptNext(const broker::Uuid& topicId) {
+        auto connection = TRY(m_rig->client().connectToLeader(m_tp));
+        broker::protocol::ShareFetchRequest request;
+        request.groupId = "jobs";
+        request.memberId = "worker";
+        request.maxRecords = request.batchSize = request.maxWaitMs = 100;
+        request.topics.emplace_back().topicId = topicId;
+        auto& batches = request.topics[0].partitions.emplace_back().acknowledgementBatches;
+        for (; batches.empty() && request.shareSessionEpoch < 300; ++request.shareSessionEpoch) {
+            const auto response = TRY(connection.ask<broker::protocol::ShareFetchResponse>(request, 1));
+            for (const auto& topic : response.responses)
+                for (const auto& range : topic.partitions.at(0).acquiredRecords)
+                    batches.push_back({range.firstOffset, range.lastOffset, {1}, {}});
+        }
+        request.shareSessionEpoch = -1;
+        const auto closed = TRY(connection.ask<broker::protocol::ShareFetchResponse>(request, 1));
+        if (batches.empty() || closed.errorCode != 0 || closed.responses.at(0).partitions.at(0).acknowledgeErrorCode != 0)
+            return broker::fail(ErrorCode::Unavailable, closed.print(1));
+        return std::to_string(batches.front().firstOffset) + '-' + std::to_string(batches.back().lastOffset);
     }
 
     /// Runs `work` in a process that gets SIGKILL as soon as `reached` holds, or once the work is done.
@@ -131,6 +183,36 @@ private slots:
         QCOMPARE(after.supervisorPid, before.supervisorPid);
         const auto entries = LAB_VALUE(m_rig->call("timeline")).at("entries");
         QCOMPARE(std::ranges::count_if(entries, [](const auto& entry) { return entry.value("rewound", false); }), 2);
+    }
+
+    void aShareGroupGoesBackWithItsTopic() {
+        broker::protocol::AlterShareGroupOffsetsRequest alter;
+        alter.groupId = "jobs";
+        alter.topics.push_back({m_tp.topic, {{0, 0, {}}}, {}});
+        const auto topicId =
+            LAB_VALUE(askCoordinator<broker::protocol::AlterShareGroupOffsetsResponse>(alter)).responses.at(0).topicId;
+        LAB_OK(shareHeartbeat("jobs", 0));
+        LAB_OK(write("done"));
+        QCOMPARE(LAB_VALUE(acceptNext(topicId)), "0-0");
+        LAB_OK(write("waiting"));
+        LAB_OK(snapshot("queue"));
+
+        LAB_OK(write("lost"));
+        LAB_OK(m_rig->act(Action::RestartNode, LAB_VALUE(m_rig->client().leaderOf(m_tp))));
+        QCOMPARE(LAB_VALUE(acceptNext(topicId)), "1-2");
+        LAB_OK(shareHeartbeat("jobs", -1));
+        const auto epoch = LAB_VALUE(shareHeartbeat("jobs", 0)).memberEpoch;
+        const auto laterEpoch = LAB_VALUE(shareHeartbeat("later-jobs", 0)).memberEpoch;
+
+        LAB_OK(rewind("queue"));
+        QCOMPARE(LAB_VALUE(shareHeartbeat("jobs", epoch)).errorCode, code(KafkaError::UnknownMemberId));
+        QCOMPARE(LAB_VALUE(shareHeartbeat("later-jobs", laterEpoch)).errorCode, code(KafkaError::UnknownMemberId));
+        const auto joined = LAB_VALUE(shareHeartbeat("jobs", 0));
+        QVERIFY(joined.memberEpoch > epoch);
+        QCOMPARE(joined.assignment.value().topicPartitions.size(), 1U);
+        QCOMPARE(LAB_VALUE(acceptNext(topicId)), "1-1");
+        LAB_OK(write("new"));
+        QCOMPARE(LAB_VALUE(acceptNext(topicId)), "2-2");
     }
 
     void aRewindCanBeUndoneAndCanGoToALaterSnapshot() {

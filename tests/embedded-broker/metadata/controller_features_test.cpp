@@ -121,17 +121,23 @@ private slots:
     void anUpgradeStopsWhereKafka43CanStillRead() {
         QVERIFY(possibleUpgrades({{"metadata.version", 30},
                                   {"group.version", 1},
+                                  {"share.version", 1},
+                                  {"streams.version", 1},
                                   {"transaction.version", 2},
                                   {"eligible.leader.replicas.version", 1}})
                     .empty());
         const auto upgrades = possibleUpgrades({{"metadata.version", 22},
                                                 {"group.version", 1},
+                                                {"share.version", 1},
+                                                {"streams.version", 1},
                                                 {"transaction.version", 2},
                                                 {"eligible.leader.replicas.version", 1}});
         QCOMPARE(upgrades.size(), std::size_t(1));
         QCOMPARE(int(upgrades.front().level), 30);
         QVERIFY(possibleUpgrades({{"metadata.version", 33},
                                   {"group.version", 1},
+                                  {"share.version", 1},
+                                  {"streams.version", 1},
                                   {"transaction.version", 2},
                                   {"eligible.leader.replicas.version", 1}})
                     .empty());
@@ -140,8 +146,8 @@ private slots:
     }
     void aFeatureThatNobodyKnows() {
         const MetadataImage::Features now{{"metadata.version", 30}};
-        QVERIFY(refusal({"share.version", 0, UpgradeType::SafeDowngrade}, now, now, {})
-                    ->ends_with("Feature share.version not found."));
+        QVERIFY(refusal({"tiered.version", 0, UpgradeType::SafeDowngrade}, now, now, {})
+                    ->ends_with("Feature tiered.version not found."));
     }
     void aLevelThatNeedsAnother() {
         const FeatureChange change{"eligible.leader.replicas.version", 1, UpgradeType::Upgrade};

@@ -393,8 +393,6 @@ def reset_a_consumer_group(c):
 
 @task
 def reset_a_share_group(c):
-    if not c.apache:
-        raise Skipped("our engine has no share groups")
     with share_group_member(c, "jobs"):
         pass
     becomes(lambda: c.ask("group", "describe", "jobs")["members"], [])

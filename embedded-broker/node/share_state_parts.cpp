@@ -1,0 +1,197 @@
+#include "embedded-broker/node/share_state_parts.h"
+
+#include "embedded-broker/groups/group_coordinator.h"
+#include "embedded-broker/groups/share_members.h"
+#include "embedded-broker/node/broker_config.h"
+#include "embedded-broker/node/coordinator_log.h"
+#include "embedded-broker/node/share_settings.h"
+#include "embedded-broker/node/share_state_links.h"
+#include "embedded-broker/share/share_coordinator.h"
+
+namespace broker::node {
+namespace {
+
+class ShareStateLog final : public share::StateLog {
+public:
+    ShareStateLog(replication::ReplicaManager& replicas, Scheduler& scheduler)
+        : m_replicas(replicas)
+        , m_log(std::string(share::kStateTopic), replicas, scheduler) {}
+
+    void append(PartitionIndex partition, const std::vector<share::StateRecord>& records,
+                std::move_only_function<void(Outcome, Offset)> done) override {
+        protocol::RecordBatchBuilder builder;
+        for (const auto& record : records)
+            builder.append(m_log.scheduler().wallNow(), record.key.bytes(),
+                           record.value ? std::optional(record.value->bytes()) : std::nullopt);
+        m_log.append(partition, builder.build(), 0,
+                     [done = std::move(done)](replication::ReplicaError error, Offset first) mutable {
+                         done(outcomeOf(error), first);
+                     });
+    }
+
+    void load(PartitionIndex partition, std::move_only_function<void(const share::StateRecord&, Offset)> each,
+              std::move_only_function<void(Result<void>)> done) override {
+        m_log.load(
+            partition,
+            [each = std::move(each)](const protocol::RecordBatchView& batch) mutable -> Result<void> {
+                if (batch.isControl())
+                    return {};
+                return protocol::forEachRecord(batch, [&](const protocol::RecordView& record) {
+                    if (record.key)
+                        each({Slice::copy(*record.key),
+                              record.value ? std::optional(Slice::copy(*record.value)) : std::nullopt},
+                             record.offset);
+                    return true;
+                });
+            },
+            std::move(done));
+    }
+
+    void prune(PartitionIndex partition, Offset offset) override {
+        const auto replica = m_replicas.find({std::string(share::kStateTopic), partition});
+        if (replica && replica->isLeader() && offset > replica->log().logStartOffset())
+            replica->deleteRecords(offset, [](replication::ReplicaError, Offset) {}, seconds(30));
+    }
+
+private:
+    static Outcome outcomeOf(replication::ReplicaError error) {
+        using enum replication::ReplicaError;
+        if (error == None)
+            return Outcome::Committed;
+        if (error == NotEnoughReplicas || error == MessageTooLarge || error == RecordListTooLarge)
+            return Outcome::Refused;
+        return error == NotLeaderOrFollower || error == FencedLeaderEpoch || error == StorageError ? Outcome::NotLeader
+                                                                                                   : Outcome::Unknown;
+    }
+
+    replication::ReplicaManager& m_replicas;
+    CoordinatorLog m_log;
+};
+
+class PersistedShareState final : public groups::ShareStateLink {
+public:
+    explicit PersistedShareState(share::StatePersister& persister)
+        : m_persister(persister) {}
+
+    void initialize(const std::string& groupId, std::int32_t stateEpoch, const groups::StartOffsets& offsets,
+                    Done done) override {
+        const auto progress = start(std::move(done));
+        for (const auto& [partition, offset] : offsets)
+            m_persister.initialize({groupId, partition.topicId, partition.index}, stateEpoch, offset,
+                                   resultFor(progress, partition));
+        progress->countDown();
+    }
+
+    void remove(const std::string& groupId, const groups::PartitionSet& partitions, Done done) override {
+        const auto progress = start(std::move(done));
+        for (const auto& partition : partitions)
+            m_persister.remove({groupId, partition.topicId, partition.index}, resultFor(progress, partition));
+        progress->countDown();
+    }
+
+private:
+    struct Progress {
+        groups::PartitionErrors errors;
+        std::size_t left = 1;
+        Done done;
+        void countDown() {
+            if (--left == 0)
+                done(std::move(errors));
+        }
+    };
+    static std::shared_ptr<Progress> start(Done done) {
+        auto progress = std::make_shared<Progress>();
+        progress->done = std::move(done);
+        return progress;
+    }
+    static share::StatePersister::Done resultFor(const std::shared_ptr<Progress>& progress,
+                                                 const groups::TopicIdPartition& partition) {
+        ++progress->left;
+        return [progress, partition](const share::StateResult& result) {
+            if (result.error == protocol::KafkaError::CoordinatorNotAvailable)
+                progress->errors[partition] = groups::GroupError::CoordinatorNotAvailable;
+            else if (result.error == protocol::KafkaError::UnknownTopicOrPartition)
+                progress->errors[partition] = groups::GroupError::UnknownTopicOrPartition;
+            else if (!result.ok())
+                progress->errors[partition] = groups::GroupError::UnknownServerError;
+            progress->countDown();
+        };
+    }
+
+    share::StatePersister& m_persister;
+};
+
+share::StateConfig shareStateConfig(const BrokerConfig& config) {
+    return {static_cast<std::int32_t>(config.number("share.coordinator.snapshot.update.records.per.snapshot")),
+            config.number("share.coordinator.state.topic.prune.interval.ms"),
+            config.number("share.coordinator.cold.partition.snapshot.interval.ms")};
+}
+
+std::int32_t partitionsOfImageTopic(const metadata::TopicImage* topic) {
+    return topic != nullptr ? static_cast<std::int32_t>(topic->partitions.size()) : 0;
+}
+
+} // namespace
+
+struct ShareStateParts::Impl {
+    Impl(const BrokerConfig& config, const TopicConfigs& configs, handlers::BrokerContext& context, Network& network,
+         std::shared_ptr<const security::ByteVector> linkSecret)
+        : broker(context)
+        , settings(context.image, configs)
+        , log(*context.replicas, context.scheduler)
+        , coordinator(shareStateConfig(config),
+                      {context.scheduler, log,
+                       [&context](const Uuid& id) { return partitionsOfImageTopic(context.image->topic(id)); }})
+        , links(context, network, config.interBrokerListener, std::move(linkSecret))
+        , client(context.scheduler, links)
+        , groupLink(client) {}
+
+    handlers::BrokerContext& broker;
+    ShareSettings settings;
+    ShareStateLog log;
+    share::ShareCoordinator coordinator;
+    ShareStateLinks links;
+    share::StateClient client;
+    PersistedShareState groupLink;
+};
+
+ShareStateParts::ShareStateParts(const BrokerConfig& config, const TopicConfigs& configs,
+                                 handlers::BrokerContext& broker, Network& network,
+                                 std::shared_ptr<const security::ByteVector> linkSecret)
+    : m_impl(std::make_unique<Impl>(config, configs, broker, network, std::move(linkSecret))) {
+    broker.shareCoordinator = &m_impl->coordinator;
+    broker.sharePersister = &m_impl->client;
+    broker.shareSettings = &m_impl->settings;
+    broker.endOffsets = std::bind_front(&ShareStateLinks::endOffsets, &m_impl->links);
+    const groups::ShareGroupConfig groupConfig{static_cast<std::int32_t>(config.number("group.share.max.size")),
+                                               config.flag("samsa.rewound")};
+    broker.groups->addKind([groupConfig, &link = m_impl->groupLink](const groups::GroupKind::Seams& seams) {
+        return std::make_unique<groups::ShareMembers>(seams, groupConfig, link);
+    });
+}
+
+ShareStateParts::~ShareStateParts() = default;
+
+void ShareStateParts::imageChanged(bool topicsDeleted) {
+    m_impl->coordinator.setPartitionCount(partitionsOfImageTopic(m_impl->broker.image->topic(share::kStateTopic)));
+    if (topicsDeleted)
+        m_impl->coordinator.topicsDeleted();
+    m_impl->links.imageChanged();
+    m_impl->client.retryNow();
+}
+
+void ShareStateParts::roleChanged(const TopicPartition& tp, bool leads, LeaderEpoch epoch) {
+    if (tp.topic != share::kStateTopic)
+        return;
+    if (leads)
+        m_impl->coordinator.elected(tp.partition, epoch);
+    else
+        m_impl->coordinator.resigned(tp.partition);
+}
+
+void ShareStateParts::shutdown() {
+    m_impl->client.shutdown();
+    m_impl->coordinator.shutdown();
+}
+
+} // namespace broker::node

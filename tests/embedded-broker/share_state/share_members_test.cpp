@@ -1,0 +1,197 @@
+// Share groups in the group coordinator, with a share coordinator that is slow or fails.
+
+#include "embedded-broker/base/log.h"
+#include "embedded-broker/groups/share_assignor.h"
+#include "embedded-broker/groups/share_members.h"
+#include "tests/embedded-broker/groups/consumer_fixture.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+#include <random>
+
+namespace broker::groups {
+namespace {
+
+struct ShareRig final : ConsumerFixture, ShareStateLink {
+    StartOffsets states; ///< of the group "g"
+    bool statesFail = false;
+    int initializations = 0;
+
+    explicit ShareRig(ShareGroupConfig config = {}) {
+        coordinator.addKind(
+            [this, config](const GroupKind::Seams& seams) { return std::make_unique<ShareMembers>(seams, config, *this); });
+        reload();
+    }
+
+    /// A call that fails has still taken effect, as after a timeout.
+    void finishLater(const PartitionSet& partitions, Done done) {
+        PartitionErrors errors;
+        if (statesFail)
+            for (const auto& partition : partitions)
+                errors[partition] = GroupError::CoordinatorNotAvailable;
+        scheduler.after(milliseconds(10), [errors, done = std::move(done)]() mutable { done(errors); });
+    }
+    void initialize(const std::string&, std::int32_t, const StartOffsets& offsets, Done done) override {
+        ++initializations;
+        PartitionSet partitions;
+        for (const auto& [partition, offset] : offsets) {
+            states[partition] = offset;
+            partitions.insert(partition);
+        }
+        finishLater(partitions, std::move(done));
+    }
+    void remove(const std::string&, const PartitionSet& partitions, Done done) override {
+        std::erase_if(states, [&](const auto& state) { return partitions.contains(state.first); });
+        finishLater(partitions, std::move(done));
+    }
+
+    ShareMembers& members() { return *coordinator.holding<ShareMembers>("g").value(); }
+    const ShareGroup* stored() { return members().findCommitted("g"); }
+    GroupResult<ConsumerStatus> beat(const std::string& member, std::int32_t epoch = kJoinEpoch,
+                                     const std::set<std::string>& topics = {"t"}) {
+        std::optional<GroupResult<ConsumerStatus>> answer;
+        members().heartbeat({"g", member, epoch, 1, "client", "/host", {}, topics},
+                            [&answer](const GroupResult<ConsumerStatus>& result) { answer = result; });
+        scheduler.run();
+        return answer.value();
+    }
+    std::size_t partitionsAfter(Duration wait, const std::string& member) {
+        scheduler.advance(wait);
+        return beat(member).value().assignment.value().size();
+    }
+};
+
+} // namespace
+
+class ShareMembersTest : public QObject {
+    Q_OBJECT
+
+private slots:
+    void initTestCase() { log::setLevel(log::Level::Error); }
+
+    void theAssignorIsBalancedCompleteAndSticky() {
+        for (std::size_t partitions = 1; partitions <= 12; ++partitions) {
+            std::map<std::string, PartitionSet> topics;
+            for (std::size_t i = 0; i < partitions; ++i)
+                topics[i % 2 == 0 ? "t" : "u"].insert({reservedUuid(i % 2 == 0 ? 5 : 6), static_cast<PartitionIndex>(i)});
+            std::map<std::string, ShareMember> members;
+            for (std::size_t count = 1; count <= 30; ++count) {
+                members[std::to_string(count * 7 % 31)].subscription.topics = {"t", "u"};
+                const auto targets = assignShares(members, topics);
+                std::map<TopicIdPartition, std::size_t> sharers;
+                std::set<std::size_t> loads;
+                for (const auto& [id, target] : targets) {
+                    members[id].target = target;
+                    loads.insert(target.size());
+                    for (const auto& partition : target)
+                        ++sharers[partition];
+                }
+                QVERIFY(*loads.begin() >= 1 && *loads.rbegin() <= *loads.begin() + 1);
+                QCOMPARE(sharers.size(), partitions);
+                for (const auto& [partition, number] : sharers)
+                    QCOMPARE(number, (count + partitions - 1) / partitions);
+                QVERIFY(assignShares(members, topics) == targets);
+            }
+        }
+    }
+
+    void aPartitionIsAssignedOnlyOnceItsStateExists() {
+        ShareRig rig;
+        rig.statesFail = true;
+        QCOMPARE(rig.partitionsAfter({}, "a"), 0U);
+        QCOMPARE(rig.partitionsAfter({}, "a"), 0U);
+        QCOMPARE(rig.initializations, 1); // The first attempt is still under way.
+        rig.statesFail = false;
+        QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 0U);
+        QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 4U);
+        rig.cluster->addPartitions("t", 1);
+        QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 4U);
+        rig.reload(); // The answer goes to a coordinator that has resigned.
+        QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 4U);
+        QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 5U);
+    }
+
+    void silentMembersAreRemovedAndTheGroupHasALimit() {
+        ShareRig rig({.maxSize = 2});
+        QVERIFY(rig.beat("a") && rig.beat("b"));
+        QVERIFY(rig.beat("c").error().error == GroupError::GroupMaxSizeReached);
+        rig.reload();
+        rig.scheduler.advance(seconds(30));
+        QVERIFY(rig.beat("a"));
+        rig.scheduler.advance(seconds(30));
+        QCOMPARE(rig.stored()->members.size(), 1U);
+        QVERIFY(rig.beat("b", 2).error().error == GroupError::UnknownMemberId);
+    }
+
+    void afterARewindAMemberOfAMissingGroupIsToldToJoin() {
+        QVERIFY(ShareRig().beat("a", 3).error().error == GroupError::GroupIdNotFound);
+        QVERIFY(ShareRig({.rewound = true}).beat("a", 3).error().error == GroupError::UnknownMemberId);
+    }
+
+    void aMemberThatJoinsDuringADeletionKeepsTheGroup() {
+        ShareRig rig;
+        QVERIFY(rig.beat("a"));
+        rig.scheduler.advance(seconds(2));
+        QVERIFY(rig.beat("a", kLeaveEpoch));
+        std::optional<GroupError> deleted;
+        rig.coordinator.deleteGroup("g", [&deleted](GroupError error) { deleted = error; });
+        QVERIFY(rig.beat("b"));
+        QCOMPARE(rig.partitionsAfter(seconds(2), "b"), 4U);
+        QVERIFY(deleted == GroupError::NonEmptyGroup);
+        QCOMPARE(rig.states.size(), 4U);
+    }
+
+    /// Assigned partitions have state, all state is known to the group, and a load finds what was committed.
+    void seededHistories() {
+        for (unsigned seed = 1; seed <= 40; ++seed) {
+            std::mt19937 random(seed);
+            const auto below = [&random](std::size_t count) { return random() % count; };
+            ShareRig rig;
+            rig.cluster->addPartitions("u", 2);
+            const auto ignore = [](const auto&) {};
+            for (int step = 0; step < 150; ++step) {
+                constexpr std::array kFailures{GroupError::NotEnoughReplicas, GroupError::CoordinatorNotAvailable};
+                rig.log.nextError = below(6) == 0 ? kFailures.at(below(2)) : GroupError::None;
+                rig.log.keepsFailedWrites = rig.log.nextError == GroupError::CoordinatorNotAvailable && below(2) == 0;
+                rig.statesFail = below(6) == 0;
+                const std::string member(1, static_cast<char>('a' + below(2)));
+                const auto action = below(12);
+                if (action < 4) {
+                    const auto status = rig.beat(member, kJoinEpoch, {below(2) == 0 ? "t" : "u"});
+                    for (const auto& partition : status ? *status->assignment : PartitionSet())
+                        QVERIFY2(rig.states.contains(partition), qPrintable(QString::number(seed)));
+                } else if (action < 8) {
+                    static_cast<void>(rig.beat(member, kLeaveEpoch));
+                } else if (action == 8) {
+                    rig.members().alterOffsets("g", {{{FakeClusterView::idOf("t"), 1}, step}}, ignore);
+                } else if (action == 9) {
+                    rig.members().deleteOffsets("g", {FakeClusterView::idOf("t")}, ignore);
+                } else if (action == 10) {
+                    rig.coordinator.deleteGroup("g", ignore);
+                } else {
+                    const auto before = rig.stored() ? std::optional(*rig.stored()) : std::nullopt;
+                    rig.compact(below(rig.log.committed[0].size() + 1));
+                    rig.reload();
+                    QVERIFY2(before == (rig.stored() ? std::optional(*rig.stored()) : std::nullopt),
+                             qPrintable(QString::number(seed)));
+                }
+                rig.scheduler.advance(milliseconds(below(2) == 0 ? 1 : 1100));
+                for (const auto& [partition, offset] : rig.states)
+                    QVERIFY2(rig.stored() && rig.stored()->index.topicNames.contains(partition.topicId),
+                             qPrintable(QString::number(seed)));
+            }
+            rig.log.nextError = GroupError::None;
+            rig.statesFail = false;
+            rig.scheduler.advance(seconds(60));
+            rig.coordinator.deleteGroup("g", ignore);
+            rig.scheduler.advance(seconds(1));
+            QVERIFY2(!rig.stored() && rig.states.empty(), qPrintable(QString::number(seed)));
+        }
+    }
+};
+
+} // namespace broker::groups
+
+using broker::groups::ShareMembersTest;
+SAMSA_TEST(ShareMembersTest)
+#include "share_members_test.moc"
