@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace broker::groups {
 
@@ -38,6 +39,11 @@ public:
     /// (group.share.min.session.timeout.ms and its max), or else the broker's (group.share.session.timeout.ms).
     [[nodiscard]] virtual std::optional<std::int64_t> groupNumber(const std::string& /*groupId*/,
                                                                   const std::string& /*name*/) const {
+        return {};
+    }
+    /// The same for a list.
+    [[nodiscard]] virtual std::vector<std::string> groupList(const std::string& /*groupId*/,
+                                                             const std::string& /*name*/) const {
         return {};
     }
 };

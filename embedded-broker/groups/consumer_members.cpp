@@ -44,7 +44,7 @@ void ConsumerMembers::adopt(const std::string& groupId) {
 
 void ConsumerMembers::heartbeat(ConsumerHeartbeat request, ConsumerReply reply) {
     if (request.epoch != kJoinEpoch && !find(request.groupId))
-        return reply(refusal(GroupError::GroupIdNotFound, "There is no consumer group with this id."));
+        return reply(notFoundForMember(request.groupId, request.epoch));
     if (request.epoch == kJoinEpoch && request.memberId.empty())
         request.memberId = Uuid::random(m_seams.random).toString();
     auto result = request.epoch < kJoinEpoch ? leave(request) : serve(request);

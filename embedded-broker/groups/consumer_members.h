@@ -74,7 +74,6 @@ private:
     /// True if any regular expression now matches other topics.
     bool resolveRegexes(const std::string& groupId, const std::string& ownRegex, const TopicFilter& mayDescribe);
     void dropUnusedRegexes(const std::string& groupId);
-    [[nodiscard]] std::int64_t metadataHash(const ConsumerGroup& group) const;
     void updateGroupEpoch(const std::string& groupId, bool membersChanged);
     void updateTargets(const std::string& groupId);
     /// True if the member's assigned partitions changed.

@@ -72,28 +72,12 @@ void ConsumerMembers::dropUnusedRegexes(const std::string& groupId) {
     m_seams.store.stage(std::move(tombstones));
 }
 
-/// FNV-1a over the ids and sizes of the subscribed topics; 0 for none. Apache Kafka hashes differently, which costs a
-/// group one epoch when its cluster changes engines.
-std::int64_t ConsumerMembers::metadataHash(const ConsumerGroup& group) const {
-    constexpr std::uint64_t kBasis = 0xcbf29ce484222325;
-    constexpr std::uint64_t kPrime = 0x100000001b3;
-    std::uint64_t hash = kBasis;
-    for (const auto& name : group.subscribedTopics()) {
-        if (const auto topic = m_seams.cluster.topic(name)) {
-            for (const std::uint8_t byte : topic->id.bytes)
-                hash = (hash ^ byte) * kPrime;
-            hash = (hash ^ static_cast<std::uint64_t>(topic->partitions)) * kPrime;
-        }
-    }
-    return static_cast<std::int64_t>(hash ^ kBasis);
-}
-
 void ConsumerMembers::updateGroupEpoch(const std::string& groupId, bool membersChanged) {
     const Offset version = m_seams.cluster.version();
     if (std::exchange(m_runtimes[groupId].hashVersion, version) == version && !membersChanged)
         return;
     const ConsumerGroup& group = groupOf(groupId);
-    const auto hash = metadataHash(group);
+    const auto hash = hashOfTopics(group.subscribedTopics());
     if (!membersChanged && hash == group.metadataHash)
         return;
     if (!membersChanged)

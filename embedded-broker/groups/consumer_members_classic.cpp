@@ -67,7 +67,8 @@ GroupResult<void> ConsumerMembers::upgrade(const ClassicGroup& classic, const Co
     const bool wasRebalancing = !classic.isIn(GroupState::Stable); // then its assignment may be incomplete
     m_seams.replaceClassic(ClassicGroup(groupId, m_seams.scheduler.wallNow()));
     m_seams.store.stage(groupTombstone(groupId));
-    m_seams.store.stage(groupEpochRecord(groupId, group->epoch + (wasRebalancing ? 1 : 0), metadataHash(*group)));
+    m_seams.store.stage(
+        groupEpochRecord(groupId, group->epoch + (wasRebalancing ? 1 : 0), hashOfTopics(group->subscribedTopics())));
     for (const auto& [memberId, member] : group->members())
         m_seams.store.stage(memberRecords(groupId, memberId, member));
     m_seams.store.stage(assignmentEpochRecord(groupId, group->assignmentEpoch, 0));

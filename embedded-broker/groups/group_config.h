@@ -16,6 +16,13 @@ struct ConsumerGroupConfig {
     bool onlineDowngrade = true;
 };
 
+/// For streams groups. What a group can override comes from ClusterView::groupNumber().
+struct StreamsGroupConfig {
+    bool enabled = true;                 ///< group.coordinator.rebalance.protocols
+    std::int32_t maxSize = INT32_MAX;    ///< group.streams.max.size
+    std::int32_t maxStandbyReplicas = 2; ///< group.streams.max.standby.replicas
+};
+
 /// Kafka's settings of the group coordinator, in its own units.
 struct GroupConfig {
     std::int32_t minSessionTimeoutMs = 6000;           ///< group.min.session.timeout.ms
@@ -25,9 +32,12 @@ struct GroupConfig {
     std::int32_t offsetMetadataMaxBytes = 4096;        ///< offset.metadata.max.bytes
     std::int64_t offsetsRetentionMs = 7LL * 24 * 3600 * 1000; ///< offsets.retention.minutes
     std::int64_t retentionCheckIntervalMs = 600000;    ///< offsets.retention.check.interval.ms
-    ConsumerGroupConfig consumer;
+    ConsumerGroupConfig consumer = {};
+    StreamsGroupConfig streams = {};
     /// Set by the lab: a new group waits at least Kafka's default delay, and missed assignments are not sent again.
     bool likeKafka = false;
+    /// The lab has rewound this cluster, so running members may belong to groups that it has never heard of.
+    bool rewound = false;
 };
 
 } // namespace broker::groups

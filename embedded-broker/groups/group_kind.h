@@ -98,8 +98,14 @@ protected:
     [[nodiscard]] bool isOfAnotherKind(const std::string& groupId) const;
     /// GroupIdNotFound with Kafka's message: "Group G not found." or "Group G is not a share group."
     [[nodiscard]] std::unexpected<GroupRefusal> notFound(const std::string& groupId) const;
+    /// For a heartbeat with that epoch to a group that this kind does not have. GroupIdNotFound is fatal to clients,
+    /// so after a rewind they are told to rejoin instead.
+    [[nodiscard]] std::unexpected<GroupRefusal> notFoundForMember(const std::string& groupId, std::int32_t epoch) const;
     /// Stages the end of an empty classic group with that ID, if there is one, so that this kind can take the ID.
     void replaceEmptyClassic(const std::string& groupId);
+    /// FNV-1a over the IDs and sizes of those topics that exist; 0 for none. Apache Kafka hashes differently, which
+    /// costs a group one epoch when its cluster changes engines.
+    [[nodiscard]] std::int64_t hashOfTopics(const std::set<std::string>& names) const;
 
     Seams m_seams;
 };

@@ -196,6 +196,7 @@ void GroupMembers::joinExistingMember(ClassicGroup& group, JoinRequest request, 
             return updateMemberThenRebalance(group, member, std::move(request), std::move(reply));
         return reply(currentGeneration(group, memberId, false));
     case GroupState::Assigning:
+    case GroupState::NotReady:
     case GroupState::Reconciling:
     case GroupState::Empty:
     case GroupState::Dead: break;

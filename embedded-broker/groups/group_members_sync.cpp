@@ -26,6 +26,7 @@ void GroupMembers::sync(SyncRequest request, SyncReply reply) {
     ClassicMember& member = *group.member(request.memberId);
     switch (group.state()) {
     case GroupState::Assigning:
+    case GroupState::NotReady:
     case GroupState::Reconciling:
     case GroupState::Empty:
     case GroupState::Dead: return refuse(GroupError::UnknownMemberId);
@@ -119,6 +120,7 @@ GroupError GroupMembers::heartbeat(const std::string& groupId, std::int32_t gene
         return GroupError::IllegalGeneration;
     switch (group.state()) {
     case GroupState::Assigning:
+    case GroupState::NotReady:
     case GroupState::Reconciling:
     case GroupState::Empty:
     case GroupState::Dead: return GroupError::UnknownMemberId;
@@ -184,6 +186,7 @@ void GroupMembers::memberGone(ClassicGroup& group) {
     case GroupState::CompletingRebalance: return prepareRebalance(group);
     case GroupState::PreparingRebalance: return maybeCompleteJoin(group);
     case GroupState::Assigning:
+    case GroupState::NotReady:
     case GroupState::Reconciling:
     case GroupState::Empty:
     case GroupState::Dead: return;

@@ -22,7 +22,7 @@ void GroupShard::join(JoinRequest request, JoinReply reply) {
         if (!givesWay && kind == m_consumers)
             return m_consumers->classicJoin(request, std::move(reply));
         if (!givesWay)
-            return reply(joinError(GroupError::InconsistentGroupProtocol, request.memberId));
+            return reply(joinError(GroupError::InconsistentGroupProtocol, {}));
         kind->deleteGroup(request.groupId, [](GroupError) {});
     }
     m_members.join(std::move(request), std::move(reply));

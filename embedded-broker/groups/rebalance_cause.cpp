@@ -25,6 +25,8 @@ std::pair<std::string, std::string> describeTrigger(const RebalanceTrigger& trig
         return {"subscription", member + " changed its subscription"};
     case RebalanceCause::Metadata:
         return {"metadata", "its topics or their partitions changed"};
+    case RebalanceCause::Settings:
+        return {"metadata", "its assignment settings changed"};
     case RebalanceCause::Fault:
         return {"fault", trigger.memberId.empty() ? "a fault forced a rebalance" : "a fault evicted " + member};
     case RebalanceCause::Coordinator:

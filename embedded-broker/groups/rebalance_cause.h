@@ -1,5 +1,5 @@
 #pragma once
-// Why a group of either protocol rebalances, and how the lab's timeline puts it.
+// Why a group of any kind rebalances, and how the lab's timeline puts it.
 
 #include <cstdint>
 #include <optional>
@@ -15,6 +15,7 @@ enum class RebalanceCause : std::uint8_t {
     PollTimeout,    ///< A member missed the rebalance, or left because its poll interval expired.
     Subscription,
     Metadata,
+    Settings,
     Coordinator,
     Fault,
 };

@@ -58,4 +58,10 @@ std::optional<std::int64_t> GroupClusterView::groupNumber(const std::string& gro
     return std::max(ofBroker("min.").value_or(INT64_MIN), std::min(value, ofBroker("max.").value_or(INT64_MAX)));
 }
 
+std::vector<std::string> GroupClusterView::groupList(const std::string& groupId, const std::string& name) const {
+    const auto& own = m_image->config(metadata::ResourceType::Group, groupId);
+    const auto found = own.find(name);
+    return settings::splitList(found == own.end() ? m_configs.ofBroker(*m_image, "group." + name) : found->second);
+}
+
 } // namespace broker::node

@@ -20,6 +20,8 @@ public:
     [[nodiscard]] groups::ConsumerTimings timings(const std::string& groupId) const override;
     [[nodiscard]] std::optional<std::int64_t> groupNumber(const std::string& groupId,
                                                           const std::string& name) const override;
+    [[nodiscard]] std::vector<std::string> groupList(const std::string& groupId,
+                                                     const std::string& name) const override;
 
 private:
     const metadata::ImagePtr& m_image;

@@ -88,6 +88,10 @@ groups::GroupConfig groupConfig(const BrokerConfig& config) {
     groups.offsetMetadataMaxBytes = static_cast<std::int32_t>(config.number("offset.metadata.max.bytes"));
     groups.offsetsRetentionMs = config.number("offsets.retention.minutes") * 60'000;
     groups.consumer = consumerGroupConfig(config);
+    groups.streams.enabled =
+        std::ranges::count(settings::splitList(config.text("group.coordinator.rebalance.protocols")), "streams") > 0;
+    groups.streams.maxSize = static_cast<std::int32_t>(config.number("group.streams.max.size"));
+    groups.streams.maxStandbyReplicas = static_cast<std::int32_t>(config.number("group.streams.max.standby.replicas"));
     return groups;
 }
 
