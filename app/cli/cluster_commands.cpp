@@ -187,8 +187,8 @@ int runCluster(int argc, char** argv) {
         ->check(CLI::Range(0, 1'000'000));
     command->add_flag("-f,--follow", options.follow, "keep printing new lines");
     command = add("upgrade",
-                "raise a cluster's feature levels to those of this version; metadata.version cannot be lowered again",
-                upgrade);
+                  "raise a cluster's feature levels to those of this version; metadata.version cannot be lowered again",
+                  upgrade);
     addName(command, options);
     command
         ->add_option("--feature", options.features,

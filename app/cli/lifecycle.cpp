@@ -249,8 +249,7 @@ int reset(const Options& options) {
 int upgrade(const Options& options) {
     const std::string levels = options.features.empty() ? "the feature levels of this version"
                                                         : fmt::to_string(fmt::join(options.features, ", "));
-    return changeCluster(options, "UpgradeCluster", {}, levels,
-                         [&] { return upgradeNow(options); });
+    return changeCluster(options, "UpgradeCluster", {}, levels, [&] { return upgradeNow(options); });
 }
 
 int environment(const Options& options) {

@@ -194,8 +194,8 @@ private:
     }
 
     void fetch(Session& session, bool closing) {
-        const auto response = m_router.at<protocol::ShareFetchResponse>(session.broker, nextRequest(session, closing), {},
-                                                                        {}, RequestRouter::Kind::Change);
+        const auto response = m_router.at<protocol::ShareFetchResponse>(session.broker, nextRequest(session, closing),
+                                                                        {}, {}, RequestRouter::Kind::Change);
         if (!response || response->errorCode != 0) { // The broker releases what was held.
             session.epoch = 0;
             session.held.clear();
@@ -209,7 +209,8 @@ private:
                     m_leadersKnown = false;
                 auto& held = session.held[partition.partitionIndex];
                 std::set<std::int64_t> undeliverable;
-                protocol::BatchWalker walker(partition.records.bytes());
+                const broker::Slice bytes = partition.records.slice();
+                protocol::BatchWalker walker(bytes.bytes());
                 while (const auto batch = walker.next())
                     static_cast<void>(protocol::forEachRecord(*batch, [&](const protocol::RecordView& record) {
                         if (record.key && broker::asText(*record.key).ends_with(kUndeliverableKeySuffix))

@@ -271,9 +271,10 @@ struct FeatureLevel {
     int before = 0;
     int after = 0;
 };
-/// Raises every feature of a running cluster to the highest level that its nodes have: one made by an older engine stays at its old levels
-/// until somebody asks for this. Answers what was raised. Unavailable: a node is down; Unsupported: Apache Kafka has a tool of its own.
-/// With `wanted`, each "FEATURE=LEVEL", only those features are raised.
+/// Raises every feature of a running cluster to the highest level that its nodes have: one made by an older engine
+/// stays at its old levels until somebody asks for this. Answers what was raised. Unavailable: a node is down;
+/// Unsupported: Apache Kafka has a tool of its own. With `wanted`, each "FEATURE=LEVEL", only those features are
+/// raised.
 Result<std::vector<FeatureLevel>> upgradeFeatures(const std::string& name, const std::vector<std::string>& wanted = {});
 /// Where a cluster would newly be open, without a password, to whoever reaches this machine: ClusterClient::start
 /// refuses that until `withoutPassword` says that it is meant. Empty when it is secure, listens on localhost only, or

@@ -41,9 +41,9 @@ GroupResult<void> validate(const ShareHeartbeat& request) {
     return {};
 }
 
-ShareMembers::ShareMembers(const Seams& seams, ShareGroupConfig config, ShareStateLink& states)
+ShareMembers::ShareMembers(const Seams& seams, std::int32_t maxSize, ShareStateLink& states)
     : StoredGroups(seams, applyShareRecord)
-    , m_config(config)
+    , m_maxSize(maxSize)
     , m_states(states)
     , m_deadlines(seams.scheduler, [this](const std::string& groupId, const std::string& memberId, Deadline) {
         log::info("groups", "group {}: removing member {}: its session timeout expired", groupId, memberId);
@@ -56,7 +56,8 @@ std::int32_t ShareMembers::setting(const std::string& groupId, const char* name,
 }
 
 void ShareMembers::adopt(const std::string& groupId) {
-    for (auto each = m_connections.lower_bound({groupId, {}}); each != m_connections.end() && each->first.first == groupId;)
+    for (auto each = m_connections.lower_bound({groupId, {}});
+         each != m_connections.end() && each->first.first == groupId;)
         each = m_connections.erase(each);
     const ShareGroup* group = find(groupId);
     if (!group)
@@ -92,26 +93,27 @@ void ShareMembers::heartbeat(const ShareHeartbeat& request, ConsumerReply reply)
 }
 
 GroupResult<void> ShareMembers::admit(const ShareHeartbeat& request) const {
-    const auto unknownMember = [] { return refusal(GroupError::UnknownMemberId, "The group has no such member."); };
     const ShareGroup* group = find(request.groupId);
     if (!group) {
-        if (isOfAnotherKind(request.groupId) || (request.epoch != kJoinEpoch && !m_config.rewound))
-            return notFound(request.groupId);
-        return request.epoch == kJoinEpoch ? GroupResult<void>() : unknownMember();
+        if (request.epoch != kJoinEpoch)
+            return notFoundForMember(request.groupId, request.epoch);
+        return isOfAnotherKind(request.groupId) ? notFound(request.groupId) : GroupResult<void>();
     }
     const auto member = group->members.find(request.memberId);
     if (member == group->members.end()) {
-        if (request.epoch != kLeaveEpoch && std::ssize(group->members) >= m_config.maxSize)
+        if (request.epoch != kLeaveEpoch && std::ssize(group->members) >= m_maxSize)
             return refusal(GroupError::GroupMaxSizeReached,
-                           fmt::format("The group has {} members, as many as group.share.max.size allows.",
-                                       m_config.maxSize));
-        return request.epoch == kJoinEpoch ? GroupResult<void>() : unknownMember();
+                           fmt::format("The group has {} members, as many as group.share.max.size allows.", m_maxSize));
+        if (request.epoch != kJoinEpoch)
+            return refusal(GroupError::UnknownMemberId, "The group has no such member.");
+        return {};
     }
     // The previous epoch is accepted, because the response that raised it may have been lost.
     const ShareAssignment& current = member->second.current;
     if (request.epoch > kJoinEpoch && request.epoch != current.epoch && request.epoch != current.previousEpoch)
-        return refusal(GroupError::FencedMemberEpoch,
-                       fmt::format("The member's epoch is {}, not {}. It must join again.", current.epoch, request.epoch));
+        return refusal(
+            GroupError::FencedMemberEpoch,
+            fmt::format("The member's epoch is {}, not {}. It must join again.", current.epoch, request.epoch));
     return {};
 }
 
@@ -132,7 +134,8 @@ ConsumerStatus ShareMembers::serve(const ShareHeartbeat& request) {
     const bool subscriptionChanged = after.topics != before.topics;
     const auto topics = assignable(group);
     if (subscriptionChanged)
-        raiseEpoch(groupId, {joins ? RebalanceCause::Joined : RebalanceCause::Subscription, memberId, request.clientId});
+        raiseEpoch(groupId,
+                   {joins ? RebalanceCause::Joined : RebalanceCause::Subscription, memberId, request.clientId});
     else if (hashOfTopics(group.subscribedTopics()) != group.metadataHash ||
              (group.assignmentEpoch >= group.epoch && hasUnassignedPartitions(group, topics)))
         raiseEpoch(groupId, {RebalanceCause::Metadata});
@@ -144,7 +147,8 @@ ConsumerStatus ShareMembers::serve(const ShareHeartbeat& request) {
     ConsumerStatus status{memberId, current.epoch,
                           setting(groupId, "share.heartbeat.interval.ms", kShareHeartbeatIntervalMs), std::nullopt};
     // A member that has reconnected may have missed a response.
-    const bool reconnected = std::exchange(m_connections[{groupId, memberId}], request.connection) != request.connection;
+    const bool reconnected =
+        std::exchange(m_connections[{groupId, memberId}], request.connection) != request.connection;
     if (request.topics || assignmentChanged || (reconnected && !m_seams.config.likeKafka))
         status.assignment = current.partitions;
     return status;

@@ -40,20 +40,14 @@ struct ShareHeartbeat {
 /// The checks that need no group.
 [[nodiscard]] GroupResult<void> validate(const ShareHeartbeat& request);
 
-struct ShareGroupConfig {
-    std::int32_t maxSize = 200; ///< group.share.max.size
-    /// A rewind removes groups whose members are still running. Clients give up on GroupIdNotFound, so after a rewind
-    /// such members get UnknownMemberId, which makes them join again.
-    bool rewound = false;
-};
-
 class ShareMembers final : public StoredGroups<ShareGroup> {
 public:
     static constexpr std::string_view kType = "share";
     static constexpr std::string_view kAssignor = "simple";
     using StateReply = std::move_only_function<void(GroupResult<PartitionErrors>)>;
 
-    ShareMembers(const Seams& seams, ShareGroupConfig config, ShareStateLink& states);
+    /// `maxSize` is group.share.max.size.
+    ShareMembers(const Seams& seams, std::int32_t maxSize, ShareStateLink& states);
     ~ShareMembers() override { *m_alive = false; }
 
     void heartbeat(const ShareHeartbeat& request, ConsumerReply reply);
@@ -94,7 +88,7 @@ private:
     /// Replies with `errors` once the group's staged records are committed.
     void flushAndReply(const std::string& groupId, PartitionErrors errors, StateReply reply);
 
-    ShareGroupConfig m_config;
+    std::int32_t m_maxSize;
     ShareStateLink& m_states;
     MemberDeadlines m_deadlines;
     std::map<std::pair<std::string, std::string>, std::uint64_t> m_connections; ///< by group and member

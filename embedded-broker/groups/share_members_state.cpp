@@ -148,23 +148,24 @@ void ShareMembers::deleteGroup(const std::string& groupId, WriteDone done) {
     std::set<Uuid> topics;
     for (const auto& [topicId, name] : groupOf(groupId).index.topicNames)
         topics.insert(topicId);
-    removeState(groupId, topics,
-                [this, alive = m_alive, groupId, done = std::move(done)](const GroupResult<PartitionErrors>& result) mutable {
-                    if (!*alive)
-                        return done(GroupError::NotCoordinator);
-                    if (!result || !result->empty())
-                        return done(result ? result->begin()->second : result.error().error);
-                    const ShareGroup* group = find(groupId);
-                    if (!group)
-                        return done(GroupError::GroupIdNotFound);
-                    const ShareStateIndex& index = group->index;
-                    if (!group->members.empty() || !index.initializing.empty() || !index.initialized.empty() ||
-                        !index.deleting.empty())
-                        return done(GroupError::NonEmptyGroup); // It was used again in the meantime.
-                    m_deadlines.dropGroup(groupId);
-                    m_seams.store.stage(shareGroupTombstones(groupId));
-                    m_seams.store.flush(groupId, std::move(done));
-                });
+    removeState(
+        groupId, topics,
+        [this, alive = m_alive, groupId, done = std::move(done)](const GroupResult<PartitionErrors>& result) mutable {
+            if (!*alive)
+                return done(GroupError::NotCoordinator);
+            if (!result || !result->empty())
+                return done(result ? result->begin()->second : result.error().error);
+            const ShareGroup* group = find(groupId);
+            if (!group)
+                return done(GroupError::GroupIdNotFound);
+            const ShareStateIndex& index = group->index;
+            if (!group->members.empty() || !index.initializing.empty() || !index.initialized.empty() ||
+                !index.deleting.empty())
+                return done(GroupError::NonEmptyGroup); // It was used again in the meantime.
+            m_deadlines.dropGroup(groupId);
+            m_seams.store.stage(shareGroupTombstones(groupId));
+            m_seams.store.flush(groupId, std::move(done));
+        });
 }
 
 void ShareMembers::topicsDeleted(const std::function<bool(const std::string& topic, const Uuid& id)>& deleted) {

@@ -192,7 +192,8 @@ struct BrokerContext {
     share::StatePersister* sharePersister = nullptr;       ///< broker role
     const share::SettingsSource* shareSettings = nullptr;  ///< broker role
     /// Broker role: asks the partitions' leaders for their high watermarks. `done` may run inside the call.
-    std::function<void(const std::set<TopicPartition>&, std::function<void(const EndOffsets&)> done)> endOffsets = nullptr;
+    std::function<void(const std::set<TopicPartition>&, std::function<void(const EndOffsets&)> done)> endOffsets =
+        nullptr;
     raft::RaftDriver* raft = nullptr;
     metadata::QuorumController* controller = nullptr;      ///< controller role
 

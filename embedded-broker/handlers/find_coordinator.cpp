@@ -1,5 +1,6 @@
-// FindCoordinator (10): the leader of the partition of __consumer_offsets that a group belongs to, of __transaction_state for a
-// transactional id, or of __share_group_state for a share partition. The first question creates the topic.
+// FindCoordinator (10): the leader of the partition of __consumer_offsets that a group belongs to, of
+// __transaction_state for a transactional id, or of __share_group_state for a share partition. The first question
+// creates the topic.
 #include "embedded-broker/base/java_hash.h"
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
@@ -62,7 +63,9 @@ Found find(BrokerContext& broker, const RequestContext& request, const std::stri
     found.error = errorInsteadForGroup(request, key);
     if (found.error != KafkaError::None)
         return found;
-    const std::string_view name = shareKey ? share::kStateTopic : keyType == kGroupKey ? kOffsetsTopic : kTransactionTopic;
+    const std::string_view name = shareKey               ? share::kStateTopic
+                                  : keyType == kGroupKey ? kOffsetsTopic
+                                                         : kTransactionTopic;
     const metadata::TopicImage* topic = broker.image->topic(name);
     if (topic == nullptr) {
         broker.controllerGate->createTopics({std::string(name)});

@@ -36,10 +36,10 @@ void handleShareHeartbeat(BrokerContext& broker, const Request<protocol::ShareGr
     if (request->memberId.empty() || request->memberId.size() > kLongestShareMemberId)
         return refuse(protocol::KafkaError::InvalidRequest, "The member ID must have 1 to 36 characters.");
 
-    groups::ShareHeartbeat heartbeat{request->groupId,   request->memberId,
+    groups::ShareHeartbeat heartbeat{request->groupId,     request->memberId,
                                      request->memberEpoch, request.origin().connection,
-                                     request.clientId(), "/" + request.origin().clientHost,
-                                     request->rackId,    std::nullopt};
+                                     request.clientId(),   "/" + request.origin().clientHost,
+                                     request->rackId,      std::nullopt};
     if (const auto& names = request->subscribedTopicNames) {
         heartbeat.topics.emplace(names->begin(), names->end());
         if (!std::ranges::all_of(*heartbeat.topics,
@@ -123,9 +123,9 @@ void handleShareDescribe(BrokerContext& broker, const Request<protocol::ShareGro
     protocol::ShareGroupDescribeResponse response;
     RepeatLimit<std::string_view> repeats;
     for (const auto& groupId : request->groupIds) {
-        auto& group = response.groups.emplace_back(repeats.exceeded(groupId)
-                                                       ? refusedShareGroup(groupId, protocol::KafkaError::InvalidRequest)
-                                                       : describeShareGroup(broker, access, groupId));
+        auto& group = response.groups.emplace_back(
+            repeats.exceeded(groupId) ? refusedShareGroup(groupId, protocol::KafkaError::InvalidRequest)
+                                      : describeShareGroup(broker, access, groupId));
         if (request->includeAuthorizedOperations && group.errorCode == 0)
             group.authorizedOperations = access.operations(security::ResourceType::Group, groupId);
     }

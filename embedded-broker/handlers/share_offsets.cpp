@@ -209,7 +209,8 @@ void handleAlterShareOffsets(BrokerContext& broker, const Request<protocol::Alte
                 return refuseShareOffsets<Response>(request, kafkaError(result.error().error), result.error().message);
             for (auto& topic : response.responses)
                 for (auto& partition : topic.partitions)
-                    if (const auto found = result->find({topic.topicId, partition.partitionIndex}); found != result->end())
+                    if (const auto found = result->find({topic.topicId, partition.partitionIndex});
+                        found != result->end())
                         setShareError(partition, kafkaError(found->second));
             request.reply(response);
         });

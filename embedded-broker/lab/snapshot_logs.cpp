@@ -17,6 +17,7 @@ constexpr std::uint64_t kStoredSegmentBytesMax = 1ULL << 31;
 constexpr std::int16_t kClassicGroupKeyType = 2;
 constexpr std::int16_t kGroupEpochKeyType = 3;
 constexpr std::int16_t kShareEpochKeyType = 11;
+constexpr std::int16_t kStreamsEpochKeyType = 17;
 
 class UnsyncedFile final : public File {
 public:
@@ -214,8 +215,12 @@ Result<StoredGroups> readStoredGroups(const std::string& directory) {
         } else if (type > kClassicGroupKeyType) {
             static_cast<void>(groups::applyConsumerRecord(stored.consumer, record));
             static_cast<void>(groups::applyShareRecord(stored.share, record));
+            static_cast<void>(groups::applyStreamsRecord(stored.streams, record));
         }
         if (groups::ConsumerGroupMap one; type == kGroupEpochKeyType && groups::applyConsumerRecord(one, record))
+            for (const auto& [id, group] : one)
+                note(group.epoch);
+        if (groups::StreamsGroupMap one; type == kStreamsEpochKeyType && groups::applyStreamsRecord(one, record))
             for (const auto& [id, group] : one)
                 note(group.epoch);
         if (groups::ShareGroupMap one; type == kShareEpochKeyType && groups::applyShareRecord(one, record))

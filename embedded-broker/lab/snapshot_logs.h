@@ -4,6 +4,7 @@
 
 #include "embedded-broker/groups/consumer_records.h"
 #include "embedded-broker/groups/share_group.h"
+#include "embedded-broker/groups/streams_records.h"
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/net/disk_pool.h"
 #include "embedded-broker/net/event_loop.h"
@@ -51,6 +52,7 @@ struct StoredGroups {
     std::map<std::string, groups::GroupEntry::Value> classic;
     groups::ConsumerGroupMap consumer;
     groups::ShareGroupMap share;
+    groups::StreamsGroupMap streams;
     std::int32_t highestGeneration = 0;
 };
 

@@ -92,7 +92,7 @@ Result<std::int32_t> emptyStoredGroups(storage::Log& log, const StoredGroups& st
     };
     std::vector<groups::GroupRecord> records;
     for (const auto& [id, group] : stored.classic)
-        if (!stored.consumer.contains(id) && (floor || !group.members.empty()))
+        if (!stored.consumer.contains(id) && !stored.streams.contains(id) && (floor || !group.members.empty()))
             records.push_back(emptyClassicGroup(id, group, after(group.generation), now));
     for (const auto& [id, group] : stored.consumer) {
         if (!floor && group.members().empty())
@@ -105,7 +105,11 @@ Result<std::int32_t> emptyStoredGroups(storage::Log& log, const StoredGroups& st
         records.push_back(groups::groupEpochRecord(id, groupEpoch, 0));
         records.push_back(groups::assignmentEpochRecord(id, groupEpoch, 0));
     }
-    // Their state needs no change. It names only committed records, and the new leader epoch is above its own.
+    for (const auto& [id, group] : stored.streams)
+        if (floor || !group.members().empty())
+            std::ranges::move(groups::emptyStreamsGroupRecords(id, group, after(group.epoch)),
+                              std::back_inserter(records));
+    // Share state needs no change. It names only committed records, and the new leader epoch is above its own.
     for (const auto& [id, group] : stored.share) {
         if (!floor && group.members.empty())
             continue;

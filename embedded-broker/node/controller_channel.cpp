@@ -66,7 +66,8 @@ handlers::ControllerGate::NewTopic autoCreatedTopic(const std::string& name, con
         topic.partitions = settings.offsetsTopicPartitions;
         topic.replicationFactor = settings.offsetsTopicReplicationFactor;
         topic.configs["cleanup.policy"] = "compact";
-        topic.configs["segment.bytes"] = settings::valueOf("offsets.topic.segment.bytes", {nullptr, nullptr, &settings.staticConfig});
+        topic.configs["segment.bytes"] =
+            settings::valueOf("offsets.topic.segment.bytes", {nullptr, nullptr, &settings.staticConfig});
     } else if (name == "__transaction_state") {
         topic.partitions = settings.transactionTopicPartitions;
         topic.replicationFactor = settings.transactionTopicReplicationFactor;
@@ -102,7 +103,8 @@ void readTopicCreations(const Slice& frame, std::int16_t version,
         if (const auto found = positions.find(result.name); found != positions.end()) {
             const auto& topic = response->topics[found->second];
             result.error = static_cast<protocol::KafkaError>(topic.errorCode);
-            result.message = topic.errorCode == 0 ? "" : topic.errorMessage.value_or(std::string(protocol::name(result.error)));
+            result.message =
+                topic.errorCode == 0 ? "" : topic.errorMessage.value_or(std::string(protocol::name(result.error)));
         }
     }
 }

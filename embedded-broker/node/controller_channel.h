@@ -59,7 +59,8 @@ public:
     // ControllerGate
     void forward(handlers::RequestContext request) override;
     void createTopics(const std::vector<std::string>& names) override;
-    void createConfiguredTopics(std::vector<NewTopic> topics, std::function<void(std::vector<TopicCreation>)> done) override;
+    void createConfiguredTopics(std::vector<NewTopic> topics,
+                                std::function<void(std::vector<TopicCreation>)> done) override;
     void allocateProducerIds(std::function<void(Result<std::pair<ProducerId, std::int32_t>>)> done) override;
 
 private:

@@ -16,7 +16,7 @@ namespace {
 constexpr std::int16_t kApiVersionsVersion = 4;
 constexpr std::int16_t kUpdateVersion = 2;
 constexpr Duration kCallTimeout = seconds(5);
-constexpr Duration kRetryBackoff = milliseconds(50);
+constexpr Duration kUpgradeRetryBackoff = milliseconds(50);
 constexpr const char* kClientId = "samsa-upgrade";
 
 /// What can be raised, and to which level: as far as both that controller and this program know it.
@@ -111,7 +111,7 @@ void FeatureUpgrade::askNext() {
     m_asked = (m_asked + 1) % m_controllers.size();
     if (m_asked != 0)
         return ask();
-    m_retryTimer = m_scheduler.after(kRetryBackoff, [this] {
+    m_retryTimer = m_scheduler.after(kUpgradeRetryBackoff, [this] {
         m_retryTimer = 0;
         ask();
     });

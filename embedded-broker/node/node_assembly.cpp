@@ -221,8 +221,10 @@ void Node::Impl::buildBroker() {
     m_context->groups = m_groups.get();
     Network& peerNetwork = m_security.networkFor(m_config.interBrokerListener, m_seams.network);
     m_transactions = std::make_unique<TransactionParts>(m_config, *m_context, peerNetwork, m_security.linkSecret());
-    m_shareState = std::make_unique<ShareStateParts>(m_config, m_topicConfigs, *m_context, peerNetwork, m_security.linkSecret());
-    m_sharePartitions = std::make_unique<SharePartitionParts>(m_config, *m_context, peerNetwork, m_security.linkSecret());
+    m_shareState =
+        std::make_unique<ShareStateParts>(m_config, m_topicConfigs, *m_context, peerNetwork, m_security.linkSecret());
+    m_sharePartitions =
+        std::make_unique<SharePartitionParts>(m_config, *m_context, peerNetwork, m_security.linkSecret());
     m_replicas->onRoleChange([this](const TopicPartition& tp, replication::Partition::Role role, LeaderEpoch epoch) {
         m_transactions->roleChanged(tp, role, epoch);
         m_shareState->roleChanged(tp, role == replication::Partition::Role::Leader, epoch);

@@ -51,10 +51,13 @@ handlers::BrokerSettings brokerSettings(const BrokerConfig& config, const std::s
     settings.transactionTopicReplicationFactor = static_cast<std::int16_t>(config.number("transaction.state.log.replication.factor"));
     settings.transactionTopicMinIsr = static_cast<std::int32_t>(config.number("transaction.state.log.min.isr"));
     settings.transactionTopicSegmentBytes = static_cast<std::int32_t>(config.number("transaction.state.log.segment.bytes"));
-    settings.shareTopicPartitions = static_cast<std::int32_t>(config.number("share.coordinator.state.topic.num.partitions"));
-    settings.shareTopicReplicationFactor = static_cast<std::int16_t>(config.number("share.coordinator.state.topic.replication.factor"));
+    settings.shareTopicPartitions =
+        static_cast<std::int32_t>(config.number("share.coordinator.state.topic.num.partitions"));
+    settings.shareTopicReplicationFactor =
+        static_cast<std::int16_t>(config.number("share.coordinator.state.topic.replication.factor"));
     settings.shareTopicMinIsr = static_cast<std::int32_t>(config.number("share.coordinator.state.topic.min.isr"));
-    settings.shareTopicSegmentBytes = static_cast<std::int32_t>(config.number("share.coordinator.state.topic.segment.bytes"));
+    settings.shareTopicSegmentBytes =
+        static_cast<std::int32_t>(config.number("share.coordinator.state.topic.segment.bytes"));
     settings.maxShareSessions = static_cast<std::int32_t>(config.number("group.share.max.share.sessions"));
     settings.transactionVerification = config.flag("transaction.partition.verification.enable");
     settings.fetchMaxBytes = static_cast<std::int32_t>(config.number("fetch.max.bytes"));
@@ -92,6 +95,7 @@ groups::GroupConfig groupConfig(const BrokerConfig& config) {
     groups.maxSize = static_cast<std::int32_t>(config.number("group.max.size"));
     groups.offsetMetadataMaxBytes = static_cast<std::int32_t>(config.number("offset.metadata.max.bytes"));
     groups.offsetsRetentionMs = config.number("offsets.retention.minutes") * 60'000;
+    groups.rewound = config.flag("samsa.rewound");
     groups.consumer = consumerGroupConfig(config);
     groups.streams.enabled =
         std::ranges::count(settings::splitList(config.text("group.coordinator.rebalance.protocols")), "streams") > 0;

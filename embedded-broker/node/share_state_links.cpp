@@ -39,9 +39,9 @@ void sendStateCalls(PeerChannel& channel, const std::vector<share::StateCall>& c
                 const auto& topic = response->results[t];
                 for (const auto& partition : topic.partitions)
                     if (const auto at = positions.find({topic.topicId, partition.partition}); at != positions.end())
-                        results[at->second] = {static_cast<protocol::KafkaError>(partition.errorCode),
-                                               partition.errorMessage.value_or(""),
-                                               partition.errorCode == 0 ? share::stateIn(partition) : share::StoredState()};
+                        results[at->second] = {
+                            static_cast<protocol::KafkaError>(partition.errorCode), partition.errorMessage.value_or(""),
+                            partition.errorCode == 0 ? share::stateIn(partition) : share::StoredState()};
             }
             done(std::move(results));
         });
@@ -83,12 +83,10 @@ PeerChannel* ShareStateLinks::channelTo(NodeId node) {
     Peer& peer = m_peers[node];
     if (!peer.channel) {
         peer.epoch = m_broker.image->broker(node)->epoch;
-        peer.channel = std::make_unique<PeerChannel>(m_network, m_broker.scheduler,
-                                                     Endpoint{endpoint->host, endpoint->port},
-                                                     PeerChannel::Options{.clientId = "share-persister",
-                                                                          .probeAfterClose = false,
-                                                                          .linkSecret = m_linkSecret,
-                                                                          .target = node});
+        peer.channel = std::make_unique<PeerChannel>(
+            m_network, m_broker.scheduler, Endpoint{endpoint->host, endpoint->port},
+            PeerChannel::Options{
+                .clientId = "share-persister", .probeAfterClose = false, .linkSecret = m_linkSecret, .target = node});
     }
     return peer.channel.get();
 }
@@ -115,7 +113,8 @@ void ShareStateLinks::send(NodeId node, const std::vector<share::StateCall>& cal
     PeerChannel* channel = channelTo(node);
     if (channel == nullptr)
         return done(std::vector(calls.size(), share::StateResult{KafkaError::CoordinatorNotAvailable}));
-    constexpr std::array kSenders{ // in the order of StateCall::Kind
+    constexpr std::array kSenders{
+        // in the order of StateCall::Kind
         &sendStateCalls<InitializeShareGroupStateRequest, InitializeShareGroupStateResponse>,
         &sendStateCalls<ReadShareGroupStateRequest, ReadShareGroupStateResponse>,
         &sendStateCalls<WriteShareGroupStateRequest, WriteShareGroupStateResponse>,

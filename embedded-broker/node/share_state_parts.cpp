@@ -163,10 +163,9 @@ ShareStateParts::ShareStateParts(const BrokerConfig& config, const TopicConfigs&
     broker.sharePersister = &m_impl->client;
     broker.shareSettings = &m_impl->settings;
     broker.endOffsets = std::bind_front(&ShareStateLinks::endOffsets, &m_impl->links);
-    const groups::ShareGroupConfig groupConfig{static_cast<std::int32_t>(config.number("group.share.max.size")),
-                                               config.flag("samsa.rewound")};
-    broker.groups->addKind([groupConfig, &link = m_impl->groupLink](const groups::GroupKind::Seams& seams) {
-        return std::make_unique<groups::ShareMembers>(seams, groupConfig, link);
+    const auto maxSize = static_cast<std::int32_t>(config.number("group.share.max.size"));
+    broker.groups->addKind([maxSize, &link = m_impl->groupLink](const groups::GroupKind::Seams& seams) {
+        return std::make_unique<groups::ShareMembers>(seams, maxSize, link);
     });
 }
 

@@ -19,7 +19,8 @@ class TopicConfigs;
 
 class ShareStateParts {
 public:
-    /// Puts itself into `broker`, which has its replicas and its group coordinator. `network` reaches the other brokers.
+    /// Puts itself into `broker`, which has its replicas and its group coordinator. `network` reaches the other
+    /// brokers.
     ShareStateParts(const BrokerConfig& config, const TopicConfigs& configs, handlers::BrokerContext& broker,
                     Network& network, std::shared_ptr<const security::ByteVector> linkSecret);
     ~ShareStateParts();

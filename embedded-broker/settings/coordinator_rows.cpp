@@ -157,7 +157,7 @@ constexpr auto kCoordinators = std::to_array<Setting>({
     {"group.streams.max.warmup.replicas", Int, "20", atLeast(0), None, Internal, ReadOnly,
      "The highest streams.num.warmup.replicas a group may set."},
     {"group.streams.rack.aware.assignment.tags", List, "", any(), None, Low, ReadOnly,
-     "The client tags across whose values standby tasks are spread.", "the sticky assignor ignores tags"},
+     "The client tags that members are expected to have. As in Kafka, the sticky assignor does not use them."},
     {"group.streams.topology.description.plugin.class", Class, kNull, any(), None, Medium, ReadOnly,
      "The Java class that stores the full descriptions of topologies.", "Java classes are not loaded"},
     // share groups

@@ -29,7 +29,8 @@ bool canMergeCalls(const StateCall& waiting, const StateCall& next) {
 } // namespace
 
 void StateClient::initialize(const StateKey& key, std::int32_t stateEpoch, Offset startOffset, Done done) {
-    enqueue({StateCall::Kind::Initialize, key, {.stateEpoch = stateEpoch, .startOffset = startOffset}}, std::move(done));
+    enqueue({StateCall::Kind::Initialize, key, {.stateEpoch = stateEpoch, .startOffset = startOffset}},
+            std::move(done));
 }
 
 void StateClient::read(const StateKey& key, LeaderEpoch leaderEpoch, Done done) {
@@ -112,7 +113,8 @@ void StateClient::settle(const StateKey& key, const StateResult& result) {
         m_queues.erase(key);
     else
         markReady(key);
-    const StateResult unavailable{protocol::KafkaError::CoordinatorNotAvailable, "The share coordinator is not available."};
+    const StateResult unavailable{protocol::KafkaError::CoordinatorNotAvailable,
+                                  "The share coordinator is not available."};
     for (auto& done : waiting)
         done(retriable ? unavailable : result);
 }

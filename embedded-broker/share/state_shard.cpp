@@ -42,7 +42,8 @@ void StateShard::load() {
             if (!*alive)
                 return;
             if (!result) {
-                log::warning("share", "{}-{} could not be loaded: {}", kStateTopic, m_partition, result.error().message);
+                log::warning("share", "{}-{} could not be loaded: {}", kStateTopic, m_partition,
+                             result.error().message);
                 m_loadTimer = m_seams.scheduler.after(kStateLoadRetry, [this] { load(); });
                 return;
             }
@@ -78,7 +79,8 @@ void StateShard::execute(const StateCall& call, Done done) {
     if (!m_loaded)
         return done({protocol::KafkaError::CoordinatorLoadInProgress, "The share coordinator is loading."});
     if (m_batches.size() >= kQueuedStateBatchesMax)
-        return done({protocol::KafkaError::CoordinatorNotAvailable, "The share coordinator has too many writes waiting."});
+        return done(
+            {protocol::KafkaError::CoordinatorNotAvailable, "The share coordinator has too many writes waiting."});
     StateResult result = perform(call);
     const auto decisive = std::find_if(m_batches.rbegin(), m_batches.rend(),
                                        [&call](const Batch& batch) { return batch.changes.contains(call.key); });
@@ -181,7 +183,8 @@ void StateShard::stage(const StateKey& key, StateRecord record) {
     auto change = batch.changes.find(key);
     if (change == batch.changes.end()) {
         const StateEntry* before = latest(key);
-        change = batch.changes.emplace(key, Change{before != nullptr ? std::optional(*before) : std::nullopt, {}}).first;
+        change =
+            batch.changes.emplace(key, Change{before != nullptr ? std::optional(*before) : std::nullopt, {}}).first;
     }
     // Going through the record makes the live state equal to what a load would find.
     auto parsed = parseStateRecord(record).value();
@@ -196,19 +199,18 @@ void StateShard::writeNext() {
     if (m_writing || m_batches.empty())
         return;
     m_writing = true;
-    m_seams.log.append(m_partition, m_batches.front().records,
-                       [this, alive = m_alive](StateLog::Outcome outcome, Offset first) {
-                           if (!*alive)
-                               return;
-                           m_writing = false;
-                           if (outcome == StateLog::Outcome::Committed)
-                               return committed(first);
-                           if (outcome != StateLog::Outcome::Refused)
-                               load();
-                           failWaiting(outcome == StateLog::Outcome::NotLeader
-                                           ? protocol::KafkaError::NotCoordinator
-                                           : protocol::KafkaError::CoordinatorNotAvailable);
-                       });
+    m_seams.log.append(
+        m_partition, m_batches.front().records, [this, alive = m_alive](StateLog::Outcome outcome, Offset first) {
+            if (!*alive)
+                return;
+            m_writing = false;
+            if (outcome == StateLog::Outcome::Committed)
+                return committed(first);
+            if (outcome != StateLog::Outcome::Refused)
+                load();
+            failWaiting(outcome == StateLog::Outcome::NotLeader ? protocol::KafkaError::NotCoordinator
+                                                                : protocol::KafkaError::CoordinatorNotAvailable);
+        });
 }
 
 void StateShard::committed(Offset first) {

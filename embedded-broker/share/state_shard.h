@@ -39,8 +39,8 @@ public:
 };
 
 struct StateConfig {
-    std::int32_t updatesPerSnapshot = 500; ///< share.coordinator.snapshot.update.records.per.snapshot
-    std::int64_t pruneIntervalMs = 300'000; ///< share.coordinator.state.topic.prune.interval.ms
+    std::int32_t updatesPerSnapshot = 500;         ///< share.coordinator.snapshot.update.records.per.snapshot
+    std::int64_t pruneIntervalMs = 300'000;        ///< share.coordinator.state.topic.prune.interval.ms
     std::int64_t coldSnapshotIntervalMs = 300'000; ///< share.coordinator.cold.partition.snapshot.interval.ms
 };
 

@@ -16,7 +16,8 @@ constexpr Duration kDeadline = seconds(30);
 
 } // namespace
 
-Result<void> upgradeFeatures(const node::BrokerConfig& config, Disk& disk, const std::map<std::string, std::int16_t>& wanted) {
+Result<void> upgradeFeatures(const node::BrokerConfig& config, Disk& disk,
+                             const std::map<std::string, std::int16_t>& wanted) {
     net::EventLoop loop;
     net::TcpNetwork plain(loop);
     node::SecuritySetup security;

@@ -7,8 +7,9 @@
 
 namespace broker::tools {
 
-/// Prints "NAME BEFORE AFTER" of each feature that was raised, one a line. Blocks until the controller has answered, for at most 30 s.
-/// If `wanted` names features, only those are raised.
-Result<void> upgradeFeatures(const node::BrokerConfig& config, Disk& disk, const std::map<std::string, std::int16_t>& wanted);
+/// Prints "NAME BEFORE AFTER" of each feature that was raised, one a line. Blocks until the controller has answered,
+/// for at most 30 s. If `wanted` names features, only those are raised.
+Result<void> upgradeFeatures(const node::BrokerConfig& config, Disk& disk,
+                             const std::map<std::string, std::int16_t>& wanted);
 
 } // namespace broker::tools

@@ -181,13 +181,14 @@ protected:
                              u"transaction.state.log.replication.factor=2"_s,
                              u"transaction.state.log.num.partitions=3"_s,
                              u"transaction.state.log.min.isr=1"_s,
+                             u"share.coordinator.state.topic.replication.factor=2"_s,
+                             u"share.coordinator.state.topic.min.isr=1"_s,
+                             u"share.coordinator.state.topic.num.partitions=3"_s,
                              u"transaction.partition.verification.enable=false"_s,
                              u"broker.session.timeout.ms=18000"_s};
         if (m_apache) {
             up += {u"--kafka-home"_s, m_kafka};
-            settings +=
-                {u"share.coordinator.state.topic.replication.factor=2"_s, u"share.coordinator.state.topic.min.isr=1"_s,
-                 u"share.coordinator.state.topic.num.partitions=3"_s, u"broker.heartbeat.interval.ms=2000"_s};
+            settings += u"broker.heartbeat.interval.ms=2000"_s;
         }
         for (const auto& setting : std::as_const(settings))
             up += {u"--set"_s, setting};

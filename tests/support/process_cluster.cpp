@@ -71,6 +71,9 @@ ProcessCluster::ProcessCluster(int nodes, int controllers, std::string extra) : 
                      ? "\ntransaction.state.log.replication.factor=" + std::to_string(replicas)
                      : std::string())
              << "\ntransaction.state.log.min.isr=" << std::max(1, replicas - 1)
+             << "\nshare.coordinator.state.topic.replication.factor=" << replicas
+             << "\nshare.coordinator.state.topic.min.isr=" << std::max(1, replicas - 1)
+             << "\nshare.coordinator.state.topic.num.partitions=4"
              << "\nmin.insync.replicas=" << (nodes < 3 ? 1 : 2)
              << "\noffsets.topic.num.partitions=4\ngroup.initial.rebalance.delay.ms=0"
              << "\nbroker.heartbeat.interval.ms=200\nbroker.session.timeout.ms=1500\n"

@@ -53,7 +53,8 @@ private slots:
         std::set<std::string> tried{
             "ApiVersions", "SaslHandshake", "SaslAuthenticate", // for everybody
             "UnregisterController"}; // below: Apache Kafka has it since 4.4, the scenarios run on 4.3
-        for (const auto& entry : QDir(QStringLiteral(SAMSA_SOURCE_DIR "/tests/scenarios/secure")).entryInfoList(QDir::Files)) {
+        for (const auto& entry :
+             QDir(QStringLiteral(SAMSA_SOURCE_DIR "/tests/scenarios/secure")).entryInfoList(QDir::Files)) {
             QFile file(entry.filePath());
             QVERIFY(file.open(QIODevice::ReadOnly));
             for (const QByteArray& line : file.readAll().split('\n'))

@@ -78,19 +78,21 @@ class SnapshotTest : public QObject {
     template <class Response, class Request>
     broker::Result<Response> askCoordinator(const Request& request) {
         broker::Result<Response> response;
-        tests::labWaitFor([&] {
+        const auto ask = [&]() -> broker::Result<Response> {
             auto client = m_rig->client();
-            response = client.groupCoordinator(request.groupId)
-                           .and_then([&](broker::NodeId node) { return client.connect(node); })
-                           .and_then([&](tests::RawConnection connection) {
-                               return connection.ask<Response>(request, Request::kMaxVersion);
-                           });
+            const auto node = TRY(client.groupCoordinator(request.groupId));
+            tests::RawConnection connection = TRY(client.connect(node));
+            return connection.ask<Response>(request, Request::kMaxVersion);
+        };
+        tests::labWaitFor([&] {
+            response = ask();
             const auto error = static_cast<KafkaError>(response ? response->errorCode : 0);
             return response && error != KafkaError::CoordinatorLoadInProgress && error != KafkaError::NotCoordinator;
         });
         return response;
     }
-    broker::Result<broker::protocol::ShareGroupHeartbeatResponse> shareHeartbeat(const std::string& group, std::int32_t epoch) {
+    broker::Result<broker::protocol::ShareGroupHeartbeatResponse> shareHeartbeat(const std::string& group,
+                                                                                 std::int32_t epoch) {
         broker::protocol::ShareGroupHeartbeatRequest request;
         request.groupId = group;
         request.memberId = "worker";
@@ -115,7 +117,8 @@ class SnapshotTest : public QObject {
         }
         request.shareSessionEpoch = -1;
         const auto closed = TRY(connection.ask<broker::protocol::ShareFetchResponse>(request, 1));
-        if (batches.empty() || closed.errorCode != 0 || closed.responses.at(0).partitions.at(0).acknowledgeErrorCode != 0)
+        if (batches.empty() || closed.errorCode != 0 ||
+            closed.responses.at(0).partitions.at(0).acknowledgeErrorCode != 0)
             return broker::fail(ErrorCode::Unavailable, closed.print(1));
         return std::to_string(batches.front().firstOffset) + '-' + std::to_string(batches.back().lastOffset);
     }

@@ -33,6 +33,11 @@ QSet<QString> namesThatAreRead() {
         for (const auto& match : quoted.globalMatch(text(path)))
             names.insert(match.captured(1));
     }
+    // The rules themselves enforce the limits for what a group may set.
+    static const QRegularExpression limit(u"\"(group[.][a-z]+[.](min|max)[.][a-z.]+)\""_qs);
+    for (const auto& match :
+         limit.globalMatch(text(QStringLiteral(SAMSA_SOURCE_DIR "/embedded-broker/settings/rules.cpp"))))
+        names.insert(match.captured(1));
     return names;
 }
 

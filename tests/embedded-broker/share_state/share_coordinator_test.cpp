@@ -41,7 +41,8 @@ struct StateRig final : StateLog, StateRoute {
         if (outcome == Outcome::Committed || (outcome != Outcome::Refused && keepsUnknownWrites))
             for (const auto& record : batch)
                 records.emplace(end++, record);
-        scheduler.after(milliseconds(2), [done = std::move(done), result = outcome, first]() mutable { done(result, first); });
+        scheduler.after(milliseconds(2),
+                        [done = std::move(done), result = outcome, first]() mutable { done(result, first); });
     }
     void load(PartitionIndex, std::move_only_function<void(const StateRecord&, Offset)> each,
               std::move_only_function<void(Result<void>)> done) override {
@@ -62,7 +63,8 @@ struct StateRig final : StateLog, StateRoute {
             std::size_t left;
             std::move_only_function<void(std::vector<StateResult>)> done;
         };
-        const auto all = std::make_shared<Gathered>(std::vector<StateResult>(calls.size()), calls.size(), std::move(done));
+        const auto all =
+            std::make_shared<Gathered>(std::vector<StateResult>(calls.size()), calls.size(), std::move(done));
         for (std::size_t i = 0; i < calls.size(); ++i)
             coordinator.execute(calls[i], [all, i](const StateResult& result) {
                 all->results[i] = result;
@@ -118,8 +120,8 @@ private slots:
         const StateKey key{"a:b", reservedUuid(1), 7};
         QVERIFY(parseCoordinatorKey("a:b:AAAAAAAAAAAAAAAAAAAAAQ:7") == key);
         QCOMPARE(statePartitionOf(key, 50), partitionOfId("a:b:AAAAAAAAAAAAAAAAAAAAAQ:7", 50));
-        for (const char* bad : {"", ":", "g:7", ":AAAAAAAAAAAAAAAAAAAAAQ:7", "g:x:7", "g:AAAAAAAAAAAAAAAAAAAAAQ:",
-                                "g:AAAAAAAAAAAAAAAAAAAAAQ:7x"})
+        for (const char* bad : {"", ":", "g:7", ":AAAAAAAAAAAAAAAAAAAAAQ:7", "g:x:7",
+                                "g:AAAAAAAAAAAAAAAAAAAAAQ:", "g:AAAAAAAAAAAAAAAAAAAAAQ:7x"})
             QVERIFY2(!parseCoordinatorKey(bad), bad);
     }
 
@@ -199,9 +201,12 @@ private slots:
                 Model& model = models.at(static_cast<std::size_t>(partition));
                 model.sentStart += below(2);
                 const Offset first = model.sentStart + below(20);
-                const StoredState change{
-                    1, 0, model.sentStart, 0,
-                    {{first, first + below(6), static_cast<std::int8_t>(2 * below(3)), static_cast<std::int16_t>(1 + below(3))}}};
+                const StoredState change{1,
+                                         0,
+                                         model.sentStart,
+                                         0,
+                                         {{first, first + below(6), static_cast<std::int8_t>(2 * below(3)),
+                                           static_cast<std::int16_t>(1 + below(3))}}};
                 raiseRanks(model.sent, change.batches);
                 ++open;
                 rig.client.write(StateRig::key(partition), change, [&model, &open, change](const StateResult& result) {

@@ -17,9 +17,10 @@ struct ShareRig final : ConsumerFixture, ShareStateLink {
     bool statesFail = false;
     int initializations = 0;
 
-    explicit ShareRig(ShareGroupConfig config = {}) {
-        coordinator.addKind(
-            [this, config](const GroupKind::Seams& seams) { return std::make_unique<ShareMembers>(seams, config, *this); });
+    explicit ShareRig(std::int32_t maxSize = 200) {
+        coordinator.addKind([this, maxSize](const GroupKind::Seams& seams) {
+            return std::make_unique<ShareMembers>(seams, maxSize, *this);
+        });
         reload();
     }
 
@@ -73,7 +74,8 @@ private slots:
         for (std::size_t partitions = 1; partitions <= 12; ++partitions) {
             std::map<std::string, PartitionSet> topics;
             for (std::size_t i = 0; i < partitions; ++i)
-                topics[i % 2 == 0 ? "t" : "u"].insert({reservedUuid(i % 2 == 0 ? 5 : 6), static_cast<PartitionIndex>(i)});
+                topics[i % 2 == 0 ? "t" : "u"].insert(
+                    {reservedUuid(i % 2 == 0 ? 5 : 6), static_cast<PartitionIndex>(i)});
             std::map<std::string, ShareMember> members;
             for (std::size_t count = 1; count <= 30; ++count) {
                 members[std::to_string(count * 7 % 31)].subscription.topics = {"t", "u"};
@@ -112,7 +114,7 @@ private slots:
     }
 
     void silentMembersAreRemovedAndTheGroupHasALimit() {
-        ShareRig rig({.maxSize = 2});
+        ShareRig rig(2);
         QVERIFY(rig.beat("a") && rig.beat("b"));
         QVERIFY(rig.beat("c").error().error == GroupError::GroupMaxSizeReached);
         rig.reload();
@@ -121,11 +123,6 @@ private slots:
         rig.scheduler.advance(seconds(30));
         QCOMPARE(rig.stored()->members.size(), 1U);
         QVERIFY(rig.beat("b", 2).error().error == GroupError::UnknownMemberId);
-    }
-
-    void afterARewindAMemberOfAMissingGroupIsToldToJoin() {
-        QVERIFY(ShareRig().beat("a", 3).error().error == GroupError::GroupIdNotFound);
-        QVERIFY(ShareRig({.rewound = true}).beat("a", 3).error().error == GroupError::UnknownMemberId);
     }
 
     void aMemberThatJoinsDuringADeletionKeepsTheGroup() {

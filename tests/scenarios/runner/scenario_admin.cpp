@@ -269,6 +269,12 @@ Scenario::Lines Scenario::describeSettings(const Command& command) {
     resource.resourceName = kind == "broker" ? brokerName("self") : real(command.words.at(2));
     resource.configurationKeys.reset();
     request.includeSynonyms = true;
+    // The settings that Kafka 4.4 adds for share and streams groups are listed only on request.
+    const bool wantsSince44 = command.words.back() == "since-4.4";
+    const auto isSince44 = [](const std::string& name) {
+        return name.starts_with("errors.deadletterqueue.") || name.contains("streams.assignor") ||
+               name.contains("streams.rack.") || name.contains("streams.topology.");
+    };
     return settled(command, [&] {
         auto result = any().ask<DescribeConfigsResponse>(request, 4).results.at(0);
         if (result.errorCode != 0)
@@ -276,7 +282,7 @@ Scenario::Lines Scenario::describeSettings(const Command& command) {
         std::ranges::sort(result.configs, {}, [](const auto& config) { return config.name; });
         Lines lines;
         for (const auto& config : result.configs) {
-            if (config.name.starts_with("samsa."))
+            if (config.name.starts_with("samsa.") || isSince44(config.name) != wantsSince44)
                 continue;
             std::string line = fmt::format("{} type={}{}{}", config.name, config.configType,
                                            config.readOnly ? " readonly" : "", config.isSensitive ? " sensitive" : "");

@@ -21,13 +21,13 @@ public:
     Lines run(const Command& command) {
         using Verb = Lines (ShareCommands::*)(const Options&);
         static const std::map<std::string, Verb> verbs{
-            {"join", &ShareCommands::heartbeat},      {"beat", &ShareCommands::heartbeat},
-            {"describe", &ShareCommands::describe},   {"offsets", &ShareCommands::offsets},
-            {"alter", &ShareCommands::alter},         {"forget", &ShareCommands::forget},
-            {"find", &ShareCommands::find},           {"init", &ShareCommands::initialize},
-            {"read", &ShareCommands::read},           {"write", &ShareCommands::write},
-            {"summary", &ShareCommands::summary},     {"delete", &ShareCommands::remove},
-            {"fetch", &ShareCommands::emptyFetch},    {"acknowledge", &ShareCommands::emptyAcknowledge}};
+            {"join", &ShareCommands::heartbeat},    {"beat", &ShareCommands::heartbeat},
+            {"describe", &ShareCommands::describe}, {"offsets", &ShareCommands::offsets},
+            {"alter", &ShareCommands::alter},       {"forget", &ShareCommands::forget},
+            {"find", &ShareCommands::find},         {"init", &ShareCommands::initialize},
+            {"read", &ShareCommands::read},         {"write", &ShareCommands::write},
+            {"summary", &ShareCommands::summary},   {"delete", &ShareCommands::remove},
+            {"fetch", &ShareCommands::emptyFetch},  {"acknowledge", &ShareCommands::emptyAcknowledge}};
         auto given = options(command.words, 1);
         const bool repeats = given.words.back() == "eventually";
         if (repeats)
@@ -57,7 +57,8 @@ private:
         request.topics.emplace().emplace_back().name = m_scenario.real(topic);
         request.allowAutoTopicCreation = false;
         do {
-            if (const auto found = m_scenario.admin().ask<MetadataResponse>(request, 12).topics.at(0); found.errorCode == 0)
+            if (const auto found = m_scenario.admin().ask<MetadataResponse>(request, 12).topics.at(0);
+                found.errorCode == 0)
                 m_topicIds[topic] = found.topicId;
         } while (!m_topicIds.contains(topic) && m_scenario.timeLeft());
         return m_topicIds.at(topic);
@@ -67,7 +68,8 @@ private:
     std::string assignment(const std::vector<Topic>& topics, bool counts) {
         std::set<std::string> items;
         for (const auto& topic : topics) {
-            const auto known = std::ranges::find(m_topicIds, topic.topicId, [](const auto& each) { return each.second; });
+            const auto known =
+                std::ranges::find(m_topicIds, topic.topicId, [](const auto& each) { return each.second; });
             for (const auto index : topic.partitions)
                 items.insert(fmt::format("{}:{}", known == m_topicIds.end() ? "?" : known->first, index));
         }
@@ -102,7 +104,8 @@ private:
         if (!response.assignment)
             return {fmt::format("NONE epoch={}", epoch)};
         const auto assigned = assignment(response.assignment->topicPartitions, show == "count");
-        return {show == "assigned" ? "NONE assigned=" + assigned : fmt::format("NONE epoch={} assigned={}", epoch, assigned)};
+        return {show == "assigned" ? "NONE assigned=" + assigned
+                                   : fmt::format("NONE epoch={} assigned={}", epoch, assigned)};
     }
 
     Lines describe(const Options& given) {
@@ -194,11 +197,13 @@ private:
         request.coordinatorKeys.push_back(
             given.get("key", fmt::format("{}:{}:{}", group, idOf(given.words.at(2)).toString(), given.words.at(3))));
         const auto version = static_cast<std::int16_t>(given.number("v", 6));
-        return m_scenario.patiently([&] { return link.ask<FindCoordinatorResponse>(request, version).coordinators.at(0); });
+        return m_scenario.patiently(
+            [&] { return link.ask<FindCoordinatorResponse>(request, version).coordinators.at(0); });
     }
     Lines find(const Options& given) { return {named(findOn(m_scenario.any(), given).errorCode)}; }
 
-    /// Sends a request for one partition to its share coordinator. `fill` completes it, and `print` describes a success.
+    /// Sends a request for one partition to its share coordinator. `fill` completes it, and `print` describes a
+    /// success.
     template <class Request, class Response, class Fill, class Print>
     Lines askState(const Options& given, Fill fill, Print print) {
         Request request;
@@ -209,8 +214,9 @@ private:
         fill(partition);
         for (;;) {
             const auto found = findOn(m_scenario.admin(), given);
-            const auto response = m_scenario.at(found.host, found.port)
-                                      .ask<Response>(request, static_cast<std::int16_t>(given.number("v", Request::kMaxVersion)));
+            const auto response =
+                m_scenario.at(found.host, found.port)
+                    .ask<Response>(request, static_cast<std::int16_t>(given.number("v", Request::kMaxVersion)));
             if (response.results.empty())
                 return {"none"};
             const auto& result = response.results.at(0).partitions.at(0);

@@ -16,9 +16,10 @@ TWO_HOURS_MS = 7_200_000
 SETTINGS = ["auto.leader.rebalance.enable=false", "min.insync.replicas=1", "offsets.topic.replication.factor=2",
             "offsets.topic.num.partitions=3", "transaction.state.log.replication.factor=2",
             "transaction.state.log.num.partitions=3", "transaction.state.log.min.isr=1",
-            "transaction.partition.verification.enable=false", "broker.session.timeout.ms=18000"]
-APACHE_SETTINGS = ["share.coordinator.state.topic.replication.factor=2", "share.coordinator.state.topic.min.isr=1",
-                   "share.coordinator.state.topic.num.partitions=3", "broker.heartbeat.interval.ms=2000"]
+            "transaction.partition.verification.enable=false", "broker.session.timeout.ms=18000",
+            "share.coordinator.state.topic.replication.factor=2", "share.coordinator.state.topic.min.isr=1",
+            "share.coordinator.state.topic.num.partitions=3"]
+APACHE_SETTINGS = ["broker.heartbeat.interval.ms=2000"]
 
 
 def same(actual, expected):
