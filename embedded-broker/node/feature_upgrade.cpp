@@ -16,7 +16,7 @@ namespace {
 constexpr std::int16_t kApiVersionsVersion = 4;
 constexpr std::int16_t kUpdateVersion = 2;
 constexpr Duration kCallTimeout = seconds(5);
-constexpr Duration kRetryBackoff = milliseconds(50);
+constexpr Duration kUpgradeRetryBackoff = milliseconds(50);
 constexpr const char* kClientId = "samsa-upgrade";
 
 /// What can be raised, and to which level: as far as both that controller and this program know it.
@@ -74,7 +74,11 @@ void FeatureUpgrade::ask() {
                 return askNext();
             for (const auto& feature : response->finalizedFeatures)
                 m_before.emplace(feature.name, feature.maxVersionLevel);
-            raise(raisable(*response));
+            auto levels = m_wanted.empty() ? raisable(*response) : m_wanted;
+            std::erase_if(levels, [this](const auto& each) {
+                return m_before.contains(each.first) && m_before.at(each.first) == each.second;
+            });
+            raise(std::move(levels));
         });
 }
 
@@ -107,7 +111,7 @@ void FeatureUpgrade::askNext() {
     m_asked = (m_asked + 1) % m_controllers.size();
     if (m_asked != 0)
         return ask();
-    m_retryTimer = m_scheduler.after(kRetryBackoff, [this] {
+    m_retryTimer = m_scheduler.after(kUpgradeRetryBackoff, [this] {
         m_retryTimer = 0;
         ask();
     });
