@@ -173,6 +173,33 @@ std::vector<ApiErrors> makeErrorTable() {
         {.api = ApiKey::EndTxn,
          .instead = ofTransactions({InvalidProducerIdMapping, InvalidTxnState}),
          .after = unsureWrite},
+        {.api = ApiKey::ShareGroupHeartbeat,
+         .hasGroup = true,
+         .instead =
+             ofCoordinator({CoordinatorLoadInProgress, UnknownMemberId, FencedMemberEpoch, InvalidRequest,
+                            GroupIdNotFound, GroupMaxSizeReached, GroupAuthorizationFailed, TopicAuthorizationFailed})},
+        // An error of a partition also refuses its acknowledgements. INVALID_RECORD_STATE refuses only those.
+        {.api = ApiKey::ShareFetch,
+         .hasTopics = true,
+         .hasPartitions = true,
+         .hasGroup = true,
+         .instead = {NotLeaderOrFollower, UnknownTopicOrPartition, UnknownTopicId, KafkaStorageError, CorruptMessage,
+                     InvalidRecordState, ShareSessionNotFound, InvalidShareSessionEpoch, ShareSessionLimitReached,
+                     GroupAuthorizationFailed, TopicAuthorizationFailed, UnknownServerError}},
+        {.api = ApiKey::ShareAcknowledge,
+         .hasTopics = true,
+         .hasPartitions = true,
+         .hasGroup = true,
+         .instead = {NotLeaderOrFollower, UnknownTopicOrPartition, UnknownTopicId, InvalidRecordState,
+                     ShareSessionNotFound, InvalidShareSessionEpoch, CoordinatorNotAvailable, GroupAuthorizationFailed,
+                     TopicAuthorizationFailed, UnknownServerError},
+         .after = {CoordinatorNotAvailable, UnknownServerError}},
+        {.api = ApiKey::StreamsGroupHeartbeat,
+         .hasGroup = true,
+         .instead =
+             ofCoordinator({CoordinatorLoadInProgress, UnknownMemberId, FencedMemberEpoch, InvalidRequest,
+                            GroupIdNotFound, GroupMaxSizeReached, StreamsInvalidTopology, StreamsInvalidTopologyEpoch,
+                            StreamsTopologyFenced, GroupAuthorizationFailed, TopicAuthorizationFailed})},
     };
 }
 
@@ -199,8 +226,8 @@ Result<void> chooseError(Rule& rule, std::string_view word, bool after) {
     const bool canBeAfter = hasError(row.after, *error);
     if (after && row.after.empty())
         return fail(ErrorCode::InvalidArgument,
-                    fmt::format("--after does not apply to {}; it applies to Produce, OffsetCommit, TxnOffsetCommit "
-                                "and EndTxn",
+                    fmt::format("--after does not apply to {}; it applies to Produce, OffsetCommit, TxnOffsetCommit, "
+                                "EndTxn and ShareAcknowledge",
                                 api));
     if (!rule.unrealistic && isAboutSession(row.api, *error))
         return fail(ErrorCode::InvalidArgument,

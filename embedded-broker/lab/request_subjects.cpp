@@ -14,10 +14,15 @@
 #include "embedded-broker/protocol/messages/offset_commit_request.h"
 #include "embedded-broker/protocol/messages/offset_fetch_request.h"
 #include "embedded-broker/protocol/messages/produce_request.h"
+#include "embedded-broker/protocol/messages/share_acknowledge_request.h"
+#include "embedded-broker/protocol/messages/share_fetch_request.h"
+#include "embedded-broker/protocol/messages/share_group_heartbeat_request.h"
+#include "embedded-broker/protocol/messages/streams_group_heartbeat_request.h"
 #include "embedded-broker/protocol/messages/sync_group_request.h"
 #include "embedded-broker/protocol/messages/txn_offset_commit_request.h"
 #include "embedded-broker/replication/fetch_session_cache.h"
 #include "embedded-broker/replication/replica_manager.h"
+#include "embedded-broker/share/share_manager.h"
 
 #include <algorithm>
 #include <set>
@@ -125,6 +130,31 @@ private:
                 addPartition(topic.name, {}, index);
     }
 
+    void add(const protocol::ShareFetchRequest& request) {
+        m_subjects.groups.push_back(request.groupId.value_or(""));
+        std::set<share::TopicIdPartition> partitions;
+        if (request.shareSessionEpoch > 0 && m_broker.shares != nullptr)
+            if (const auto session =
+                    m_broker.shares->sessions().find({request.groupId.value_or(""), request.memberId.value_or("")}))
+                for (const auto& [id, member] : session->partitions)
+                    partitions.insert(id);
+        for (const auto& topic : request.forgottenTopicsData)
+            for (const PartitionIndex index : topic.partitions)
+                partitions.erase({topic.topicId, index});
+        for (const auto& topic : request.topics)
+            for (const auto& partition : topic.partitions)
+                partitions.insert({topic.topicId, partition.partitionIndex});
+        for (const auto& id : partitions)
+            addPartition({}, id.topicId, id.partition);
+    }
+
+    void add(const protocol::ShareAcknowledgeRequest& request) {
+        m_subjects.groups.push_back(request.groupId.value_or(""));
+        for (const auto& topic : request.topics)
+            for (const auto& partition : topic.partitions)
+                addPartition({}, topic.topicId, partition.partitionIndex);
+    }
+
     /// A request to a group; commits also have topics.
     template <class Message>
     void add(const Message& request) {
@@ -188,6 +218,14 @@ std::optional<RequestSubjects> subjectsOf(const handlers::BrokerContext& broker,
         return reader.read<protocol::OffsetFetchRequest>(request);
     case protocol::ProduceRequest::kApiKey:
         return reader.read<protocol::ProduceRequest>(request);
+    case protocol::ShareAcknowledgeRequest::kApiKey:
+        return reader.read<protocol::ShareAcknowledgeRequest>(request);
+    case protocol::ShareFetchRequest::kApiKey:
+        return reader.read<protocol::ShareFetchRequest>(request);
+    case protocol::ShareGroupHeartbeatRequest::kApiKey:
+        return reader.read<protocol::ShareGroupHeartbeatRequest>(request);
+    case protocol::StreamsGroupHeartbeatRequest::kApiKey:
+        return reader.read<protocol::StreamsGroupHeartbeatRequest>(request);
     case protocol::SyncGroupRequest::kApiKey:
         return reader.read<protocol::SyncGroupRequest>(request);
     case protocol::TxnOffsetCommitRequest::kApiKey:

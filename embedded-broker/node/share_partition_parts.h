@@ -19,8 +19,8 @@ class BrokerConfig;
 
 class SharePartitionParts {
 public:
-    /// Sets `broker.sharePartitions`. `broker` must have its replicas and its share persister, and all of them and
-    /// `config` must outlive this object. `network` reaches the other brokers.
+    /// Sets `broker.shares`. `broker` must have its replicas, its share persister and its share settings, and they
+    /// must outlive this object. `network` reaches the other brokers.
     SharePartitionParts(const BrokerConfig& config, handlers::BrokerContext& broker, Network& network,
                         std::shared_ptr<const security::ByteVector> linkSecret);
     ~SharePartitionParts();
@@ -29,8 +29,6 @@ public:
 
     /// `broker.image` was replaced.
     void imageChanged();
-    /// A replica became the leader or stopped being it.
-    void roleChanged(const TopicPartition& tp);
     /// A client's connection ended.
     void connectionClosed(std::uint64_t connection);
     /// Answers waiting fetches and accepts nothing more. Call it before the replicas stop.

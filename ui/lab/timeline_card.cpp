@@ -55,6 +55,7 @@ std::pair<QString, theme::Tone> pillOf(const TimelineEntry& entry, const QHash<i
         {u"isr"_s, {QT_TRANSLATE_NOOP("ui::lab::TimelineCard", "In-sync set"), Info}},
         {u"repair"_s, {QT_TRANSLATE_NOOP("ui::lab::TimelineCard", "Repair"), Info}},
         {u"rebalance"_s, {QT_TRANSLATE_NOOP("ui::lab::TimelineCard", "Rebalance"), Neutral}},
+        {u"queue"_s, {QT_TRANSLATE_NOOP("ui::lab::TimelineCard", "Queue"), Warn}},
         {u"broker"_s, {QT_TRANSLATE_NOOP("ui::lab::TimelineCard", "Broker"), Neutral}},
         {u"snapshot"_s, {QT_TRANSLATE_NOOP("ui::lab::TimelineCard", "Snapshot"), Good}},
         {u"clock"_s, {QT_TRANSLATE_NOOP("ui::lab::TimelineCard", "Clock"), Good}}};
