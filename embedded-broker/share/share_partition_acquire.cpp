@@ -23,8 +23,11 @@ struct SharePartition::Acquisition {
 };
 
 std::optional<Offset> SharePartition::fetchOffset(const GroupSettings& settings) {
+    const auto isFull = [&] { return m_records.end() - m_records.start() >= settings.maxRecordLocks; };
+    if (isFull())
+        m_records.advance(); // The record that held the start back may have gone with the start of the log.
     const Offset offset = m_records.firstAcquirable();
-    if (m_fenced || (offset >= m_records.end() && m_records.end() - m_records.start() >= settings.maxRecordLocks))
+    if (m_fenced || (offset >= m_records.end() && isFull()))
         return std::nullopt;
     return offset;
 }

@@ -127,6 +127,16 @@ private slots:
         QCOMPARE(rig.fetch("a"), "12-17x1");
     }
 
+    void continuesWhenTheOldestRecordIsDeleted() {
+        QueueRig rig;
+        rig.settings.maxRecordLocks = 10;
+        start(rig, {12, 1});
+        rig.fetch("a");
+        rig.acknowledge("a", {{0, 0, kRelease}, {1, 11, kAccept}});
+        rig.partition->logStartMoved(1);
+        QCOMPARE(rig.fetch("a"), "12-12x1");
+    }
+
     void skipsAbortedCompactedAndDeletedRecords() {
         QueueRig rig;
         rig.append(2);
