@@ -32,8 +32,12 @@ public:
     }
     [[nodiscard]] Offset version() const override { return m_version; }
     [[nodiscard]] ConsumerTimings timings(const std::string&) const override { return configured; }
+    [[nodiscard]] std::optional<std::int64_t> groupNumber(const std::string&, const std::string& name) const override {
+        return numbers.contains(name) ? std::optional(numbers.at(name)) : std::nullopt;
+    }
 
     ConsumerTimings configured{.assignmentIntervalMs = 0};
+    std::map<std::string, std::int64_t> numbers;
 
 private:
     std::map<std::string, std::int32_t, std::less<>> m_topics{{"t", 4}};
