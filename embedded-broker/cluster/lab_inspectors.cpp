@@ -6,6 +6,7 @@
 #include "embedded-broker/inspect/traffic.h"
 
 #include <cmath>
+#include <set>
 
 namespace broker::cluster {
 
@@ -47,6 +48,50 @@ Json unheardOf(const LabHub::Answers& answers) {
         if (!answer)
             unheard.push_back(node);
     return unheard;
+}
+
+/// Adds up the brokers' counts (lab/client_tap_writes.h) by client and topic.
+Json sumOfWrites(const LabHub::Answers& answers) {
+    struct Sum {
+        inspect::ClientInfo client;
+        double perSecond = 0;
+        std::set<ProducerId> producerIds;
+    };
+    std::map<std::pair<std::string, std::string>, Sum> sums;
+    WallMs sinceMs = 0;
+    bool hasRates = true;
+    bool partial = false;
+    for (const auto& [node, body] : answers) {
+        if (!body || !body->contains("writes")) {
+            hasRates = false;
+            continue;
+        }
+        const Json& counts = body->at("writes");
+        sinceMs = std::max(sinceMs, counts.at("sinceMs").get<WallMs>());
+        hasRates = hasRates && counts.at("hasRates") == true;
+        partial = partial || counts.at("partial") == true;
+        for (const auto& connection : counts.at("connections")) {
+            const auto client = inspect::clientInfoFrom(connection.at("client"));
+            for (const auto& topic : connection.at("topics")) {
+                Sum& sum = sums[{client.key(), topic.at(0).get<std::string>()}];
+                sum.client = client;
+                sum.perSecond += topic.at(1).get<double>();
+                if (const ProducerId id = topic.at(2); id != kNoProducerId)
+                    sum.producerIds.insert(id);
+            }
+        }
+    }
+    Json list = Json::array();
+    for (const auto& [key, sum] : sums) {
+        Json write{
+            {"client", key.first}, {"name", sum.client.name}, {"topic", key.second}, {"producerIds", sum.producerIds}};
+        if (sum.client.pid != 0)
+            write["program"] = sum.client.program;
+        if (hasRates && !partial)
+            write["perSecond"] = sum.perSecond;
+        list.push_back(std::move(write));
+    }
+    return {{"sinceMs", sinceMs}, {"partial", partial}, {"list", std::move(list)}};
 }
 
 class Inspectors {
@@ -241,27 +286,33 @@ private:
 
     void clients(const Json& arguments, const control::Reply& reply) {
         const bool all = arguments.value("all", false);
-        m_hub.askAll("list-clients", {}, kGlanceTimeout, [this, reply, all](const LabHub::Answers& answers) {
-            std::map<std::string, Json> byKey;
-            for (const auto& [node, body] : answers) {
-                if (!body)
-                    continue;
-                for (Json connection : body->at("connections")) {
-                    const auto client = inspect::clientInfoFrom(connection.at("client"));
-                    if (!all && faults::isSamsaClient(client.name))
-                        continue;
-                    describeClient(byKey[client.key()], client, connection.at("user"));
-                    connection.erase("client");
-                    connection.erase("user");
-                    connection["broker"] = node;
-                    byKey[client.key()]["connections"].push_back(std::move(connection));
-                }
-            }
-            Json list = Json::array();
-            for (auto& [key, client] : byKey)
-                list.push_back(std::move(client));
-            reply(Json{{"clients", std::move(list)}, {"unheard", unheardOf(answers)}});
-        });
+        const bool writes = arguments.value("writes", false);
+        const Json question = arguments.contains("writes") ? Json{{"writes", writes}} : Json::object();
+        m_hub.askAll("list-clients", question, kGlanceTimeout,
+                     [this, reply, all, writes](const LabHub::Answers& answers) {
+                         std::map<std::string, Json> byKey;
+                         for (const auto& [node, body] : answers) {
+                             if (!body)
+                                 continue;
+                             for (Json connection : body->at("connections")) {
+                                 const auto client = inspect::clientInfoFrom(connection.at("client"));
+                                 if (!all && faults::isSamsaClient(client.name))
+                                     continue;
+                                 describeClient(byKey[client.key()], client, connection.at("user"));
+                                 connection.erase("client");
+                                 connection.erase("user");
+                                 connection["broker"] = node;
+                                 byKey[client.key()]["connections"].push_back(std::move(connection));
+                             }
+                         }
+                         Json list = Json::array();
+                         for (auto& [key, client] : byKey)
+                             list.push_back(std::move(client));
+                         Json result{{"clients", std::move(list)}, {"unheard", unheardOf(answers)}};
+                         if (writes)
+                             result["writes"] = sumOfWrites(answers);
+                         reply(std::move(result));
+                     });
     }
 
     /// Adds what one connection says about its client. One that is still logging in says less than the others.

@@ -2,7 +2,9 @@
 //
 //   tap          {observeSinceMs, capture, payloads, own}: what to report. `own` also captures Samsa's clients.
 //   flush-tap    -> {}, after everything that was seen so far has been sent.
-//   list-clients -> {connections}: each with client, address, user, sinceMs and requests.
+//   list-clients {writes?} -> {connections, writes?}. A connection has client, address, user, sinceMs and requests.
+//                `writes: true` counts writes for 30 s more, and returns what client_tap_writes.h describes.
+//                `writes: false` stops counting.
 //   The broker tells `tapped`: {clients, observations?, traffic?, missed?, droppedTraffic?}. `clients` describes each
 //   connection that the lists name, and `missed` has the times and the number of dropped observations.
 #include "embedded-broker/faults/rule.h"
@@ -10,6 +12,7 @@
 #include "embedded-broker/inspect/frame_text.h"
 #include "embedded-broker/lab/client_tap_logs.h"
 #include "embedded-broker/lab/client_tap_observations.h"
+#include "embedded-broker/lab/client_tap_writes.h"
 #include "embedded-broker/metadata/metadata_image.h"
 
 namespace broker::lab {
@@ -18,6 +21,7 @@ namespace {
 
 /// A request may still be running after its connection has closed.
 constexpr std::size_t kClosedTapsKept = 256;
+constexpr Duration kWriteCountingLasts = seconds(30);
 
 class ClientTap final : public Part, private handlers::ClientObserver {
 public:
@@ -29,9 +33,17 @@ public:
         context.supervisor.on("flush-tap", [this](const Json&, const Reply& reply) {
             m_outbox.flush([reply] { reply(Json::object()); });
         });
-        context.supervisor.on("list-clients", [this](const Json&, const Reply& reply) { listClients(reply); });
+        context.supervisor.on("list-clients", [this](const Json& body, const Reply& reply) {
+            const bool wantsWrites = body.contains("writes") && body.at("writes") == true;
+            if (body.contains("writes"))
+                countWrites(wantsWrites);
+            listClients(wantsWrites, reply);
+        });
     }
-    ~ClientTap() override { m_broker.observer = nullptr; }
+    ~ClientTap() override {
+        m_broker.scheduler.cancel(m_writesTimer);
+        m_broker.observer = nullptr;
+    }
     ClientTap(const ClientTap&) = delete;
     ClientTap& operator=(const ClientTap&) = delete;
 
@@ -53,7 +65,7 @@ private:
         m_captures = body.at("capture");
         m_capturesPayloads = body.at("payloads");
         m_capturesOwn = body.at("own");
-        m_broker.observer = sinceMs != 0 || m_captures ? static_cast<ClientObserver*>(this) : nullptr;
+        updateObserver();
         trackOpenConnections();
         for (auto& [number, tapped] : m_connections) {
             if (!captures(tapped))
@@ -65,6 +77,23 @@ private:
             if (sinceMs != 0)
                 tapped.peer->client.sinceMs = std::min(tapped.peer->client.sinceMs, sinceMs - 1);
         }
+    }
+
+    void updateObserver() {
+        const bool watches = m_observeSinceMs != 0 || m_captures || m_writes;
+        m_broker.observer = watches ? static_cast<ClientObserver*>(this) : nullptr;
+    }
+
+    void countWrites(bool on) {
+        m_broker.scheduler.cancel(std::exchange(m_writesTimer, 0));
+        if (on) {
+            if (!m_writes)
+                m_writes = std::make_shared<WriteCounts>(m_broker.scheduler.wallNow());
+            m_writesTimer = m_broker.scheduler.after(kWriteCountingLasts, [this] { countWrites(false); });
+        } else {
+            m_writes.reset();
+        }
+        updateObserver();
     }
 
     /// While the lab is not watching, the tap hears of no connection that opens or closes.
@@ -81,11 +110,12 @@ private:
         return open;
     }
 
-    void listClients(const Reply& reply) {
+    void listClients(bool withWrites, const Reply& reply) {
         std::vector<std::pair<handlers::ClientConnection, TappedPeerPtr>> open;
         for (const auto& connection : trackOpenConnections())
             open.emplace_back(connection, m_connections.at(connection.origin->connection).peer);
-        m_outbox.flush([reply, open = std::move(open)] {
+        m_outbox.flush([reply, open = std::move(open), writes = withWrites ? m_writes : nullptr,
+                        &clock = m_broker.scheduler] {
             Json connections = Json::array();
             for (const auto& [connection, peer] : open)
                 connections.push_back({{"client", toJson(peer->describe())},
@@ -93,7 +123,10 @@ private:
                                        {"user", connection.origin->principal},
                                        {"sinceMs", connection.sinceMs},
                                        {"requests", connection.requests}});
-            reply(Json{{"connections", std::move(connections)}});
+            Json answer{{"connections", std::move(connections)}};
+            if (writes)
+                answer["writes"] = writes->report(clock.wallNow());
+            reply(std::move(answer));
         });
     }
 
@@ -210,8 +243,11 @@ private:
 
     void stored(const handlers::RequestContext& request, std::int16_t acks, const TopicPartition& partition,
                 const Slice& batch, Offset baseOffset) override {
-        if (auto* observations = observationsOf(findTapped(request.origin())))
+        Tapped* tapped = findTapped(request.origin());
+        if (auto* observations = observationsOf(tapped))
             observations->stored(request, acks, partition, batch, baseOffset);
+        if (m_writes && tapped != nullptr)
+            m_writes->add(tapped->peer, partition.topic, batch, m_broker.scheduler.wallNow());
     }
 
     void fetched(const handlers::RequestContext& request, const TopicPartition& partition, Offset from, Offset next,
@@ -227,6 +263,8 @@ private:
     bool m_captures = false;
     bool m_capturesPayloads = false;
     bool m_capturesOwn = false;
+    std::shared_ptr<WriteCounts> m_writes; ///< Null unless writes are being counted.
+    TimerId m_writesTimer = 0;
     std::map<std::uint64_t, Tapped> m_connections;
     std::deque<std::uint64_t> m_closed;
 };

@@ -13,6 +13,11 @@ using ObservationKind = inspect::Observation::Kind;
 
 constexpr std::size_t kReportedPositionsMax = 100'000;
 
+/// In these protocols, a member also joins and leaves by a heartbeat.
+bool isGroupHeartbeat(protocol::ApiKey api) {
+    return api == protocol::ApiKey::ConsumerGroupHeartbeat || api == protocol::ApiKey::StreamsGroupHeartbeat;
+}
+
 } // namespace
 
 Result<std::string> bytesOfResponse(const Payload& response) {
@@ -72,7 +77,7 @@ void ConnectionObservations::requested(const handlers::RequestContext& request) 
     if (api == ListOffsets)
         pendingOf(request);
     const bool commits = api == OffsetCommit || api == TxnOffsetCommit;
-    const bool ofMember = api == JoinGroup || api == Heartbeat || api == ConsumerGroupHeartbeat;
+    const bool ofMember = api == JoinGroup || api == Heartbeat || isGroupHeartbeat(api);
     if (!commits && !ofMember && api != OffsetFetch && api != InitProducerId && api != EndTxn && api != LeaveGroup)
         return;
     const auto fields = protocol::walkRequest(request.frame().bytes());
@@ -95,12 +100,12 @@ void ConnectionObservations::noteMembership(protocol::ApiKey api, const protocol
     using enum protocol::ApiKey;
     const std::int64_t epoch = fields["member_epoch"].number;
     const Instant now = m_broker.scheduler.now();
-    if (api == JoinGroup || (api == ConsumerGroupHeartbeat && epoch == 0)) {
+    if (api == JoinGroup || (isGroupHeartbeat(api) && epoch == 0)) {
         if (fields["group_id"].text() == m_groupLeftLate)
             noteOverrun();
         if (const std::int64_t intervalMs = fields["rebalance_timeout_ms"].number; intervalMs > 0 && !m_pollIntervalEnd)
             m_pollIntervalEnd = now + milliseconds(intervalMs);
-    } else if (api == LeaveGroup || (api == ConsumerGroupHeartbeat && epoch < 0)) {
+    } else if (api == LeaveGroup || (isGroupHeartbeat(api) && epoch < 0)) {
         const bool hasReason = std::ranges::any_of(fields["members"].fields,
                                                    [](const auto& member) { return !member["reason"].text().empty(); });
         const auto end = std::exchange(m_pollIntervalEnd, std::nullopt);

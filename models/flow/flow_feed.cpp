@@ -1,0 +1,140 @@
+#include "models/flow/flow_feed.h"
+
+#include "models/base/task.h"
+#include "models/changes/change_service.h"
+#include "models/session/cluster_session.h"
+
+#include <QDateTime>
+#include <QElapsedTimer>
+
+namespace models::flow {
+
+namespace {
+
+/// The feed keeps its answers for this long without a page, so that a look at another page does not empty the map.
+constexpr int kLingerMs = 10'000;
+constexpr qint64 kLongestIntervalMs = 60'000;
+constexpr qint64 kLongestWritesIntervalMs = 10'000; ///< The brokers stop counting unless they are asked in time.
+
+} // namespace
+
+FlowFeed* FlowFeed::of(session::ClusterSession* session, changes::ChangeService* changes) {
+    auto* feed = session->findChild<FlowFeed*>(QString(), Qt::FindDirectChildrenOnly);
+    return feed != nullptr ? feed : new FlowFeed(session, changes);
+}
+
+FlowFeed::FlowFeed(session::ClusterSession* session, changes::ChangeService* changes)
+    : QObject(session)
+    , m_session(session)
+    , m_changes(changes) {
+    m_tick.setInterval(1000);
+    connect(&m_tick, &QTimer::timeout, this, [this] {
+        poll();
+        emit changed();
+    });
+    m_linger.setSingleShot(true);
+    m_linger.setInterval(kLingerMs);
+    connect(&m_linger, &QTimer::timeout, this, &FlowFeed::stop);
+    connect(session, &session::ClusterSession::groupsChanged, this, &FlowFeed::takeGroups);
+}
+
+void FlowFeed::setWatching(const QObject* page, bool watching) {
+    const bool wasWatched = !m_pages.isEmpty();
+    if (watching)
+        m_pages.insert(page);
+    else
+        m_pages.remove(page);
+    if (wasWatched == !m_pages.isEmpty())
+        return;
+    if (watching) {
+        m_linger.stop();
+        m_tick.start();
+        takeGroups();
+        poll();
+    } else {
+        m_tick.stop();
+        m_linger.start();
+    }
+}
+
+void FlowFeed::refresh() {
+    for (auto& [source, schedule] : m_schedules)
+        schedule.runsAgain = true;
+    poll();
+}
+
+Inputs FlowFeed::inputs() const {
+    Inputs inputs = m_inputs;
+    inputs.topics = m_session->topics().data;
+    inputs.groups = m_session->groups().data;
+    inputs.clusterId = m_session->brokers() ? m_session->brokers()->clusterId : QString();
+    inputs.nowMs = QDateTime::currentMSecsSinceEpoch();
+    return inputs;
+}
+
+void FlowFeed::takeGroups() {
+    if (const auto& groups = m_session->groups(); groups && !m_pages.isEmpty())
+        m_inputs.readRates.add(*groups, QDateTime::currentMSecsSinceEpoch());
+}
+
+void FlowFeed::poll() {
+    if (m_pages.isEmpty() || !m_changes || !m_session->topics())
+        return;
+    if (const auto sources = sourcesOf(m_changes->target().info()); sources != m_sources) {
+        forget(); // The connection may have been edited.
+        m_sources = sources;
+        takeGroups();
+    }
+    for (const Source source : std::as_const(m_sources)) {
+        const Schedule& schedule = m_schedules[source];
+        const auto prerequisite = prerequisiteOf(source);
+        const bool isReady = (!prerequisite || m_inputs.states.value(*prerequisite).answeredMs > 0) &&
+                             (!needsKafka(source) || m_changes->target().connected());
+        if (isReady && !schedule.isRunning && (schedule.runsAgain || schedule.due.hasExpired()))
+            start(source);
+    }
+}
+
+void FlowFeed::start(Source source) {
+    m_schedules[source] = {.due = {}, .isRunning = true};
+    if (!m_inputs.states.contains(source))
+        m_inputs.states.insert(source, {});
+    QElapsedTimer took;
+    took.start();
+    task::run(
+        this,
+        [source, before = inputs(), context = m_changes->queryContext()]() mutable {
+            return readSource(source, before, context);
+        },
+        [this, source, took, generation = m_generation](const Result<Update>& answer) {
+            if (generation != m_generation)
+                return;
+            const auto connectorsBefore = m_inputs.connectors.connectors.size();
+            record(m_inputs, source, answer, QDateTime::currentMSecsSinceEpoch());
+            if (m_inputs.connectors.connectors.size() > connectorsBefore)
+                m_schedules[Source::ConnectTopics].runsAgain = true;
+            // A source that is slow to answer is asked less often.
+            const qint64 longestMs = source == Source::Writes ? kLongestWritesIntervalMs : kLongestIntervalMs;
+            const qint64 backoffMs = answer ? std::min(took.elapsed() * 5, longestMs) : 0;
+            Schedule& schedule = m_schedules[source];
+            schedule.isRunning = false;
+            schedule.due.setRemainingTime(std::max<qint64>(intervalOf(source).count(), backoffMs));
+            poll();
+            emit changed();
+        },
+        task::Lane::Blocking);
+}
+
+void FlowFeed::stop() {
+    if (m_changes && m_inputs.writes.sinceMs > 0)
+        task::start([context = m_changes->queryContext()] { stopCountingWrites(context); }, task::Lane::Blocking);
+    forget();
+}
+
+void FlowFeed::forget() {
+    ++m_generation;
+    m_schedules.clear();
+    m_inputs = {};
+}
+
+} // namespace models::flow

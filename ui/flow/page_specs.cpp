@@ -1,0 +1,34 @@
+#include "ui/flow/page_specs.h"
+
+#include "ui/flow/flow_page.h"
+
+namespace ui::flow {
+
+using namespace Qt::StringLiterals;
+
+QList<shell::PageSpec> pageSpecs(models::workbench::Services& services, const MakeConnectorDetails& makeDetails) {
+    const auto factory = [&services, &makeDetails](FlowPage::Mode mode) {
+        return shell::clusterPage(
+            services, [&services, makeDetails, mode](shell::PageContext& context, auto* session, QWidget* parent) {
+                const auto details = [&context, makeDetails, cluster = session->key()](QWidget* owner) {
+                    return makeDetails(context, cluster, owner);
+                };
+                return new FlowPage(mode, context, session, services.changes(session->key()), details, parent);
+            });
+    };
+    return {{.kind = FlowPage::kindOf(FlowPage::Mode::Map),
+             .title = FlowPage::tr("Flow"),
+             .make = factory(FlowPage::Mode::Map),
+             .commands = {{u"flow.export"_s, FlowPage::tr("Export picture")}},
+             .section = shell::Section::Pipelines,
+             .icon = u"flow"_s,
+             .subTab = {u"flow"_s, FlowPage::tr("Map"), 0}},
+            {.kind = FlowPage::kindOf(FlowPage::Mode::List),
+             .title = {},
+             .make = factory(FlowPage::Mode::List),
+             .section = shell::Section::Pipelines,
+             .icon = u"flow"_s,
+             .subTab = {u"flow"_s, FlowPage::tr("List"), 1}}};
+}
+
+} // namespace ui::flow
