@@ -3,6 +3,7 @@
 #include "app/commands/syntax.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
+#include "models/connect/connect_queries.h"
 #include "models/registry/subject_client.h"
 #include "models/serdes/decode.h"
 #include "models/wire/admin_client.h"
@@ -46,6 +47,10 @@ models::workbench::ClusterAddress addressFor(const Option& option, const Parsed&
                    .settingsFile = parsed.own.text(u"--to-config"_s)};
     if (address.isEmpty())
         address = parsed.address();
+    if (option.parameter.completion == Names::Connectors || option.parameter.name == u"connect") {
+        address.connect = parsed.own.text(u"connect"_s);
+        address.onlyServices = true;
+    }
     if (address.settingsFile.startsWith(u"~/"))
         address.settingsFile.replace(0, 1, QDir::homePath());
     return address;
@@ -58,8 +63,16 @@ models::Result<QStringList> namesOf(models::workbench::Workbench& workbench, Nam
     const auto cluster = TRY(common::openCluster(workbench, address));
     if (kind == Names::Subjects)
         return TRY(TRY(cluster->backend<models::registry::SubjectClient>())->subjects(false)).names;
-    auto* admin = TRY(cluster->backend<models::wire::AdminClient>());
     QStringList names;
+    if (kind == Names::Connectors) {
+        auto context = cluster->context();
+        const auto list = TRY(models::connect::readConnectors(context, address.connect));
+        for (const auto& connector : list.connectors)
+            names.append(connector.name);
+        names.removeDuplicates();
+        return names;
+    }
+    auto* admin = TRY(cluster->backend<models::wire::AdminClient>());
     if (kind == Names::Groups) {
         const auto groups = TRY(admin->groups());
         for (const auto& group : groups)
@@ -73,6 +86,20 @@ models::Result<QStringList> namesOf(models::workbench::Workbench& workbench, Nam
     else
         for (const auto& topic : metadata.topics)
             names.append(topic.name);
+    return names;
+}
+
+/// The names that --connect takes: those of the given cluster, or else those of all clusters.
+QStringList connectClusterNames(models::workbench::Workbench& workbench, models::workbench::ClusterAddress address) {
+    address.onlyIdentity = true;
+    QStringList names;
+    for (const auto& name : address.namesKafka() ? QStringList{address.name} : workbench.clusterNames().value_or(QStringList())) {
+        address.name = name;
+        if (const auto cluster = workbench.open(address))
+            for (const auto& each : models::connect::connectClustersOf((*cluster)->info().config))
+                names.append(each.name);
+    }
+    names.removeDuplicates();
     return names;
 }
 
@@ -101,7 +128,8 @@ QByteArrayList candidatesFor(models::workbench::Workbench& workbench, const QByt
     const Names kind = option->parameter.completion;
     if (kind == Names::Topics || kind == Names::Brokers) // These never contain a comma, and are often given as a list.
         nameStart = std::max(nameStart, typed.lastIndexOf(',') + 1);
-    const QStringList names = kind == Names::None
+    const bool isConnect = operation != nullptr && operation->needs.service && option->parameter.name == u"connect";
+    const QStringList names = isConnect ? connectClusterNames(workbench, addressFor(*option, parsed)) : kind == Names::None
                                   ? option->parameter.choices
                                   : namesOf(workbench, kind, addressFor(*option, parsed)).value_or(QStringList());
     QByteArrayList candidates;

@@ -7,6 +7,7 @@
 #include "app/commands/table_text.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
+#include "app/common/terminal.h"
 #include "app/common/text.h"
 #include "models/serdes/decode.h"
 #include "models/workbench/local_settings.h"
@@ -38,6 +39,16 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     models::workbench::Workbench workbench(common::commandLineOptions());
     auto address = parsed.address();
     address.onlyIdentity = !operation.needs.cluster() || operation.needs.onlySavedSettings();
+    address.onlyServices = operation.needs.service && !operation.needs.kafka;
+    if (operation.needs.service) {
+        address.connect = arguments.text(QStringLiteral("connect"));
+        // An empty value is usually a shell variable that was not set, and must not come to mean another cluster.
+        if (arguments.has(QStringLiteral("connect")) && address.connect.isEmpty())
+            return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--connect needs a value"));
+        if (address.isEmpty() && operation.noun() == u"connector")
+            return models::fail(models::ErrorCode::Invalid, {},
+                                Text::tr("specify a connection with -c NAME, or a worker with --connect URL"));
+    }
     if (syntax.startsWithCluster)
         address = localAddress(address.name);
     const auto opened = common::openCluster(workbench, address, !operation.needs.cluster());
@@ -59,6 +70,11 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         (void)cluster->lock();
     auto context = cluster->context();
     const auto answer = TRY(operation.query(arguments, context));
+    if (!parsed.json() && answer.sections.size() == 1 && isBareText(answer.sections.first())) {
+        for (const auto& note : answer.notes) // Standard output may be going to a file.
+            common::printToStderr(note);
+        return printOutput(answerText({answer.sections}), answer.ok ? kOk : kNotOk);
+    }
     return printOutput(parsed.json() ? jsonText(toJson(answer)) : answerText(answer), answer.ok ? kOk : kNotOk);
 }
 

@@ -103,11 +103,24 @@ QString alignedRows(const QList<QStringList>& rows, const QList<bool>& alignRigh
     return text;
 }
 
+bool isBareText(const models::operations::Section& section) {
+    const auto& columns = section.table.columns;
+    return section.isRecord && section.table.rows.size() == 1 && columns.size() == 1 &&
+           (columns.first().id == u"text" || columns.first().title.isEmpty());
+}
+
 QString answerText(const models::operations::Answer& answer) {
     QStringList blocks;
     for (const auto& section : answer.sections) {
         const bool hasTitle = answer.sections.size() > 1 && !section.title.isEmpty();
-        blocks.append((hasTitle ? safeText(section.title) + u'\n' : QString()) + sectionText(section));
+        QString text = hasTitle ? safeText(section.title) + u'\n' : QString();
+        if (isBareText(section)) {
+            const QString content = safeText(section.table.rows.first().cells.first().text, true);
+            text += content.endsWith(u'\n') ? content : QString(content + u'\n');
+        } else {
+            text += sectionText(section);
+        }
+        blocks.append(text);
     }
     QString notes;
     for (const auto& note : answer.notes)

@@ -10,5 +10,7 @@ QString answerText(const models::operations::Answer& answer);
 
 /// Aligns rows of cells that are safe for a terminal already. Columns with a true in `alignRight` hold numbers.
 QString alignedRows(const QList<QStringList>& rows, const QList<bool>& alignRight, const QString& indent = {});
+/// Whether the section is one text, such as a generated file, which is printed without a label.
+bool isBareText(const models::operations::Section& section);
 
 } // namespace app::commands

@@ -8,6 +8,7 @@
 #include "models/changes/undo_entry.h"
 #include "models/changes/undo_record.h"
 #include "models/workbench/all_operations.h"
+#include "models/workbench/connect_locks.h"
 
 namespace app::commands {
 namespace {
@@ -26,21 +27,23 @@ models::Result<ClusterAddress> clusterOfEntry(models::workbench::Workbench& work
         return ClusterAddress();
     // A key is "local:NAME", a connection's ID, or the brokers of a cluster that has no name.
     const QString& key = entry.clusterKey;
+    if (key.startsWith(models::workbench::kConnectKeyPrefix))
+        return ClusterAddress{.connect = key.sliced(models::workbench::kConnectKeyPrefix.size()), .onlyServices = true};
     const bool isName = key.startsWith(u"local:") || key != entry.clusterName;
     return isName ? ClusterAddress{.name = key} : ClusterAddress{.servers = key};
 }
 
-/// Whether the undo works while the cluster is stopped. A failure here is reported when the entry is read again.
-bool undoesOnlySavedSettings(models::workbench::Workbench& workbench, ClusterAddress address, qint64 id) {
+/// Returns the undo, which says what must be reachable. A failure here is reported when the entry is read again.
+models::operations::Change peekUndo(models::workbench::Workbench& workbench, ClusterAddress address, qint64 id) {
     address.onlyIdentity = true;
     const auto undo = [&]() -> models::Result<models::operations::Change> {
-        const auto cluster = TRY(workbench.open(address));
+        const auto cluster = TRY(workbench.open(id == 0 ? address : ClusterAddress()));
         auto* log = TRY(cluster->backend<models::audit::AuditLog>());
         const auto entry = TRY(models::changes::entryToUndo(*log, cluster->info().key, id));
         TRY(models::changes::checkUndoable(entry));
         return models::changes::changeFromText(entry.undo, models::workbench::allOperations());
     }();
-    return undo && (*undo)->type().needs.onlySavedSettings();
+    return undo.value_or(models::operations::Change());
 }
 
 models::Result<int> undoEntry(const Parsed& parsed) {
@@ -55,8 +58,12 @@ models::Result<int> undoEntry(const Parsed& parsed) {
         address = TRY(clusterOfEntry(workbench, id));
         address.registryUrl = registryUrl;
     }
-    if (!address.name.isEmpty())
-        address.onlyIdentity = undoesOnlySavedSettings(workbench, address, id);
+    if (const auto undo = address.isEmpty() ? models::operations::Change() : peekUndo(workbench, address, id)) {
+        const auto needs = undo->type().needs;
+        address.onlyIdentity = !address.name.isEmpty() && needs.onlySavedSettings();
+        address.onlyServices = needs.service && !needs.kafka;
+        address.connect = models::workbench::connectClusterOf(undo);
+    }
     const auto cluster = TRY(common::openCluster(workbench, address, true));
     const auto pipeline = TRY(cluster->pipeline());
     auto* log = TRY(cluster->backend<models::audit::AuditLog>());

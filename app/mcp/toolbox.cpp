@@ -4,6 +4,7 @@
 #include "app/mcp/tool_schema.h"
 #include "models/changes/undo_entry.h"
 #include "models/workbench/all_operations.h"
+#include "models/workbench/connect_locks.h"
 
 #include <QJsonDocument>
 #include <QUuid>
@@ -221,6 +222,14 @@ Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bo
                     names.isEmpty() ? u"there is no saved connection and no local cluster"_s
                                     : u"name one of these: %1"_s.arg(names.join(u", ")));
     }
+    // The argument "connect" never becomes part of the address, so that an assistant reaches only saved workers.
+    if (const auto* operation = call.operation) {
+        call.address.onlyServices = operation->needs.service && !operation->needs.kafka;
+        for (const auto& parameter : operation->parameters)
+            if (!m_options.address.isEmpty() && operation->noun() != u"audit" && call.arguments.contains(parameter.name) &&
+                parameter.completion == models::operations::Parameter::Names::Connections)
+                return fail(ErrorCode::Refused, parameter.name, u"this server was started for one cluster"_s);
+    }
     auto cluster = TRY(m_workbench.open(call.address));
     call.secrets = cluster->info().config.secrets.values();
     call.warnings = cluster->warnings();
@@ -267,8 +276,16 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
     }());
 
     QJsonObject answer{{u"plan"_s, toJson(plan)}, {u"cluster"_s, cluster->info().name}, {u"applied"_s, false}};
-    if (pipeline.setup().locked) {
-        const auto& reason = *pipeline.setup().locked;
+    auto locked = pipeline.setup().locked;
+    // Another connection may lock the plan's Connect cluster, which is only known now.
+    if (const QString worker = models::workbench::connectClusterOf(plan.change); !worker.isEmpty() && !locked) {
+        call.address.connect = worker;
+        call.address.onlyServices = true;
+        const auto withWorker = TRY(m_workbench.open(call.address));
+        locked = TRY(withWorker->pipeline()).setup().locked;
+    }
+    if (locked) {
+        const auto& reason = *locked;
         answer.insert(u"cannotApply", reason.code == ErrorCode::ReadOnly ? kLockedText : reason.why);
         return answer;
     }

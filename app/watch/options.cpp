@@ -1,6 +1,7 @@
 #include "app/watch/options.h"
 
 #include "models/base/moment.h"
+#include "models/connect/connect_settings.h"
 #include "models/wire/health_probe.h"
 
 #include <QFile>
@@ -62,13 +63,16 @@ Result<void> applyToRules(const std::string& option, const std::vector<std::stri
     return {};
 }
 
-Result<QList<Rule>> chosenRules(const Options& options, bool usesTls) {
-    auto rules = options.only.empty() ? recommendedRules(usesTls) : QList<Rule>();
+Result<QList<Rule>> chosenRules(const Options& options, const client::ClientConfig& config) {
+    const bool hasConnect = !connect::connectClustersOf(config).isEmpty();
+    auto rules = options.only.empty() ? recommendedRules(wire::usesTls(config), hasConnect) : QList<Rule>();
     for (const auto& each : options.only) {
         const QString name = QString::fromStdString(each);
         const auto kind = kindNamed(name);
         if (!kind)
             return badOption("--only", u"there is no alert named '%1'; see samsa watch --help"_s.arg(name));
+        if (kind == Kind::FailedTasks && !hasConnect)
+            return badOption("--only", u"failed-tasks needs a Connect cluster: add one to the connection, or use --connect URL"_s);
         if (!watchesGroups(*kind))
             rules.append(defaultRule(*kind));
         else if (kind == Kind::Lag && options.lags.empty())
@@ -140,7 +144,7 @@ Result<void> chooseRules(Settings& settings, const Options& options, const opera
     settings.name = QString::fromStdString(options.name);
     if (settings.name.isEmpty())
         settings.name = options.cluster.name.isEmpty() ? settings.client.servers().value(0, u"Kafka"_s) : cluster.name;
-    settings.rules = TRY(chosenRules(options, wire::usesTls(settings.client)));
+    settings.rules = TRY(chosenRules(options, settings.client));
 
     const auto setLimit = [](Rule& rule, const QString& text) -> Result<void> {
         rule = TRY(withThreshold(rule, text));

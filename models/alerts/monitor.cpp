@@ -9,9 +9,10 @@ namespace models::alerts {
 
 namespace {
 
-/// One broker that stays down must not hide the next one.
+/// One broker that stays down, or one task that stays failed, must not hide the next one.
 bool notePeak(WatchedRule& watched) {
-    if (!watched.alert.isFiring() || watched.alert.rule().kind != Kind::BrokersDown) {
+    const Kind kind = watched.alert.rule().kind;
+    if (!watched.alert.isFiring() || (kind != Kind::BrokersDown && kind != Kind::FailedTasks)) {
         watched.peak.reset();
         return false;
     }
@@ -169,6 +170,7 @@ void Monitor::sendHeartbeatIfDue(qint64 nowMs) {
 
 void Monitor::evaluate() {
     m_checks.poll(*m_session, m_rules.contains(nameOf(Kind::Disk)), m_rules.contains(nameOf(Kind::Certificate)));
+    m_connectChecks.poll(*m_session, m_rules.contains(nameOf(Kind::FailedTasks)));
     if (m_rules.isEmpty()) {
         m_tick.stop();
         return;
@@ -181,6 +183,8 @@ void Monitor::evaluate() {
         const std::pair before(watched.status(), watched.silencedUntilMs);
         if (watched.alert.rule().isPattern())
             watched.readMatches(*m_session, nowMs);
+        else if (watched.alert.rule().kind == Kind::FailedTasks)
+            watched.reading = m_connectChecks.reading(watched.alert.rule());
         else
             watched.reading = readingOf(watched.alert.rule(), *m_session, m_checks, nowMs);
         for (auto& match : watched.matches) {

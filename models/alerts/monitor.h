@@ -3,6 +3,7 @@
 // Without rules it does nothing. Interface thread.
 
 #include "models/alerts/broker_checks.h"
+#include "models/alerts/connect_checks.h"
 #include "models/alerts/history.h"
 #include "models/alerts/webhook_sender.h"
 
@@ -37,6 +38,7 @@ public:
 
     [[nodiscard]] session::ClusterSession& clusterSession() const { return *m_session; }
     [[nodiscard]] AlertStore& alertStore() { return m_store; }
+    [[nodiscard]] ConnectChecks& connectChecks() { return m_connectChecks; }
     [[nodiscard]] History& history() { return m_history; }
     [[nodiscard]] WebhookSender& webhookSender() { return m_sender; }
 
@@ -60,6 +62,7 @@ private:
     History m_history{m_store};
     WebhookSender m_sender;
     BrokerChecks m_checks;
+    ConnectChecks m_connectChecks;
     QMap<QString, WatchedRule> m_rules;
     QTimer m_tick;
     qint64 m_heartbeatMs = 0; ///< when the last one was sent

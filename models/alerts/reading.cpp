@@ -248,6 +248,8 @@ Reading readingOf(const Rule& rule, const session::ClusterSession& session, cons
     case Kind::Stopped:
         if (const auto& groups = session.groups(); groups && (!groups->pending || groups->find(rule.group)))
             return groupReading(rule, groups->find(rule.group), groups->completeness, nowMs);
+        [[fallthrough]];
+    case Kind::FailedTasks:
         return awaited();
     }
     std::unreachable();

@@ -101,6 +101,8 @@ QString nameOf(Kind kind) {
         return u"stalled"_s;
     case Kind::Stopped:
         return u"stopped"_s;
+    case Kind::FailedTasks:
+        return u"failed-tasks"_s;
     }
     std::unreachable();
 }
@@ -122,6 +124,8 @@ QString unitOf(const Rule& rule) {
         return u"groups"_s;
     case Kind::BrokersDown:
         return u"brokers"_s;
+    case Kind::FailedTasks:
+        return u"tasks"_s;
     case Kind::Offline:
     case Kind::UnderMinIsr:
     case Kind::UnderReplicated:
@@ -150,6 +154,7 @@ Rule defaultRule(Kind kind) {
     case Kind::UnderMinIsr:
         return rule(0, 10);
     case Kind::Offline:
+    case Kind::FailedTasks:
         return rule(0, 30);
     case Kind::UnderReplicated:
         return rule(0, 300);
@@ -163,10 +168,10 @@ Rule defaultRule(Kind kind) {
     std::unreachable();
 }
 
-QList<Rule> recommendedRules(bool usesTls) {
+QList<Rule> recommendedRules(bool usesTls, bool hasConnect) {
     QList<Rule> rules;
     for (const auto kind : kKinds)
-        if (!watchesGroups(kind) && (kind != Kind::Certificate || usesTls))
+        if (!watchesGroups(kind) && (kind != Kind::Certificate || usesTls) && (kind != Kind::FailedTasks || hasConnect))
             rules.append(defaultRule(kind));
     return rules;
 }
@@ -237,6 +242,8 @@ QString titleOf(Kind kind) {
         return Text::tr("Stalled groups");
     case Kind::Stopped:
         return Text::tr("Stopped groups");
+    case Kind::FailedTasks:
+        return Text::tr("Failed connector tasks");
     }
     std::unreachable();
 }

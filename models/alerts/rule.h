@@ -21,11 +21,12 @@ enum class Kind {
     Certificate,
     Lag,
     Stalled,
-    Stopped
+    Stopped,
+    FailedTasks ///< of Kafka Connect
 };
 inline constexpr std::array kKinds{Kind::Unreachable, Kind::BrokersDown,     Kind::Quorum, Kind::Offline,
                                    Kind::UnderMinIsr, Kind::UnderReplicated, Kind::Disk,   Kind::Certificate,
-                                   Kind::Lag,         Kind::Stalled,         Kind::Stopped};
+                                   Kind::Lag,         Kind::Stalled,         Kind::Stopped, Kind::FailedTasks};
 
 constexpr bool watchesGroups(Kind kind) {
     return kind == Kind::Lag || kind == Kind::Stalled || kind == Kind::Stopped;
@@ -65,7 +66,7 @@ QString unitOf(const Rule& rule);
 
 Rule defaultRule(Kind kind);
 /// The defaults of all kinds but those that watch groups.
-QList<Rule> recommendedRules(bool usesTls);
+QList<Rule> recommendedRules(bool usesTls, bool hasConnect = false);
 
 /// `rule` with the threshold that was typed. For lag, "5000" is messages and "5 min" is time.
 Result<Rule> withThreshold(Rule rule, const QString& text);

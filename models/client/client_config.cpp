@@ -5,13 +5,17 @@
 #include "models/client/service_settings.h"
 
 #include <QRegularExpression>
+#include <QUrl>
 
 namespace models::client {
 
 bool ClientConfig::isSecretName(const QString& name) {
     static const QStringList exact{QStringLiteral("ssl.key.pem"), QStringLiteral("ssl_key"), QStringLiteral("sasl.jaas.config"), QStringLiteral("ssl.keystore.key"),
         QStringLiteral("sasl.oauthbearer.config")};
-    const QString lower = name.trimmed().toLower();
+    QString lower = name.trimmed().toLower();
+    // The name of a Connect cluster says nothing about its settings.
+    if (lower.startsWith(kConnect.prefix) && lower.count(u'.') > 1 && !lower.startsWith(u"connect.ssl."))
+        lower = kConnect.prefix + lower.section(u'.', 2);
     if (lower.endsWith(QLatin1String("auth.user.info"))) // user and password of a schema registry
         return true;
     if (lower.endsWith(QLatin1String("credentials.source"))) // where they come from
@@ -38,6 +42,17 @@ void ClientConfig::set(const QString& name, const QString& value) {
         if (const QString password = network::takePassword(route); !password.isEmpty())
             secrets.insert(kRoutePassword, password);
         properties.insert(name, route);
+    } else if (name.startsWith(kConnect.prefix) && name.section(u'.', 2) == u"url" && value.contains(u'@')) {
+        QStringList urls;
+        for (const auto& text : value.split(u',', Qt::SkipEmptyParts)) {
+            const QUrl url(text.trimmed());
+            if (!url.userName().isEmpty())
+                secrets.insert(name.chopped(3) + QLatin1String("basic.auth.user.info"),
+                               url.userName(QUrl::FullyDecoded) + u':' + url.password(QUrl::FullyDecoded));
+            // What cannot be parsed may contain a password, so only the part after the login is kept.
+            urls.append(url.userName().isEmpty() ? text.section(u'@', -1) : url.toString(QUrl::RemoveUserInfo));
+        }
+        properties.insert(name, urls.join(u','));
     } else {
         (isSecretName(name) ? secrets : properties).insert(name, value);
     }

@@ -46,7 +46,7 @@ public:
     Result<QList<Offset>> offsets(const QString& name);
     /// Connectors first, then transforms, predicates and converters.
     Result<QList<Plugin>> plugins();
-    /// A plugin's own settings, without the common ones. Forms use validate().
+    /// A plugin's own settings. Forms use validate(), which adds those of the chosen transforms.
     Result<QList<Setting>> pluginSettings(const QString& className);
     /// Needs "connector.class". If `existing` names a connector, masks stand for its secrets. Some connectors log in
     /// to their database for this, so do not call it for each keystroke.

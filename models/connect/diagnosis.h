@@ -7,8 +7,8 @@
 namespace models::connect {
 
 enum class Confidence {
-    Certain,  ///< The trace names the message, or it is the only one that the sink has not committed.
-    Likely,   ///< It is the first uncommitted message of its partition that has the fault that the trace describes.
+    Certain,  ///< The trace names or quotes the message, or it has the fault and nothing else is uncommitted.
+    Likely,   ///< It is its partition's first with the trace's fault, or the only uncommitted message.
     Possible, ///< It is merely the next message of its partition.
 };
 /// "certain": stable and untranslated.

@@ -1,5 +1,6 @@
 #include "models/masking/masker.h"
 
+#include "models/masking/connect_secrets.h"
 #include "models/masking/part_masker.h"
 #include "models/masking/text.h"
 
@@ -31,15 +32,18 @@ struct Masker::Private {
     Private(const Masks& masks, const QString& topic, std::shared_ptr<const serdes::Decoder> keyDecoder,
             std::shared_ptr<const serdes::Decoder> valueDecoder)
         : rules(masks.rulesFor(topic))
+        , hidesConnectSecrets(masks.hidesConnectSecretsIn(topic))
         , substitutes(masks.key, static_cast<std::size_t>(rules.size()))
         , key(std::move(keyDecoder), substitutes)
         , value(std::move(valueDecoder), substitutes)
         , hits(rules.size(), 0) {}
 
+    std::expected<client::Record, QString> applyRules(const client::Record& record);
     void maskHeaders(const client::Record& original, client::Record& masked, QStringList& repeating);
     std::shared_ptr<const client::MaskNote> noteOfMessage(const QStringList& repeating);
 
     const QList<Rule> rules;
+    const bool hidesConnectSecrets;
     QString problem;
     Substitutes substitutes;
     PartMasker key, value;
@@ -125,26 +129,38 @@ Masker::Masker(const Masks& masks, const QString& topic, std::shared_ptr<const s
 Masker::~Masker() = default;
 
 bool Masker::isActive() const {
-    return !m_private->rules.isEmpty() || !m_private->problem.isEmpty();
+    return !m_private->rules.isEmpty() || m_private->hidesConnectSecrets || !m_private->problem.isEmpty();
 }
 
 std::expected<client::Record, QString> Masker::mask(const client::Record& record) {
     auto& d = *m_private;
-    if (!d.problem.isEmpty())
-        return std::unexpected(d.problem);
-    if (d.rules.isEmpty())
+    if (!d.hidesConnectSecrets)
+        return d.applyRules(record);
+    client::Record withoutSecrets = record;
+    const QStringList fields = maskConnectSecrets(withoutSecrets);
+    auto masked = d.applyRules(withoutSecrets);
+    if (masked && !fields.isEmpty())
+        masked->mask = std::make_shared<const client::MaskNote>(
+            client::MaskNote{(masked->mask ? masked->mask->fields : QStringList()) + fields});
+    return masked;
+}
+
+std::expected<client::Record, QString> Masker::Private::applyRules(const client::Record& record) {
+    if (!problem.isEmpty())
+        return std::unexpected(problem);
+    if (rules.isEmpty())
         return record;
-    d.substitutes.beginMessage(!record.headers.isEmpty());
-    d.headers.clear();
+    substitutes.beginMessage(!record.headers.isEmpty());
+    headers.clear();
     for (const auto& header : record.headers)
-        d.headers.push_back({bytesView(header.name), header.value ? bytesView(*header.value) : std::string_view()});
+        headers.push_back({bytesView(header.name), header.value ? bytesView(*header.value) : std::string_view()});
 
     client::Record masked = record;
     const auto keyBytes = record.key ? bytesView(*record.key) : std::string_view();
-    if (const RuleNode* root = d.key.rules.root(); record.key && root != nullptr) {
-        auto made = d.key.mask({keyBytes, true, d.headers});
+    if (const RuleNode* root = key.rules.root(); record.key && root != nullptr) {
+        auto made = key.mask({keyBytes, true, headers});
         if (root->method == Method::Remove) {
-            d.substitutes.metScalar(*root);
+            substitutes.metScalar(*root);
             masked.key.reset();
         } else if (made) {
             masked.key = std::move(*made);
@@ -153,15 +169,15 @@ std::expected<client::Record, QString> Masker::mask(const client::Record& record
         }
     }
     // A removed value is empty rather than null, because a tombstone would delete its key from a compacted topic.
-    if (record.value && d.value.rules.root() != nullptr) {
-        auto made = d.value.mask({bytesView(*record.value), false, d.headers, keyBytes});
+    if (record.value && value.rules.root() != nullptr) {
+        auto made = value.mask({bytesView(*record.value), false, headers, keyBytes});
         if (!made)
             return std::unexpected(made.error());
         masked.value = std::move(*made);
     }
     QStringList repeating;
-    d.maskHeaders(record, masked, repeating);
-    if (auto note = d.noteOfMessage(repeating))
+    maskHeaders(record, masked, repeating);
+    if (auto note = noteOfMessage(repeating))
         masked.mask = std::move(note);
     return masked;
 }

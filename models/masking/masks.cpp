@@ -1,5 +1,6 @@
 #include "models/masking/masks.h"
 
+#include "models/masking/connect_secrets.h"
 #include "models/masking/failure_names.h"
 #include "models/masking/rule_path.h"
 #include "models/masking/text.h"
@@ -121,8 +122,12 @@ QList<Rule> Masks::rulesFor(const QString& topic) const {
     return found;
 }
 
+bool Masks::hidesConnectSecretsIn(const QString& topic) const {
+    return hidesConnectSecrets && mayHoldConnectSecrets(topic);
+}
+
 bool Masks::appliesTo(const QString& topic) const {
-    return !problem.isEmpty() ||
+    return !problem.isEmpty() || hidesConnectSecretsIn(topic) ||
            std::ranges::any_of(rules, [&topic](const Rule& rule) { return matchesTopic(rule.topic, topic); }) ||
            !rulesFor(topic).isEmpty();
 }

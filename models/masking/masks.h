@@ -49,9 +49,13 @@ struct Masks {
     QList<Rule> rules = {};
     QByteArray key = {};  ///< The secret of the pseudonyms. It is never shown, logged or exported.
     QString problem = {}; ///< Why the rules are unknown. While it is set, every message is withheld.
+    /// Whether the secrets in Kafka Connect's own topics are masked. A cluster's masks have this set, and those of a
+    /// copy do not, because a copy of such a topic has to work.
+    bool hidesConnectSecrets = false;
     /// Dead-letter and retry topics also get the rules of the topic that they are named after. If several rules name
     /// one field, the last of the topic's own counts.
     [[nodiscard]] QList<Rule> rulesFor(const QString& topic) const;
+    [[nodiscard]] bool hidesConnectSecretsIn(const QString& topic) const;
     /// Whether the topic's messages must go through a Masker.
     [[nodiscard]] bool appliesTo(const QString& topic) const;
     bool operator==(const Masks&) const = default;

@@ -82,7 +82,7 @@ Masks loadMasks(store::Database& database, const QString& clusterKey, const Same
             others.append(each.clusterKey);
     const auto same = others.isEmpty() || !sameCluster ? QStringList() : sameCluster(others);
 
-    Masks masks{.problem = same ? QString() : same.error().why};
+    Masks masks{.problem = same ? QString() : same.error().why, .hidesConnectSecrets = true};
     QStringList owners;
     for (const auto& each : *saved) {
         if (each.clusterKey != clusterKey && !(same && same->contains(each.clusterKey)))

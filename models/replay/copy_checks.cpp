@@ -1,6 +1,7 @@
 #include "models/replay/copy_checks.h"
 
 #include "models/base/format.h"
+#include "models/masking/connect_secrets.h"
 #include "models/messages/comparison.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/text.h"
@@ -76,6 +77,8 @@ Result<std::unique_ptr<MaskTrial>> MaskTrial::open(const Prepared& prepared) {
 
 std::optional<client::Record> MaskTrial::mask(const client::Record& record) {
     ++m_facts.sampled;
+    if (client::Record probe = record; !m_hasConnectSecrets)
+        m_hasConnectSecrets = !masking::maskConnectSecrets(probe).isEmpty();
     if (m_suggests && m_originalBytes < kSuggestionBytesMax) {
         m_originals.append(record);
         m_originalBytes += record.sizeBytes();
@@ -137,6 +140,10 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
                 findings.append({Level::Warning, Text::tr("%1 is masked in %2 but not in %3, which gets the originals.")
                                                      .arg(rule.field, order.sourceTopic, order.targetTopic)});
     }
+    if (m_hasConnectSecrets)
+        findings.append({Level::Warning, Text::tr("%1 contains secrets of Kafka Connect. Samsa masks them on screen, but "
+                                                  "the copy has them in clear, so that it works.")
+                                             .arg(order.sourceTopic)});
     prepared.masking = m_facts;
     return findings;
 }

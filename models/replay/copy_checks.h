@@ -27,6 +27,7 @@ private:
     masking::Masks m_masks;
     messages::Decoders m_decoders;
     std::unique_ptr<masking::Masker> m_masker; ///< Null if no rule applies.
+    bool m_hasConnectSecrets = false;
     bool m_suggests = false;
     QList<client::Record> m_originals; ///< For suggestions.
     qint64 m_originalBytes = 0;

@@ -12,6 +12,7 @@
 #include "models/wire/admin_client.h"
 #include "models/workbench/all_operations.h"
 #include "models/workbench/cluster_rules.h"
+#include "models/workbench/connect_locks.h"
 #include "models/workbench/text.h"
 
 namespace models::workbench {
@@ -164,7 +165,7 @@ private:
 
     masking::Masks loadMasks(bool mayAskCluster, bool needsKey) {
         if (!needsKey && store::isKnownEmpty(store::databasePath(), "mask_rule"))
-            return {};
+            return {.hidesConnectSecrets = true};
         const auto database = m_profile->database();
         if (!database)
             return {.problem = database.error().toString()};
@@ -207,6 +208,34 @@ private:
         return {};
     }
 
+    /// Kafka Connect can be changed while Kafka is down, so this does not wait long. The worker says which Kafka
+    /// cluster it belongs to.
+    Result<void> askClusterBriefly(connections::ClusterIdentity& identity) {
+        auto* clusters = TRY(m_backends->get<connect::ConnectClusters>());
+        if (const QString id = clusters->kafkaClusterId(); !id.isEmpty())
+            identity.id = id;
+        return {};
+    }
+
+    /// Null unless the user has named one Connect cluster, or the connection has only one.
+    connect::ConnectClient* namedWorker() {
+        if (!m_resolved.connect)
+            return nullptr;
+        const auto clusters = m_backends->get<connect::ConnectClusters>();
+        return clusters ? (*clusters)->client(*m_resolved.connect).value_or(nullptr) : nullptr;
+    }
+
+    /// Adds the connections that protect the worker, and keeps the strongest first.
+    static Result<void> addWorkerLocks(QList<ConnectionProfile>& locks, const QList<ConnectionProfile>& saved,
+                                       connect::ConnectClient& worker, const QString& route) {
+        const auto info = worker.worker();
+        if (!info && info.error().code != ErrorCode::Unsupported && info.error().code != ErrorCode::NotAuthorized)
+            return std::unexpected(info.error());
+        locks += locksOnConnect(saved, worker.cluster(), route, info ? info->kafkaClusterId : QString());
+        std::ranges::stable_sort(locks, std::greater(), &ConnectionProfile::access);
+        return {};
+    }
+
     /// The strongest of the connections that protect the cluster. Any of their names unlocks it.
     Result<QList<ConnectionProfile>> currentLocks() {
         if (m_resolved.info.key.isEmpty())
@@ -228,13 +257,18 @@ private:
         const bool unnamed = m_resolved.connection.isEmpty() && !m_resolved.info.local;
         const bool needsId = hasStrongerThan(own.access()) || (own.opensReadOnly() && own.clusterId.isEmpty()) ||
                              (unnamed && !saved->isEmpty());
-        const auto asked = needsId && m_resolved.localClusterId.isEmpty() ? askCluster(identity) : Result<void>();
+        auto* worker = namedWorker();
+        Result<void> asked;
+        if (needsId && m_resolved.localClusterId.isEmpty() && !config.servers().isEmpty())
+            asked = worker != nullptr ? askClusterBriefly(identity) : askCluster(identity);
         if (!own.id.isEmpty() && identity.id != own.clusterId) {
             const auto database = TRY(m_profile->database());
             TRY(connections::storeClusterId(*database, own.id, identity.id).result());
         }
 
         auto locks = connections::locksOn(*saved, identity);
+        if (worker != nullptr && hasStrongerThan(locks.isEmpty() ? Access::Writable : locks.first().access()))
+            TRY(addWorkerLocks(locks, *saved, *worker, identity.route));
         const auto access = locks.isEmpty() ? Access::Writable : locks.first().access();
         locks.removeIf([access](const ConnectionProfile& profile) { return profile.access() < access; });
 

@@ -3,7 +3,9 @@
 #include "models/client/properties_file.h"
 #include "models/client/route_settings.h"
 #include "models/client/tls_warning.h"
+#include "models/connect/connect_settings.h"
 #include "models/connections/connection_settings.h"
+#include "models/connections/local_services.h"
 #include "models/operations/shell_text.h"
 #include "models/registry/registry_config.h"
 #include "models/secrets/secret_client.h"
@@ -36,6 +38,22 @@ void addLocalRegistry(client::ClientConfig& config, const localcluster::LocalClu
         config.set(name, value);
 }
 
+/// The user's own settings win, because their login must not go to another server of the same name. A file that
+/// cannot be read stops only the commands that need it.
+Result<void> addServicesOfLocal(client::ClientConfig& config, const QString& name, const ClusterAddress& address) {
+    const auto own = config.properties;
+    const auto added = connections::addLocalServices(name, config);
+    config.properties.insert(own);
+    return address.onlyServices ? added : Result<void>();
+}
+
+QString plainUrls(const QString& urls) {
+    QStringList plain;
+    for (const auto& url : urls.split(u',', Qt::SkipEmptyParts))
+        plain.append(connect::plainUrl(url));
+    return plain.join(u',');
+}
+
 Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
     operations::ClusterInfo info;
     if (!address.settingsFile.isEmpty())
@@ -45,6 +63,16 @@ Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
         info.commandOptions << u"-b"_s << address.servers;
     }
     applyProperties(info.config, address);
+    if (connect::isAddress(address.connect))
+        connect::addUnnamedCluster(info.config, address.connect);
+    if (info.config.servers().isEmpty() && address.onlyServices)
+        if (const auto clusters = connect::connectClustersOf(info.config); !clusters.isEmpty()) {
+            const auto named = std::ranges::find(clusters, address.connect, &connect::ConnectCluster::name);
+            info.name = connect::isAddress(address.connect) ? plainUrls(address.connect)
+                                                            : (named == clusters.end() ? clusters.first() : *named).urls.join(u',');
+            info.key = kConnectKeyPrefix + info.name;
+            return ResolvedCluster{info};
+        }
     if (info.config.servers().isEmpty())
         return fail(ErrorCode::Invalid, u"-b"_s, Text::tr("specify a broker with -b HOST:PORT"));
     info.key = info.name = info.config.bootstrapServers;
@@ -55,17 +83,19 @@ Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
             info.name = cluster->name;
             info.local = true;
             addLocalRegistry(info.config, *cluster, address);
+            TRY(addServicesOfLocal(info.config, cluster->name, address));
         }
     return ResolvedCluster{info};
 }
 
 Result<ResolvedCluster> resolveLocal(const QString& name, const ClusterAddress& address) {
     const auto cluster = TRY(localcluster::findCluster(name));
-    if (!cluster.up && address.onlyIdentity) {
+    if (!cluster.up && (address.onlyIdentity || address.onlyServices)) {
         ResolvedCluster stopped{
             .info = {.key = localKey(name), .name = name, .local = true, .commandOptions = {u"-c"_s, address.name}},
             .localClusterId = cluster.clusterId};
         stopped.info.config.bootstrapServers = cluster.bootstrapServers; // A connection to them locks it all the same.
+        TRY(addServicesOfLocal(stopped.info.config, name, address));
         return stopped;
     }
     if (!cluster.up)
@@ -75,6 +105,7 @@ Result<ResolvedCluster> resolveLocal(const QString& name, const ClusterAddress& 
         TRY(address.settingsFile.isEmpty() ? localConfig(cluster) : client::readPropertiesFile(address.settingsFile));
     config.bootstrapServers = cluster.bootstrapServers;
     addLocalRegistry(config, cluster, address);
+    TRY(addServicesOfLocal(config, name, address));
     applyProperties(config, address);
     const bool direct =
         config.bootstrapServers == cluster.bootstrapServers && config.properties.value(client::kRouteSetting).isEmpty();
@@ -154,6 +185,30 @@ Result<ResolvedCluster> resolveName(const ClusterAddress& address, UserProfile& 
                                       .arg(operations::shellLine(known)));
 }
 
+/// Finds the only saved connection or local cluster that has a Connect cluster of this name.
+Result<QString> ownerOfConnect(const QString& name, UserProfile& user) {
+    const auto has = [&name](const client::ClientConfig& config) {
+        return std::ranges::count(connect::connectClustersOf(config), name, &connect::ConnectCluster::name) > 0;
+    };
+    const auto saved = TRY(user.savedConnections());
+    const QStringList local = localcluster::clusterNames();
+    const QStringList names = namesOf(saved, local);
+    QStringList owners;
+    for (qsizetype i = 0; i < saved.size(); ++i)
+        if (has(saved[i].config))
+            owners.append(names[i]);
+    for (qsizetype i = 0; i < local.size(); ++i)
+        if (client::ClientConfig config; connections::addLocalServices(local[i], config) && has(config))
+            owners.append(names[saved.size() + i]);
+    if (owners.size() == 1)
+        return owners.first();
+    if (owners.isEmpty())
+        return fail(ErrorCode::NotFound, name,
+                    Text::tr("no connection has a Connect cluster of this name; give a URL such as http://localhost:8083"));
+    return fail(ErrorCode::Invalid, name,
+                Text::tr("several connections have a Connect cluster of this name; choose one with -c: %1").arg(operations::shellLine(owners)));
+}
+
 } // namespace
 
 struct Workbench::Private {
@@ -162,6 +217,9 @@ struct Workbench::Private {
 
 Workbench::Workbench(Options options)
     : m_private(std::make_unique<Private>(Private{std::make_shared<UserProfile>(std::move(options))})) {}
+
+Workbench::Workbench(std::shared_ptr<UserProfile> user)
+    : m_private(std::make_unique<Private>(Private{std::move(user)})) {}
 
 Workbench::~Workbench() = default;
 
@@ -172,8 +230,21 @@ Result<std::shared_ptr<Cluster>> Workbench::open(const ClusterAddress& address) 
         if (const QString why = registry::problemOfUrl(address.registryUrl); !why.isEmpty())
             return fail(ErrorCode::Invalid, u"--registry"_s, why);
 
+    if (connect::isAddress(address.connect)) {
+        if (const QString why = connect::problemOfUrls(address.connect); !why.isEmpty())
+            return fail(ErrorCode::Invalid, u"--connect"_s, why);
+    } else if (!address.namesKafka()) {
+        ClusterAddress ofOwner = address;
+        ofOwner.name = TRY(ownerOfConnect(address.connect, *m_private->user));
+        return open(ofOwner);
+    }
+
     auto resolved = TRY(address.name.isEmpty() ? resolveServers(address) : resolveName(address, *m_private->user));
     auto& info = resolved.info;
+    if (connect::isAddress(address.connect))
+        connect::addUnnamedCluster(info.config, address.connect);
+    if (address.onlyServices)
+        resolved.connect = address.connect;
     if (!address.settingsFile.isEmpty())
         info.commandOptions << u"-F"_s << address.settingsFile;
     if (!address.registryUrl.isEmpty()) {

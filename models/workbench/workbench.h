@@ -8,6 +8,11 @@
 
 namespace models::workbench {
 
+class UserProfile;
+
+/// The key of a Connect cluster that was opened by its URL alone is this, followed by the URL.
+inline constexpr QLatin1String kConnectKeyPrefix("connect:");
+
 /// How the user named a cluster.
 struct ClusterAddress {
     QString name = {};         ///< -c: a saved connection (its name or ID) or a local cluster (NAME or local:NAME).
@@ -16,7 +21,11 @@ struct ClusterAddress {
     QString registryUrl = {};  ///< --registry; it replaces the one in the settings.
     QList<std::pair<QString, QString>> properties = {}; ///< Client settings that replace all others.
     bool onlyIdentity = false; ///< Nothing connects, so a local cluster may be stopped and no secret is fetched.
-    [[nodiscard]] bool isEmpty() const { return name.isEmpty() && servers.isEmpty() && settingsFile.isEmpty(); }
+    /// --connect: a Connect cluster of the connection, by its name or URL, or any worker's URL. It may stand alone.
+    QString connect = {};
+    bool onlyServices = false; ///< Only Kafka Connect or ksqlDB is used, so a local cluster may be stopped.
+    [[nodiscard]] bool namesKafka() const { return !name.isEmpty() || !servers.isEmpty() || !settingsFile.isEmpty(); }
+    [[nodiscard]] bool isEmpty() const { return !namesKafka() && connect.isEmpty(); }
 };
 
 /// The saved connection that protects a cluster, however the cluster was reached.
@@ -69,6 +78,8 @@ public:
         bool forAssistant = false; ///< Originals of masked fields can then be neither shown nor searched.
     };
     explicit Workbench(Options options);
+    /// Shares a profile that is open already.
+    explicit Workbench(std::shared_ptr<UserProfile> user);
     ~Workbench();
 
     /// NotFound if no cluster has the name, Invalid if several have it, and Unreachable if a local cluster is stopped.

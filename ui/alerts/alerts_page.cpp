@@ -1,5 +1,6 @@
 #include "ui/alerts/alerts_page.h"
 
+#include "models/connect/connect_settings.h"
 #include "models/session/cluster_session.h"
 #include "ui/alerts/alert_tables.h"
 #include "ui/alerts/rule_editor.h"
@@ -139,7 +140,8 @@ std::optional<Rule> AlertsPage::currentRule() const {
 }
 
 QList<Rule> AlertsPage::missingRecommendedRules() const {
-    auto rules = recommendedRules(models::wire::usesTls(m_tools.monitor->clusterSession().config().client));
+    const auto& config = m_tools.monitor->clusterSession().config().client;
+    auto rules = recommendedRules(models::wire::usesTls(config), !models::connect::connectClustersOf(config).isEmpty());
     rules.removeIf([this](const Rule& rule) { return m_tools.monitor->rules().contains(rule.id()); });
     if (const auto& brokers = m_tools.monitor->clusterSession().brokers();
         brokers && !brokers->pending && brokers->quorum.state == models::session::QuorumState::NotVisible)

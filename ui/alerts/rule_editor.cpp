@@ -38,6 +38,8 @@ QString explanationOf(Kind kind) {
     case Kind::Certificate:
         return RuleEditor::tr(
             "Fires when a broker's certificate, or your client certificate, has fewer than this many days left.");
+    case Kind::FailedTasks:
+        return RuleEditor::tr("Fires when more than this many tasks have failed in the connection's Connect clusters.");
     case Kind::Lag:
         break;
     }

@@ -1,0 +1,173 @@
+#include "models/connect/secret_masking.h"
+
+#include "models/connect/text.h"
+
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace models::connect {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A shorter secret is hidden in a text only where it is a word of its own, because it may be part of ordinary words.
+constexpr qsizetype kUnmistakableLength = 12;
+
+struct SecretSpan {
+    qsizetype start = 0;
+    qsizetype length = 0;
+};
+
+/// The secrets inside a longer text, in order: in a URL, a connection string, JSON or an HTTP header.
+QList<SecretSpan> embeddedSecrets(const QString& text) {
+    // Every alternative puts the secret into group 1.
+    static const QRegularExpression pattern(
+        uR"re((?|://[^/:@\s]{0,256}:([^\s/]{1,1024})@)re"
+        uR"re(|jdbc:oracle:\w{1,8}:[^/@:\s]{1,256}/([^@\s]{1,1024})@)re"
+        uR"re(|authorization["']?\s?[=:]\s?["']?(?:bearer|basic|token)\s([^\s,;|"']+))re"
+        uR"re(|(?:password|passwd|pwd|passphrase|secret|token|(?:api|access|account|private|secret)[-_.]?key|\bsig))re"
+        uR"re((?:["']\s?:|\s?=|(?<=-key):)\s?(?|"((?:[^"\\]|\\.)++)"|'([^']+)'|\{([^}]+)\}|([^&;\s"']+))))re"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    QList<SecretSpan> spans;
+    if (!text.contains(u'=') && !text.contains(u':'))
+        return spans;
+    for (auto matches = pattern.globalMatch(text); matches.hasNext();)
+        if (const auto match = matches.next(); !isReference(match.captured(1)))
+            spans.append({match.capturedStart(1), match.capturedLength(1)});
+    return spans;
+}
+
+QString withoutEmbeddedSecrets(const QString& text) {
+    QString masked;
+    qsizetype copied = 0;
+    for (const auto& span : embeddedSecrets(text)) {
+        masked += text.sliced(copied, span.start - copied) + kMask;
+        copied = span.start + span.length;
+    }
+    return copied == 0 ? text : QString(masked + text.sliced(copied));
+}
+
+bool isWhollySecret(const QString& name, const QString& value, const QSet<QString>& passwords) {
+    return !value.isEmpty() && (passwords.contains(name) || isSecretName(name)) && !isReference(value);
+}
+
+QString withoutSecret(const QString& text, const QString& secret) {
+    if (secret.size() >= kUnmistakableLength)
+        return QString(text).replace(secret, kMask);
+    const auto isInWord = [&text](qsizetype at) { return at >= 0 && at < text.size() && text[at].isLetterOrNumber(); };
+    QString masked;
+    qsizetype copied = 0;
+    for (qsizetype at = text.indexOf(secret); at >= 0; at = text.indexOf(secret, std::max(at + 1, copied))) {
+        if (isInWord(at - 1) || isInWord(at + secret.size()))
+            continue;
+        masked += text.sliced(copied, at - copied) + kMask;
+        copied = at + secret.size();
+    }
+    return masked + text.sliced(copied);
+}
+
+/// Returns nothing if `edited` has a mask for which `current` has no secret.
+std::optional<QString> restoredValue(const QString& name, const QString& edited, const QString& current,
+                                     const QSet<QString>& passwords) {
+    if (!hasMask(edited))
+        return edited;
+    // Confluent Cloud sends asterisks of its own, and keeps the secret when it gets them back.
+    if (edited == current || edited == maskedValue(name, current, passwords))
+        return current;
+    if (passwords.contains(name) || isSecretName(name))
+        return std::nullopt;
+    const auto places = embeddedSecrets(edited);
+    const auto secrets = embeddedSecrets(current);
+    QString restored = edited;
+    for (qsizetype i = places.size() - 1; i >= 0; --i) {
+        if (edited.sliced(places[i].start, places[i].length) != kMask)
+            continue;
+        if (places.size() != secrets.size())
+            return std::nullopt;
+        restored.replace(places[i].start, places[i].length, current.sliced(secrets[i].start, secrets[i].length));
+    }
+    // Asterisks are ordinary text in a setting without secrets, such as the replacement of MaskField.
+    if (hasMask(restored) && !secrets.isEmpty())
+        return std::nullopt;
+    return restored;
+}
+
+} // namespace
+
+bool isSecretName(const QString& name) {
+    static const QRegularExpression secret(
+        u"password|passwd|passphrase|secret|credential|jaas.config|user.info|authorization|keyfile|license$|key.pem$|"
+        u"(^|[^a-z])(pwd|pass)$|token$|token.(value|key)$|"
+        u"(api|access|account|private|shared|sas|keystore|encryption|signing|service|master|cosmos).?key"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    // These say where a secret is or how it is used.
+    static const QRegularExpression aboutSecret(
+        u"[._-](source|provider|class|path|location|file|url|uri|type|enabled?|ms|seconds|mode|method|arn|region)$"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return name.contains(secret) && !name.contains(aboutSecret);
+}
+
+bool isReference(const QString& value) {
+    const QString text = value.trimmed();
+    return text.startsWith(u"${") && text.indexOf(u'}') == text.size() - 1 && text.contains(u':');
+}
+
+bool hasMask(const QString& value) {
+    return value.contains(kMask);
+}
+
+QString maskedValue(const QString& name, const QString& value, const QSet<QString>& passwords) {
+    return isWhollySecret(name, value, passwords) ? QString(kMask) : withoutEmbeddedSecrets(value);
+}
+
+Config maskedConfig(const Config& config, const QSet<QString>& passwords) {
+    Config masked = config;
+    for (auto setting = masked.begin(); setting != masked.end(); ++setting)
+        *setting = maskedValue(setting.key(), *setting, passwords);
+    return masked;
+}
+
+QStringList secretsOf(const Config& config, const QSet<QString>& passwords) {
+    QStringList secrets;
+    for (auto setting = config.begin(); setting != config.end(); ++setting) {
+        if (isWhollySecret(setting.key(), *setting, passwords)) {
+            secrets << *setting << setting->trimmed();
+            if (setting.key().endsWith(u"user.info"))
+                secrets.append(setting->section(u':', 1));
+        }
+        for (const auto& span : embeddedSecrets(*setting))
+            secrets.append(setting->sliced(span.start, span.length));
+    }
+    secrets.removeAll(QString());
+    secrets.removeDuplicates();
+    return secrets;
+}
+
+QString maskedText(const QString& text, const QStringList& secrets) {
+    if (text.isEmpty())
+        return text;
+    QStringList longestFirst = secrets;
+    std::ranges::sort(longestFirst, std::greater(), [](const QString& secret) { return secret.size(); });
+    QString masked = text;
+    for (const auto& secret : std::as_const(longestFirst))
+        if (!secret.isEmpty())
+            masked = withoutSecret(masked, secret);
+    return withoutEmbeddedSecrets(masked);
+}
+
+Result<Config> withSecretsRestored(const Config& edited, const Config& current, const QSet<QString>& passwords) {
+    Config restored = edited;
+    for (auto setting = restored.begin(); setting != restored.end(); ++setting) {
+        const auto value = restoredValue(setting.key(), *setting, current.value(setting.key()), passwords);
+        if (!value)
+            return fail(ErrorCode::Invalid, setting.key(),
+                        Text::tr("The value of %1 is masked, and Samsa does not know the secret behind the mask. Enter "
+                                 "the whole value.")
+                            .arg(setting.key()));
+        *setting = *value;
+    }
+    return restored;
+}
+
+} // namespace models::connect

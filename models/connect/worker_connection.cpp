@@ -1,0 +1,193 @@
+#include "models/connect/worker_connection.h"
+
+#include "models/client/endpoint_settings.h"
+#include "models/connect/secret_masking.h"
+#include "models/connect/text.h"
+
+#include <QUrl>
+#include <poll.h>
+#include <sys/eventfd.h>
+#include <unistd.h>
+
+namespace models::connect {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int kRepetitionsMax = 5;
+constexpr qsizetype kResponseBytesMax = 64 << 20;
+constexpr qsizetype kMessageLengthMax = 1000;
+
+/// Empty for a page of HTML, which comes from Jetty or from a proxy.
+QString messageOf(const http::Response& response) {
+    const QJsonObject body = QJsonDocument::fromJson(response.body).object();
+    const QJsonValue cloudError = body.value(u"error");
+    return body.value(u"message").toString(cloudError[u"message"].toString(cloudError.toString()));
+}
+
+/// Whether the worker did nothing, and asks for the request to be repeated.
+bool asksToRepeat(const http::Response& response) {
+    if (response.status < 400)
+        return false;
+    const QString message = messageOf(response);
+    if (response.status == 409)
+        return !message.contains(u"already exist");
+    return response.status == 429 ||
+           (response.status == 500 && (message.contains(u"rebalance") || message.contains(u"safely retried")));
+}
+
+} // namespace
+
+WorkerConnection::WorkerConnection(const client::ClientConfig& connection, const ConnectCluster& cluster,
+                                   const Timeouts& timeouts)
+    : m_timeouts(timeouts)
+    , m_cancelFd(::eventfd(0, EFD_CLOEXEC)) {
+    const QByteArray prefix = cluster.prefix.toLatin1();
+    m_endpoint = client::endpointOf(connection, {QLatin1String(prefix)});
+    m_endpoint.headers += {"Accept: application/json", "Content-Type: application/json"};
+}
+
+WorkerConnection::~WorkerConnection() {
+    ::close(m_cancelFd);
+}
+
+void WorkerConnection::cancel() const {
+    (void)::eventfd_write(m_cancelFd, 1);
+}
+
+Result<void> WorkerConnection::pause(std::chrono::milliseconds duration) const {
+    pollfd cancelled{m_cancelFd, POLLIN, 0};
+    if (::poll(&cancelled, 1, static_cast<int>(duration.count())) > 0)
+        return fail(ErrorCode::Cancelled, {}, Text::tr("The request was cancelled."));
+    return {};
+}
+
+QString WorkerConnection::host() const {
+    return QUrl(m_endpoint.urls.value(m_current)).authority();
+}
+
+Result<WorkerConnection::Reply> WorkerConnection::send(const Request& request) {
+    if (m_endpoint.isEmpty())
+        return fail(ErrorCode::Invalid, {}, problemOfUrls({}));
+    const auto timeout = request.kind == Kind::Read ? m_timeouts.read : m_timeouts.change;
+    const auto deadline = std::chrono::steady_clock::now() + timeout;
+    for (int repetitions = 0;; ++repetitions) {
+        TRY(pause({}));
+        const auto response = sendToAnyWorker(request, timeout);
+        if (!response)
+            return std::unexpected(failureOf(response.error()));
+        if (response->status / 100 == 2)
+            return Reply{response->status, QJsonDocument::fromJson(response->body)};
+        // A connector that reports STOPPED may not have removed its tasks yet.
+        const bool isStillStopping = response->status == 400 && messageOf(*response).contains(u"STOPPED state");
+        const auto wait = response->retryAfter.count() > 0 ? std::chrono::milliseconds(response->retryAfter)
+                                                           : m_timeouts.firstRetry * (1 << repetitions);
+        if (!(asksToRepeat(*response) || isStillStopping) || repetitions == kRepetitionsMax ||
+            std::chrono::steady_clock::now() + wait >= deadline)
+            return std::unexpected(failureOf(request, *response));
+        TRY(pause(wait));
+    }
+}
+
+Result<http::Response> WorkerConnection::sendToAnyWorker(const Request& request, std::chrono::milliseconds timeout) {
+    std::unique_ptr<http::Client> client;
+    if (const std::lock_guard lock(m_mutex); !m_idle.empty()) {
+        client = std::move(m_idle.back());
+        m_idle.pop_back();
+    }
+    if (!client)
+        client = std::make_unique<http::Client>(m_endpoint);
+    const QByteArray body =
+        request.body.isEmpty() ? QByteArray() : QJsonDocument(request.body).toJson(QJsonDocument::Compact);
+    const qsizetype first = m_current;
+    const qsizetype workers = m_endpoint.urls.size();
+    Result<http::Response> response;
+    for (qsizetype tried = 0; tried < workers; ++tried) {
+        const qsizetype worker = (first + tried) % workers;
+        response = client->send({m_endpoint.urls.at(worker) + request.path, request.method, body},
+                                {std::chrono::steady_clock::now() + timeout, m_cancelFd, kResponseBytesMax});
+        m_current = worker;
+        // A change goes only to the worker that answered its plan, because it may have arrived although it failed.
+        if ((response && response->status < 502) || request.kind == Kind::Change ||
+            (!response && response.error().code == ErrorCode::Cancelled))
+            break;
+    }
+    const std::lock_guard lock(m_mutex);
+    m_idle.push_back(std::move(client));
+    return response;
+}
+
+Error WorkerConnection::failureOf(const Error& transport) const {
+    const auto worded = [&](const QString& sentence) { return Error{transport.code, {}, sentence.arg(host(), transport.why)}; };
+    switch (transport.code) {
+    case ErrorCode::Cancelled:
+        return {transport.code, {}, Text::tr("The request was cancelled.")};
+    case ErrorCode::TimedOut:
+        return {transport.code, {}, Text::tr("Kafka Connect at %1 did not answer in time.").arg(host())};
+    case ErrorCode::TlsFailed:
+        return worded(Text::tr("No secure connection to Kafka Connect at %1: %2. Check the certificates."));
+    case ErrorCode::AuthenticationFailed:
+        return worded(Text::tr("Cannot log in to Kafka Connect at %1: %2"));
+    default:
+        return worded(Text::tr("Cannot reach Kafka Connect at %1: %2"));
+    }
+}
+
+Error WorkerConnection::failureOf(const Request& request, const http::Response& response) const {
+    const int status = response.status;
+    const QString code = QString::number(status);
+    QString message = messageOf(response).section(u"\nYou can also find"_s, 0, 0);
+    message = maskedText(request.mask ? request.mask(message) : message, {m_endpoint.password, m_endpoint.token})
+                  .left(kMessageLengthMax)
+                  .replace(u'\n', u' ');
+    const QString reason = message.isEmpty() ? QString(u"HTTP "_s + code) : u"HTTP %1: %2"_s.arg(code, message);
+    const auto error = [](ErrorCode kind, const QString& why) { return Error{kind, {}, why}; };
+
+    if (status / 100 == 3)
+        return error(ErrorCode::Unsupported,
+                     Text::tr("Kafka Connect at %1 redirects to %2. Samsa does not follow redirects, so change the "
+                              "address in the connection.")
+                         .arg(host(), plainUrl(response.redirect)));
+    if (status == 401 && !m_endpoint.hasLogin())
+        return error(ErrorCode::AuthenticationFailed,
+                     Text::tr("Kafka Connect at %1 needs a login. Add it to the connection.").arg(host()));
+    if (status == 401)
+        return error(ErrorCode::AuthenticationFailed,
+                     (m_endpoint.urls.first().contains(u"/connect/v1/environments/")
+                          ? Text::tr("%1 rejected the login. It needs a Cloud API key, not the key of a Kafka cluster.")
+                          : Text::tr("Kafka Connect at %1 rejected the login. Check the credentials in the connection."))
+                         .arg(host()));
+    if (status == 403)
+        return error(ErrorCode::NotAuthorized,
+                     Text::tr("Kafka Connect at %1 denied access (%2). Ask its administrator for permission.")
+                         .arg(host(), reason));
+    if (status == 405 || status == 501 || (status == 404 && (message.isEmpty() || message.startsWith(u"HTTP 404"))))
+        return error(ErrorCode::Unsupported,
+                     Text::tr("%1 does not know this request (HTTP %2). The worker may be too old for it, or the "
+                              "address may not be that of Kafka Connect.")
+                         .arg(host(), code));
+    if (status == 404)
+        return error(ErrorCode::NotFound, message);
+    if (status == 429)
+        return error(ErrorCode::Busy, Text::tr("Kafka Connect at %1 limits the rate of requests. Try again later.").arg(host()));
+    if (asksToRepeat(response))
+        return error(ErrorCode::Busy, Text::tr("Kafka Connect at %1 is rebalancing (%2). Try again in a moment.").arg(host(), reason));
+    if (status == 409)
+        return error(ErrorCode::AlreadyExists, message);
+    if (status == 504 || (status == 500 && message.contains(u"timed out")) || (status == 502 && request.kind == Kind::Change))
+        return error(ErrorCode::TimedOut, Text::tr("Kafka Connect at %1 did not finish in time (%2).").arg(host(), reason));
+    if (status == 502 || status == 503)
+        return error(ErrorCode::Busy, Text::tr("Kafka Connect at %1 is starting or unavailable (%2).").arg(host(), reason));
+    if (status >= 500)
+        return error(ErrorCode::Internal, Text::tr("Kafka Connect at %1 failed (%2). Check the worker's log.").arg(host(), reason));
+    return error(ErrorCode::Invalid, Text::tr("Kafka Connect refused the request (%1).").arg(reason));
+}
+
+std::unexpected<Error> WorkerConnection::notConnect() const {
+    return fail(ErrorCode::Unsupported, {},
+                Text::tr("%1 does not answer like Kafka Connect 2.3 or later. Check the address, including its path.")
+                    .arg(m_endpoint.urls.value(m_current)));
+}
+
+} // namespace models::connect

@@ -1,0 +1,14 @@
+#pragma once
+// Hides the secrets that Kafka Connect keeps in clear in its own topics. Pure; any thread.
+
+#include "models/client/kafka_types.h"
+
+namespace models::masking {
+
+/// Workers can give their config and status topics any name, so this is a wide guess. Other topics that it matches
+/// lose nothing, because only messages of Connect's form are changed.
+bool mayHoldConnectSecrets(const QString& topic);
+/// Masks the settings of a connector or a task, the session key, or a trace. Returns the masked fields.
+QStringList maskConnectSecrets(client::Record& record);
+
+} // namespace models::masking
