@@ -6,6 +6,7 @@
 #include "models/connections/connection_settings.h"
 #include "models/connections/connection_text.h"
 #include "models/connections/remove_connection.h"
+#include "models/connections/service_urls.h"
 #include "models/connections/services.h"
 #include "models/connections/stored_connections.h"
 #include "models/connections/text.h"
@@ -46,6 +47,7 @@ Result<PastedConnection> readSettings(const operations::Arguments& arguments) {
                     Text::tr("give the bootstrap servers with --servers HOST:PORT, or a --file that has them"));
     if (arguments.has(u"registry-url"_s))
         pasted.config.set(u"schema.registry.url"_s, arguments.text(u"registry-url"_s));
+    pasted.config.properties.insert(TRY(serviceUrlsFrom(arguments)));
     // The connection will be used from other directories.
     for (auto it = pasted.config.properties.begin(); it != pasted.config.properties.end(); ++it)
         if ((it.key().endsWith(u".location") || it.key().endsWith(u".keytab")) && QFileInfo::exists(it.value()))
@@ -55,8 +57,10 @@ Result<PastedConnection> readSettings(const operations::Arguments& arguments) {
 
 Error formRefusal(const FormProblem& problem, const ConnectionForm& form, const QString& name) {
     QString why = problem.text;
-    if (!form.readablePassword && ((problem.field == u"protocol" && sendsReadablePassword(form)) ||
-                                   (problem.field == u"registry" && sendsReadableRegistryPassword(form))))
+    const bool ofService = std::ranges::any_of(serviceSlotsOf(form), [&problem](const ServiceSlot& slot) {
+        return slot.field == problem.field && sendsReadablePassword(slot.form);
+    });
+    if (!form.readablePassword && (ofService || (problem.field == u"protocol" && sendsReadablePassword(form))))
         why += u" (--allow-unencrypted-password)"_s;
     else if (!form.anyCertificate && problem.field == u"further" && trustsAnyCertificate(form))
         why += u" (--trust-any-certificate)"_s;
@@ -102,7 +106,7 @@ Result<operations::Change> connectionToAdd(const operations::Arguments& argument
     profile.production = arguments.flag(u"production"_s);
     profile.readOnly = !profile.production && arguments.flag(u"read-only"_s);
     profile.readablePassword =
-        form.readablePassword && (sendsReadablePassword(form) || sendsReadableRegistryPassword(form));
+        form.readablePassword && (sendsReadablePassword(form) || sendsReadableServicePassword(form));
     profile.anyCertificate = form.anyCertificate && trustsAnyCertificate(form);
     profile.secretNames = profile.config.secrets.keys();
     if (!profile.secretNames.isEmpty())
@@ -138,6 +142,7 @@ QList<QStringList> AddConnection::commands() const {
     auto properties = profile.config.properties;
     if (const QString url = properties.take(u"schema.registry.url"_s); !url.isEmpty())
         words << u"--registry-url"_s << withoutUrlPassword(url);
+    words += takeServiceOptions(properties);
     if (!properties.isEmpty() || !profile.secretNames.isEmpty())
         words << u"--file"_s << u"client.properties"_s;
     if (profile.opensReadOnly())
@@ -233,6 +238,8 @@ void declareAddConnection(operations::Registry& registry) {
                .help =
                    Text::tr("Client settings: a client.properties file, or anything else that the form can paste.")},
               {.name = u"registry-url"_s, .help = Text::tr("The address of its schema registry.")},
+              connectUrlParameter(),
+              ksqlUrlParameter(),
               {.name = u"production"_s,
                .type = Type::Flag,
                .help = Text::tr("Mark the cluster as production, which locks it against changes.")},

@@ -2,6 +2,8 @@
 
 #include "models/client/features.h"
 #include "models/client/route_settings.h"
+#include "models/client/service_settings.h"
+#include "models/connect/connect_settings.h"
 #include "models/connections/connection_text.h"
 #include "models/connections/text.h"
 #include "models/tokens/aws_signature.h"
@@ -197,31 +199,95 @@ void takeSasl(const ConnectionForm& form, Checker& check) {
     }
 }
 
-void takeRegistry(const ConnectionForm& form, FormResult& result, Checker& check) {
-    const QString field = QStringLiteral("registry");
-    if (form.registry.trimmed().isEmpty())
-        return;
+void takeService(const ServiceSlot& slot, bool allowsReadable, FormResult& result, Checker& check) {
+    const ServiceForm& service = slot.form;
+    const auto nameOfSetting = [&slot](const char* name) { return slot.prefix.toUtf8() + name; };
     QStringList addresses;
-    for (const auto& typed : form.registry.split(u',', Qt::SkipEmptyParts)) {
-        QUrl url(typed.trimmed(), QUrl::StrictMode);
+    for (const auto& typed : service.url.split(u',', Qt::SkipEmptyParts)) {
+        const QUrl url(typed.trimmed(), QUrl::StrictMode);
         if (!url.isValid() || url.host().isEmpty() ||
             (url.scheme() != QLatin1String("https") && url.scheme() != QLatin1String("http")))
-            check.problem(field, Text::tr("The registry's address must start with https:// or http://"));
+            check.problem(slot.field,
+                          Text::tr("The address of %1 must start with https:// or http://").arg(slot.title));
         else if (!url.userInfo().isEmpty())
-            check.problem(field, Text::tr("Enter the registry's login in its own fields, not in the address"));
+            check.problem(slot.field,
+                          Text::tr("Enter the login for %1 in its own fields, not in the address").arg(slot.title));
         addresses.append(typed.trimmed());
     }
-    check.set("schema.registry.url", addresses.join(u','));
-    if (!form.registryUser.isEmpty())
-        check.set("basic.auth.user.info", form.registryUser + u':' + form.registryPassword);
-    else if (!form.registryPassword.isEmpty())
-        check.problem(QStringLiteral("registryUser"), Text::tr("Enter the registry's user, too"));
-    if (!sendsReadableRegistryPassword(form))
+    check.set(nameOfSetting("url").constData(), addresses.join(u','));
+    check.pem(service.authority, nameOfSetting("ssl.ca.pem").constData(), nameOfSetting("ssl.ca.location").constData(),
+              slot.field + QLatin1String("Authority"));
+    for (const auto& [name, value] : service.secrets.asKeyValueRange())
+        if (!result.config.secrets.contains(slot.prefix + name)) // A line in the further settings replaces it.
+            result.config.secrets.insert(slot.prefix + name, value);
+    if (!service.user.isEmpty())
+        result.config.set(slot.loginName, service.user + u':' + service.password);
+    else if (!service.password.isEmpty())
+        check.problem(slot.field + QLatin1String("User"), Text::tr("Enter the user for %1, too").arg(slot.title));
+    if (!sendsReadablePassword(service))
         return;
-    if (form.readablePassword)
-        result.warnings.append(Text::tr("The registry's password is sent unencrypted."));
+    if (allowsReadable)
+        result.warnings.append(Text::tr("The password for %1 is sent unencrypted.").arg(slot.title));
     else
-        check.problem(field, Text::tr("The registry's password would be sent unencrypted: use https://, or allow it"));
+        check.problem(
+            slot.field,
+            Text::tr("The password for %1 would be sent unencrypted: use https://, or allow it").arg(slot.title));
+}
+
+void takeServices(const ConnectionForm& form, FormResult& result, Checker& check) {
+    QStringList prefixes;
+    for (const auto& slot : serviceSlotsOf(form)) {
+        if (slot.form.url.trimmed().isEmpty())
+            continue;
+        const QString name = slot.form.name.trimmed();
+        if (const QString why = name.isEmpty() ? QString() : connect::problemOfClusterName(name); !why.isEmpty())
+            check.problem(slot.field + QLatin1String("Name"), why);
+        else if (prefixes.contains(slot.prefix))
+            check.problem(slot.field + QLatin1String("Name"), Text::tr("Give each Connect cluster its own name"));
+        prefixes.append(slot.prefix);
+        takeService(slot, form.readablePassword, result, check);
+    }
+    for (const auto& name : result.config.properties.keys())
+        if (name.startsWith(client::kConnect.prefix) && name.count(u'.') > 1 &&
+            !result.config.properties.contains(name.section(u'.', 0, 1) + QLatin1String(".url")))
+            result.warnings.append(Text::tr("%1 has no effect, because no Connect cluster is named %2.")
+                                       .arg(name, name.section(u'.', 1, 1)));
+}
+
+/// Moves what the form has fields for out of `rest`. A service without a URL loses its login.
+ServiceForm extractService(client::ClientConfig& rest, const QString& prefix) {
+    ServiceForm service{.url = rest.properties.take(prefix + QLatin1String("url"))};
+    const QString login = rest.secrets.take(prefix + QLatin1String("basic.auth.user.info"));
+    if (service.url.isEmpty())
+        return service;
+    service.user = login.section(u':', 0, 0);
+    service.password = login.section(u':', 1);
+    service.authority = {rest.properties.take(prefix + QLatin1String("ssl.ca.pem")),
+                         rest.properties.take(prefix + QLatin1String("ssl.ca.location"))};
+    return service;
+}
+
+void extractServices(client::ClientConfig& rest, ConnectionForm& form) {
+    form.registry = extractService(rest, client::kSchemaRegistry.prefix);
+    if (const QString login = rest.secrets.take(QStringLiteral("basic.auth.user.info")); !login.isEmpty()) {
+        form.registry.user = login.section(u':', 0, 0);
+        form.registry.password = login.section(u':', 1);
+    }
+    form.ksql = extractService(rest, client::kKsql.prefix);
+    for (const auto& setting : rest.properties.keys()) {
+        if (!setting.startsWith(client::kConnect.prefix) || setting.section(u'.', 2) != u"url")
+            continue;
+        const QString name = setting.section(u'.', 1, 1);
+        const QString prefix = connect::settingsPrefix(name);
+        ServiceForm cluster = extractService(rest, prefix);
+        cluster.name = name;
+        for (const auto& secret : rest.secrets.keys())
+            if (secret.startsWith(prefix))
+                cluster.secrets.insert(secret.mid(prefix.size()), rest.secrets.take(secret));
+        form.connectClusters.append(cluster);
+    }
+    // A later cluster with the same name must not inherit the secrets of one that was removed.
+    rest.secrets.removeIf([](const auto& each) { return each.key().startsWith(client::kConnect.prefix); });
 }
 
 } // namespace
@@ -291,12 +357,7 @@ ConnectionForm formOf(const client::ClientConfig& config) {
     form.keyPassword = take("ssl.key.password");
     const QString host = take("ssl.endpoint.identification.algorithm");
     form.checkHostName = host.compare(QLatin1String("none"), Qt::CaseInsensitive) != 0;
-    form.registry = take("schema.registry.url");
-    for (const char* name : {"schema.registry.basic.auth.user.info", "basic.auth.user.info"})
-        if (const QString login = take(name); !login.isEmpty()) {
-            form.registryUser = login.section(u':', 0, 0);
-            form.registryPassword = login.section(u':', 1);
-        }
+    extractServices(rest, form);
     QStringList lines;
     for (auto it = rest.properties.begin(); it != rest.properties.end(); ++it)
         lines << it.key() + u'=' + it.value();
@@ -316,13 +377,32 @@ bool sendsReadablePassword(const ConnectionForm& form) {
     return form.way == RouteKind::Proxy || !std::all_of(servers.begin(), servers.end(), near);
 }
 
-bool sendsReadableRegistryPassword(const ConnectionForm& form) {
-    const auto addresses = form.registry.split(u',', Qt::SkipEmptyParts);
-    return !form.registryPassword.isEmpty() &&
-           std::any_of(addresses.begin(), addresses.end(), [](const QString& address) {
+bool sendsReadablePassword(const ServiceForm& service) {
+    return !service.password.isEmpty() &&
+           std::ranges::any_of(service.url.split(u',', Qt::SkipEmptyParts), [](const QString& address) {
                const QUrl url(address.trimmed());
                return url.scheme() == QLatin1String("http") && !near(url.host() + QStringLiteral(":1"));
            });
+}
+
+bool sendsReadableServicePassword(const ConnectionForm& form) {
+    return std::ranges::any_of(serviceSlotsOf(form),
+                               [](const ServiceSlot& slot) { return sendsReadablePassword(slot.form); });
+}
+
+QList<ServiceSlot> serviceSlotsOf(const ConnectionForm& form) {
+    const QString login = QStringLiteral("basic.auth.user.info");
+    QList<ServiceSlot> all{{form.registry, QStringLiteral("registry"), Text::tr("the schema registry"),
+                            client::kSchemaRegistry.prefix, login}};
+    for (const auto& cluster : form.connectClusters) {
+        const QString name = cluster.name.trimmed().isEmpty() ? kDefaultConnectName : cluster.name.trimmed();
+        const QString prefix = connect::settingsPrefix(name);
+        all.append({cluster, QStringLiteral("connect%1").arg(all.size() - 1),
+                    Text::tr("the Connect cluster %1").arg(name), prefix, prefix + login});
+    }
+    all.append({form.ksql, QStringLiteral("ksql"), Text::tr("the ksqlDB server"), client::kKsql.prefix,
+                client::kKsql.prefix + login});
+    return all;
 }
 
 bool trustsAnyCertificate(const ConnectionForm& form) {
@@ -367,7 +447,7 @@ FormResult configOf(const ConnectionForm& form, const QStringList& kept) {
             check.problem(QStringLiteral("mechanism"), why);
         takeSasl(form, check);
     }
-    takeRegistry(form, result, check);
+    takeServices(form, result, check);
     if (result.problems.isEmpty()) {
         if (const auto good = result.config.check(); !good)
             check.problem(good.error().what == QLatin1String("bootstrap.servers") ? QStringLiteral("servers") : QStringLiteral("further"),

@@ -24,6 +24,20 @@ struct Pem {
     bool operator==(const Pem&) const = default;
 };
 
+/// An HTTP service beside the brokers: the schema registry, a Connect cluster or the ksqlDB server.
+struct ServiceForm {
+    QString url = {};  ///< Several are separated by commas. If it is empty, the connection has no such service.
+    QString user = {}; ///< If there is no user, the service needs no login, or one that the further settings have.
+    QString password = {};
+    Pem authority = {}; ///< If it is empty, the service trusts the brokers' CA.
+    QString name = {};  ///< Only a Connect cluster has one. Empty means kDefaultConnectName.
+    /// A Connect cluster's other secrets, by their names after its prefix. They are renamed and removed with it.
+    QMap<QString, QString> secrets = {};
+    bool operator==(const ServiceForm&) const = default;
+};
+
+inline constexpr QLatin1String kDefaultConnectName("default");
+
 struct ConnectionForm {
     QString servers;
     RouteKind way = RouteKind::Direct;
@@ -43,8 +57,9 @@ struct ConnectionForm {
     QString further; ///< NAME=VALUE lines of all other properties, without secrets
     QMap<QString, QString> furtherSecrets; ///< those among the other properties: kept, never shown
 
-    QString registry;                       ///< a schema registry's address; several with commas between them
-    QString registryUser, registryPassword; ///< both empty: it wants no login, or one that `further` has
+    ServiceForm registry;
+    QList<ServiceForm> connectClusters;
+    ServiceForm ksql;
 
     bool operator==(const ConnectionForm&) const = default;
 };
@@ -54,8 +69,21 @@ ConnectionForm formOf(const client::ClientConfig& config);
 /// PLAIN or a token without TLS, to any host but this one: whoever is on the way can take the password.
 bool sendsReadablePassword(const ConnectionForm& form);
 
-/// The same of the login of the schema registry, over http://.
-bool sendsReadableRegistryPassword(const ConnectionForm& form);
+/// Whether the password of a service would go over http:// to another computer.
+bool sendsReadablePassword(const ServiceForm& service);
+bool sendsReadableServicePassword(const ConnectionForm& form);
+
+/// A service's place in the form and in the settings.
+struct ServiceSlot {
+    ServiceForm form;
+    /// "registry", "ksql", "connect0" and so on. The fields beside the URL add "Name", "User" or "Authority".
+    QString field;
+    QString title;     ///< "the schema registry", translated.
+    QString prefix;    ///< "schema.registry."
+    QString loginName; ///< The secret that holds USER:PASSWORD.
+};
+/// The registry, the Connect clusters and ksqlDB, in this order. It includes those without a URL.
+QList<ServiceSlot> serviceSlotsOf(const ConnectionForm& form);
 
 /// enable.ssl.certificate.verification=false: whoever stands on the way can be the broker, and take the password.
 bool trustsAnyCertificate(const ConnectionForm& form);

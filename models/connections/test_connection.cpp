@@ -4,6 +4,7 @@
 #include "models/connections/connection_form.h"
 #include "models/connections/connection_operations.h"
 #include "models/connections/connection_settings.h"
+#include "models/connections/service_check.h"
 #include "models/connections/step_description.h"
 #include "models/connections/stored_connections.h"
 #include "models/connections/text.h"
@@ -67,6 +68,14 @@ Result<operations::Answer> testConnection(const operations::Arguments& arguments
         if (!words.next.isEmpty())
             answer.notes.append(words.next);
     }
+    for (const auto& service : testedServicesOf(config)) {
+        const auto report = comparedWithKafka(testService(config, service), outcome.clusterId);
+        steps.rows.append(
+            {service.id, {{.text = service.title, .json = service.id}, resultCell(report.state), {report.seen}}});
+        answer.ok = answer.ok && report.state != wire::StepState::Failed;
+        if (!report.next.isEmpty())
+            answer.notes.append(report.next);
+    }
     answer.sections.append({.id = u"steps"_s, .title = Text::tr("Steps"), .table = steps});
     if (const auto warning = client::tlsWarning(config, profile.name))
         answer.notes.append(*warning);
@@ -84,8 +93,8 @@ Result<operations::Answer> testConnection(const operations::Arguments& arguments
 void declareTestConnection(operations::Registry& registry) {
     registry.add({.id = u"connection test"_s,
                   .title = Text::tr("Test a saved connection"),
-                  .description = Text::tr("Tries the route, names, ports, TLS, the login and every broker, and names "
-                                          "the step that fails."),
+                  .description = Text::tr("Tries the route, names, ports, TLS, the login, every broker, Connect and "
+                                          "ksqlDB, and names the step that fails."),
                   .parameters = {connectionParameter()},
                   .needs = {},
                   .examples = {{u"staging"_s}},

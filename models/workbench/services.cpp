@@ -7,6 +7,9 @@
 #include "models/secrets/secret_client.h"
 #include "models/store/state_paths.h"
 #include "models/workbench/all_operations.h"
+#include "models/workbench/connect_locks.h"
+#include "models/workbench/other_clusters.h"
+#include "models/workbench/services_urls.h"
 #include "models/workbench/session_lock.h"
 #include "models/workbench/session_target.h"
 
@@ -97,8 +100,11 @@ changes::ChangeService* Services::changes(const QString& key) {
         return nullptr;
     if (auto* known = m_changes.value(key))
         return known;
-    const auto provideMore = [profile = m_profile, provideMasks = maskBackends(key)](operations::Backends& backends) {
+    const auto provideMore = [key, profile = m_profile, provideMasks = maskBackends(key),
+                              store = QPointer(connections.get())](operations::Backends& backends) {
         provideProfile(backends, profile);
+        provideOtherClusters(backends, profile, store);
+        provideConnectGuard(backends, profile, key);
         provideMasks(backends);
     };
     // The back ends keep the rules that they have read, so they are replaced when the rules change.
@@ -168,6 +174,8 @@ session::ClusterSession* Services::session(const QString& key) {
     auto* made = new session::ClusterSession(config, this);
     m_sessions.insert(key, made);
     made->setHistory(history);
+    if (config.local)
+        followLocalServices(*this, made);
     startAlerts(made);
     if (connections)
         connect(new SessionLock(made, connections.get(), &local), &SessionLock::changed, this,

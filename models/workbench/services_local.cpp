@@ -3,6 +3,7 @@
 #include "models/workbench/services.h"
 
 #include "models/base/task.h"
+#include "models/connections/service_urls.h"
 
 namespace models::workbench {
 
@@ -45,7 +46,9 @@ void Services::connectLocal(const localcluster::LocalCluster& cluster) {
             waiting->refuse(config.error());
             return;
         }
-        waiting->setClientConfig(*config);
+        auto settings = *config;
+        connections::setServiceUrls(settings, connections::serviceUrlsOf(waiting->config().client));
+        waiting->setClientConfig(settings);
         waiting->connectToCluster();
         if (const auto present = local.cluster(localName(key)))
             followRegistry(*present);

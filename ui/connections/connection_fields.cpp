@@ -5,6 +5,7 @@
 #include "models/connections/services.h"
 #include "models/tokens/aws_signature.h"
 #include "ui/connections/pem_field.h"
+#include "ui/connections/service_fields.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
 
@@ -30,7 +31,6 @@ const QMap<QString, QString>& secretNames() {
         {QStringLiteral("clientSecret"), QStringLiteral("sasl.oauthbearer.client.secret")},
         {QStringLiteral("awsSecret"), QStringLiteral("aws.secret.access.key")},
         {QStringLiteral("awsSession"), QStringLiteral("aws.session.token")},
-        {QStringLiteral("registryPassword"), QStringLiteral("basic.auth.user.info")},
         {QStringLiteral("key"), QStringLiteral("ssl.key.pem")},
         {QStringLiteral("keyPassword"), QStringLiteral("ssl.key.password")},
         {QStringLiteral("proxyPassword"), models::client::kRoutePassword}};
@@ -197,10 +197,8 @@ void ConnectionFields::makeFields() {
 }
 
 void ConnectionFields::makePlaces() {
-    line(QStringLiteral("registry"), tr("Schema registry"), QStringLiteral("https://…"))
-        ->setToolTip(tr("Decodes Avro and Protobuf messages. Empty: none, or schema files for each topic."));
-    line(QStringLiteral("registryUser"), tr("Registry user"), tr("Empty: no login"));
-    secret(QStringLiteral("registryPassword"), tr("Registry password"));
+    m_services = new ServiceFields(m_form, this);
+    connect(m_services, &ServiceFields::changed, this, &ConnectionFields::refresh);
     m_place = combo(this, tr("Save passwords"), {});
     const auto add = [this](const QString& text, SecretStorage place) {
         m_place->addItem(text, static_cast<int>(place));
@@ -246,10 +244,7 @@ void ConnectionFields::fill(const ConnectionForm& form) {
                                                             {"kerberosService", form.kerberosService},
                                                             {"kerberosPrincipal", form.kerberosPrincipal},
                                                             {"kerberosKeytab", form.kerberosKeytab},
-                                                            {"keyPassword", form.keyPassword},
-                                                            {"registry", form.registry},
-                                                            {"registryUser", form.registryUser},
-                                                            {"registryPassword", form.registryPassword}};
+                                                            {"keyPassword", form.keyPassword}};
     for (const auto& [field, text] : texts)
         m_lines[QLatin1String(field)]->setText(text);
     m_pems[QStringLiteral("authority")]->setPem(form.authority);
@@ -259,6 +254,7 @@ void ConnectionFields::fill(const ConnectionForm& form) {
     m_protocol->setCurrentIndex(static_cast<int>(form.protocol));
     m_mechanism->setCurrentIndex(static_cast<int>(form.mechanism));
     m_hostName->setChecked(form.checkHostName);
+    m_services->fill(form);
     m_further->setPlainText(form.further);
     m_furtherSecrets = form.furtherSecrets;
     m_filling = false;
@@ -298,9 +294,7 @@ ConnectionForm ConnectionFields::read() const {
     form.checkHostName = m_hostName->isChecked();
     form.readablePassword = m_readable->isChecked();
     form.anyCertificate = m_anyCertificate->isChecked();
-    form.registry = text("registry");
-    form.registryUser = text("registryUser");
-    form.registryPassword = text("registryPassword");
+    m_services->readInto(form);
     form.further = m_further->toPlainText();
     form.furtherSecrets = m_furtherSecrets;
     return form;
@@ -331,7 +325,7 @@ ConnectionProfile ConnectionFields::profile() const {
     profile.production = m_production->currentIndex() == 2;
     profile.readOnly = m_production->currentIndex() == 1;
     profile.readablePassword =
-        form.readablePassword && (sendsReadablePassword(form) || sendsReadableRegistryPassword(form));
+        form.readablePassword && (sendsReadablePassword(form) || sendsReadableServicePassword(form));
     profile.anyCertificate = form.anyCertificate && trustsAnyCertificate(form);
     const QString way = models::client::kRouteSetting;
     if (profile.config.servers() != m_profile.config.servers() ||
@@ -344,6 +338,11 @@ ConnectionProfile ConnectionFields::profile() const {
     for (auto it = secretNames().begin(); it != secretNames().end(); ++it)
         if (keptNames().contains(it.value()) && !(newKeys && it.key() == QLatin1String("awsSession")) && !profile.secretNames.contains(it.value()) && !m_widgets[it.key()]->isHidden())
             profile.secretNames.append(it.value());
+    for (const auto& slot : serviceSlotsOf(form))
+        for (const auto& name : keptNames())
+            if (!slot.form.url.trimmed().isEmpty() && (name == slot.loginName || name.startsWith(slot.prefix)) &&
+                !profile.secretNames.contains(name))
+                profile.secretNames.append(name);
     return profile;
 }
 
@@ -423,16 +422,16 @@ void ConnectionFields::refresh() {
     show(QStringLiteral("hostName"),
          tls && !trustsAnyCertificate(form)); // a box that is ticked and does nothing would be a lie
     show(QStringLiteral("anyCertificate"), trustsAnyCertificate(form));
-    show(QStringLiteral("readable"), sendsReadablePassword(form) || sendsReadableRegistryPassword(form));
-    const bool registry = !form.registry.trimmed().isEmpty();
-    show(QStringLiteral("registryUser"), registry);
-    show(QStringLiteral("registryPassword"), registry);
+    show(QStringLiteral("readable"), sendsReadablePassword(form) || sendsReadableServicePassword(form));
+    m_services->refresh(keptNames(), keptHint());
     const bool ownKey = tls && (!form.key.isEmpty() || !form.keyPassword.isEmpty() || keptNames().contains(QStringLiteral("ssl.key.pem")));
     show(QStringLiteral("keyPassword"), ownKey);
-    const bool registryLogin =
-        registry && (!form.registryPassword.isEmpty() || keptNames().contains(QStringLiteral("basic.auth.user.info")));
+    const bool serviceLogin = std::ranges::any_of(serviceSlotsOf(form), [this](const ServiceSlot& slot) {
+        return !slot.form.url.trimmed().isEmpty() &&
+               (!slot.form.password.isEmpty() || !slot.form.secrets.isEmpty() || keptNames().contains(slot.loginName));
+    });
     show(QStringLiteral("place"),
-         password || oauth || ownKeys || ownKey || proxyLogin || registryLogin || !m_furtherSecrets.isEmpty());
+         password || oauth || ownKeys || ownKey || proxyLogin || serviceLogin || !m_furtherSecrets.isEmpty());
     const auto& chosen = service(m_service->currentData().toString());
     const auto rename = [this](const char* field, const QString& text) {
         if (auto* label = qobject_cast<QLabel*>(m_form->labelForField(m_widgets[QLatin1String(field)])))
@@ -465,6 +464,7 @@ void ConnectionFields::refresh() {
         if (problem.isEmpty())
             problem = one.text;
     }
+    m_services->markProblems(begun ? result.problems : QList<FormProblem>());
     if (problem.isEmpty() && begun && !named)
         problem = tr("Enter a name.");
     m_usable = result.problems.isEmpty() && named;

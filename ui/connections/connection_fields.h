@@ -20,6 +20,7 @@ class PlainLabel;
 namespace ui::connections {
 
 class PemField;
+class ServiceFields;
 
 /// What the form has to know about where secrets can be kept.
 struct SecretChoices {
@@ -69,6 +70,7 @@ private:
     QMap<QString, QWidget*> m_widgets; ///< by field of FormProblem
     QMap<QString, QLineEdit*> m_lines;
     QMap<QString, PemField*> m_pems;
+    ServiceFields* m_services = nullptr;
     QComboBox* m_service = nullptr;
     QComboBox* m_routeKind = nullptr;
     QComboBox* m_protocol = nullptr;

@@ -1,5 +1,6 @@
 #include "ui/connections/test_panel.h"
 
+#include "models/base/task.h"
 #include "models/client/route_settings.h"
 #include "models/connections/step_description.h"
 #include "ui/theme/icons.h"
@@ -96,25 +97,27 @@ public:
     }
     void show(const StepReport& report, const QString& login) {
         const auto words = describeStep(report, login);
-        const bool over = report.state != StepState::Waiting && report.state != StepState::NotNeeded && report.state != StepState::Stopped;
-        m_mark->set(report.state);
+        showWords(report.state, words.title, words.seen, words.next);
+        m_buttons->setVisible(report.state == StepState::Failed || report.state == StepState::Warned);
+        m_certificate->setVisible(std::ranges::any_of(report.places, [](const auto& place) {
+            return place.at == TestStep::Tls && place.finding != Finding::None && !place.chain.isEmpty();
+        }));
+    }
+    void showWords(StepState state, const QString& title, const QString& seen, const QString& next) {
+        const bool over = state != StepState::Waiting && state != StepState::NotNeeded && state != StepState::Stopped;
+        m_mark->set(state);
         m_title->setFace(over ? theme::Face::Strong : theme::Face::Text);
         m_title->setInk(over ? theme::Ink::Primary : theme::Ink::Secondary);
         const auto say = [](widgets::PlainLabel* label, const QString& text) {
             label->setText(text);
             label->setVisible(!text.isEmpty());
         };
-        say(m_title, words.title);
-        say(m_seen, words.seen);
-        say(m_next, words.next);
-        const bool bad = report.state == StepState::Failed || report.state == StepState::Warned;
-        m_buttons->setVisible(bad);
-        bool certificate = false;
-        for (const auto& place : report.places)
-            certificate = certificate || (place.at == TestStep::Tls && place.finding != Finding::None && !place.chain.isEmpty());
-        m_certificate->setVisible(certificate);
-        setAccessibleName(words.title);
-        setAccessibleDescription(words.seen + QLatin1Char(' ') + words.next);
+        say(m_title, title);
+        say(m_seen, seen);
+        say(m_next, next);
+        m_buttons->hide();
+        setAccessibleName(title);
+        setAccessibleDescription(seen + QLatin1Char(' ') + next);
     }
 
     /// The first one that is seen has none.
@@ -138,7 +141,7 @@ TestPanel::TestPanel(QWidget* parent) : QWidget(parent), m_runner(new models::co
     head->addWidget(new widgets::PlainLabel(tr("Test"), this, theme::Face::Strong));
     head->addStretch(1);
     m_start = widgets::localAction(this, tr("Test"), [this] { start(); });
-    m_stop = widgets::localAction(this, tr("Stop"), [this] { m_runner->cancel(); });
+    m_stop = widgets::localAction(this, tr("Stop"), [this] { stop(); });
     m_startButton = (new widgets::Button(m_start, theme::ButtonKind::Normal, this))->small();
     m_stopButton = (new widgets::Button(m_stop, theme::ButtonKind::Normal, this))->small();
     head->addWidget(m_startButton);
@@ -148,6 +151,9 @@ TestPanel::TestPanel(QWidget* parent) : QWidget(parent), m_runner(new models::co
         m_rows.append(new Row(this, i > 0));
         down->addWidget(m_rows.last());
     }
+    m_serviceLayout = new QVBoxLayout;
+    m_serviceLayout->setSpacing(down->spacing());
+    down->addLayout(m_serviceLayout);
     m_verdict = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
     m_verdict->setWordWrap(true);
     down->addWidget(m_verdict);
@@ -164,7 +170,7 @@ void TestPanel::setSubject(const models::client::ClientConfig& config, const QSt
     m_login = login;
     m_why = why;
     // A verdict about other settings would mislead.
-    if (other && (m_ran || m_runner->running())) {
+    if (other && (m_ran || isRunning())) {
         m_runner->cancel();
         m_ran = false;
         clear();
@@ -189,11 +195,65 @@ void TestPanel::clear() {
         m_reports.append(report);
         m_rows[i]->show(report, m_login);
     }
+    m_serviceReceiver.reset();
+    m_services.clear();
+    m_clusterId.clear();
+    for (const auto& service : models::connections::testedServicesOf(m_config))
+        m_services.append({service});
+    showServices();
     m_verdict->hide();
 }
 
+bool TestPanel::isRunning() const {
+    return m_runner->running() ||
+           std::ranges::any_of(m_services, [](const auto& report) { return report.state == StepState::Running; });
+}
+
+void TestPanel::stop() {
+    m_runner->cancel();
+    m_serviceReceiver.reset();
+    for (auto& report : m_services)
+        if (report.state == StepState::Running)
+            report.state = StepState::Stopped;
+    showServices();
+    refreshButtons();
+}
+
+/// The services are tried beside the brokers, because each can be used while the others are down.
+void TestPanel::startServices() {
+    m_serviceReceiver = std::make_unique<QObject>();
+    for (qsizetype i = 0; i < m_services.size(); ++i) {
+        m_services[i].state = StepState::Running;
+        models::task::run(
+            m_serviceReceiver.get(),
+            [config = m_config, service = m_services[i].service] {
+                return models::connections::testService(config, service);
+            },
+            [this, i](const models::connections::ServiceReport& report) {
+                m_services[i] = report;
+                showServices();
+                refreshButtons();
+            },
+            models::task::Lane::Blocking);
+    }
+    showServices();
+}
+
+void TestPanel::showServices() {
+    while (m_serviceRows.size() > m_services.size())
+        delete m_serviceRows.takeLast();
+    while (m_serviceRows.size() < m_services.size()) {
+        m_serviceRows.append(new Row(this, true));
+        m_serviceLayout->addWidget(m_serviceRows.last());
+    }
+    for (qsizetype i = 0; i < m_services.size(); ++i) {
+        const auto report = models::connections::comparedWithKafka(m_services[i], m_clusterId);
+        m_serviceRows[i]->showWords(report.state, report.service.title, report.seen, report.next);
+    }
+}
+
 void TestPanel::refreshButtons() {
-    const bool running = m_runner->running();
+    const bool running = isRunning();
     m_start->setText(m_ran ? tr("Test again") : tr("Test"));
     m_start->setEnabled(m_why.isEmpty() && !running);
     m_start->setToolTip(m_why.isEmpty() ? tr("Test the connection without saving it") : m_why.toHtmlEscaped());
@@ -209,6 +269,7 @@ void TestPanel::start() {
         return;
     clear();
     m_runner->start(m_config);
+    startServices();
     refreshButtons();
 }
 
@@ -220,6 +281,8 @@ void TestPanel::take(const StepReport& report) {
 
 void TestPanel::finish(const TestOutcome& outcome) {
     m_ran = true;
+    m_clusterId = outcome.clusterId;
+    showServices();
     for (const auto& report : outcome.steps)
         take(report);
     QString verdict;

@@ -2,6 +2,7 @@
 // The test beside the form: each step, what was seen, which one failed and what to do next.
 
 #include "models/connections/connection_test_runner.h"
+#include "models/connections/service_check.h"
 
 #include <QWidget>
 
@@ -30,6 +31,10 @@ public:
 private:
     class Row;
     void clear();
+    void stop();
+    void startServices();
+    void showServices();
+    [[nodiscard]] bool isRunning() const;
     void refreshButtons();
     void showCertificate();
     void copyTicket();
@@ -40,6 +45,11 @@ private:
     QString m_why;
     QList<models::wire::StepReport> m_reports;
     QList<Row*> m_rows;
+    QVBoxLayout* m_serviceLayout;
+    QList<Row*> m_serviceRows;
+    QList<models::connections::ServiceReport> m_services;
+    std::unique_ptr<QObject> m_serviceReceiver; ///< Deleting it drops the answers that are on their way.
+    QString m_clusterId;
     bool m_ran = false;
     QAction* m_start;
     QAction* m_stop;

@@ -75,15 +75,48 @@ private slots:
         QVERIFY(fieldsOf(configOf(form)).contains(u"kerberosPrincipal"_qs));
     }
 
+    void connectClustersAndKsqlHaveTheirOwnLogins() {
+        const Pem authority{u"-----BEGIN CERTIFICATE-----\nMII\n-----END CERTIFICATE-----"_qs, {}};
+        ConnectionForm form;
+        form.servers = u"a.example.org:9092"_qs;
+        form.connectClusters = {
+            {u"https://eu.example.org"_qs, u"eu"_qs, u"one"_qs, authority, u"eu"_qs},
+            {.url = u"http://us.example.org"_qs, .name = u"us"_qs, .secrets = {{u"bearer.auth.token"_qs, u"two"_qs}}}};
+        form.ksql = {u"https://ksql.example.org"_qs, u"sql"_qs, u"three"_qs};
+        const auto made = configOf(form);
+        QVERIFY(made.problems.isEmpty());
+        QCOMPARE(made.config.properties.keys(), (QStringList{u"connect.eu.ssl.ca.pem"_qs, u"connect.eu.url"_qs,
+                                                             u"connect.us.url"_qs, u"ksql.url"_qs}));
+        QCOMPARE(made.config.secrets, (QMap<QString, QString>{{u"connect.eu.basic.auth.user.info"_qs, u"eu:one"_qs},
+                                                              {u"connect.us.bearer.auth.token"_qs, u"two"_qs},
+                                                              {u"ksql.basic.auth.user.info"_qs, u"sql:three"_qs}}));
+        QCOMPARE(formOf(made.config), form);
+
+        // A token that the form never shows follows its cluster's name, and goes when the cluster goes.
+        form.connectClusters[1].name = u"west"_qs;
+        QVERIFY(configOf(form).config.secrets.contains(u"connect.west.bearer.auth.token"_qs));
+        for (const auto& name : {u"eu"_qs, u"a.b"_qs}) {
+            form.connectClusters[1].name = name;
+            QCOMPARE(fieldsOf(configOf(form)), QStringList{u"connect1Name"_qs});
+        }
+        form.connectClusters[1].url.clear();
+        QCOMPARE(configOf(form).config.secrets.size(), 2);
+
+        form.connectClusters[0].url = u"http://eu.example.org"_qs;
+        form.ksql.url = u"ksql.example.org"_qs;
+        QCOMPARE(fieldsOf(configOf(form)), (QStringList{u"connect0"_qs, u"ksql"_qs}));
+        QVERIFY(sendsReadableServicePassword(form));
+    }
+
     void schemaRegistry() {
         ConnectionForm form;
         form.servers = u"a.example.org:9092"_qs;
-        form.registry = u"https://registry.example.org:8443/path/"_qs;
-        form.registryUser = u"key"_qs;
-        form.registryPassword = u"se:cret"_qs;
+        form.registry.url = u"https://registry.example.org:8443/path/"_qs;
+        form.registry.user = u"key"_qs;
+        form.registry.password = u"se:cret"_qs;
         const auto made = configOf(form);
         QVERIFY(made.problems.isEmpty());
-        QCOMPARE(setting(made.config, "schema.registry.url"), form.registry);
+        QCOMPARE(setting(made.config, "schema.registry.url"), form.registry.url);
         QCOMPARE(made.config.secrets.value(u"basic.auth.user.info"_qs), u"key:se:cret"_qs);
         QCOMPARE(formOf(made.config), form);
         // Confluent's own names for the same, as people paste them.
@@ -92,12 +125,12 @@ private slots:
                               config.secrets.take(u"basic.auth.user.info"_qs));
         QCOMPARE(formOf(config), form);
 
-        form.registry = u"http://registry.example.org"_qs;
+        form.registry.url = u"http://registry.example.org"_qs;
         QCOMPARE(fieldsOf(configOf(form)), QStringList{u"registry"_qs}); // everybody on the way could read the password
         form.readablePassword = true;
         QVERIFY(configOf(form).problems.isEmpty() && !configOf(form).warnings.isEmpty());
         for (const auto& wrong : {u"registry.example.org"_qs, u"https://key:secret@registry.example.org"_qs}) {
-            form.registry = wrong;
+            form.registry.url = wrong;
             QCOMPARE(fieldsOf(configOf(form)), QStringList{u"registry"_qs});
         }
     }

@@ -1,0 +1,69 @@
+#include "models/connections/service_check.h"
+
+#include "models/connect/connect_client.h"
+#include "models/connections/service_urls.h"
+#include "models/connections/text.h"
+#include "models/ksql/ksql_client.h"
+
+namespace models::connections {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+ServiceReport failedService(const TestedService& service, const Error& error) {
+    ServiceReport report{service, wire::StepState::Failed, error.why};
+    if (error.code == ErrorCode::AuthenticationFailed || error.code == ErrorCode::NotAuthorized)
+        report.next = Text::tr("Check the login for %1. It is separate from the brokers'.").arg(service.title);
+    else if (error.code == ErrorCode::TlsFailed)
+        report.next = Text::tr("Check the CA and the host name of %1.").arg(service.title);
+    else
+        report.next = Text::tr("Check the address of %1, and that it is running.").arg(service.title);
+    return report;
+}
+
+ServiceReport answeredService(const TestedService& service, const QString& version, const QString& kafkaClusterId) {
+    return {.service = service,
+            .state = wire::StepState::Good,
+            .seen = version.isEmpty() ? Text::tr("It answers.") : Text::tr("Version %1 answers.").arg(version.left(60)),
+            .kafkaClusterId = kafkaClusterId};
+}
+
+} // namespace
+
+QList<TestedService> testedServicesOf(const client::ClientConfig& config) {
+    QList<TestedService> services;
+    for (const auto& cluster : connect::connectClustersOf(config))
+        services.append({cluster.prefix.chopped(1), Text::tr("Kafka Connect %1").arg(cluster.name)});
+    if (!config.properties.value(kKsqlUrlSetting).isEmpty())
+        services.append({u"ksql"_s, Text::tr("ksqlDB")});
+    return services;
+}
+
+ServiceReport testService(const client::ClientConfig& config, const TestedService& service) {
+    for (const auto& cluster : connect::connectClustersOf(config)) {
+        if (cluster.prefix != service.id + u'.')
+            continue;
+        const auto worker = connect::ConnectClient(config, cluster).worker();
+        if (!worker)
+            return failedService(service, worker.error());
+        return answeredService(service, worker->version, worker->kafkaClusterId);
+    }
+    const auto info = ksql::KsqlClient(config).info();
+    if (!info)
+        return failedService(service, info.error());
+    return answeredService(service, info->value(u"version").toString(), info->value(u"kafkaClusterId").toString());
+}
+
+ServiceReport comparedWithKafka(ServiceReport report, const QString& clusterId) {
+    if (report.state != wire::StepState::Good || clusterId.isEmpty() || report.kafkaClusterId.isEmpty() ||
+        report.kafkaClusterId == clusterId)
+        return report;
+    report.state = wire::StepState::Warned;
+    report.seen = Text::tr("It uses the Kafka cluster %1, but this connection leads to %2.")
+                      .arg(report.kafkaClusterId.left(60), clusterId);
+    report.next = Text::tr("Check the address of %1: its topics are not this cluster's.").arg(report.service.title);
+    return report;
+}
+
+} // namespace models::connections

@@ -1,0 +1,51 @@
+#pragma once
+// The rows of a connection's form for its HTTP services. The schema registry, each Connect cluster and ksqlDB have the
+// same rows: an address, and once that is filled in, a login and a CA. Emptying the address removes the service.
+
+#include "models/connections/connection_form.h"
+
+#include <QObject>
+
+class QFormLayout;
+class QLineEdit;
+
+namespace ui::connections {
+
+class PemField;
+
+class ServiceFields : public QObject {
+    Q_OBJECT
+public:
+    /// Appends its rows to `layout`, whose widgets belong to `parent`.
+    ServiceFields(QFormLayout* layout, QWidget* parent);
+
+    void fill(const models::connections::ConnectionForm& form);
+    void readInto(models::connections::ConnectionForm& form) const;
+    /// Shows the rows that apply. A login among `keptSecrets` is saved but not at hand, and gets `keptHint`.
+    void refresh(const QStringList& keptSecrets, const QString& keptHint);
+    void markProblems(const QList<models::connections::FormProblem>& problems);
+
+signals:
+    void changed();
+
+private:
+    struct Rows {
+        QLineEdit* url = nullptr;
+        QLineEdit* name = nullptr; ///< Only a Connect cluster has one.
+        QLineEdit* user = nullptr;
+        QLineEdit* password = nullptr;
+        PemField* authority = nullptr;
+        QMap<QString, QString> secrets = {};
+    };
+    /// `title` labels the address, and `word` starts the other labels.
+    Rows insertRows(int row, const QString& title, const QString& word, bool hasName);
+    void addConnectCluster();
+    [[nodiscard]] QList<models::connections::ServiceSlot> currentSlots() const;
+
+    QFormLayout* m_layout;
+    QWidget* m_parent;
+    QWidget* m_addButton;
+    QList<Rows> m_rows; ///< In the order of serviceSlotsOf().
+};
+
+} // namespace ui::connections
