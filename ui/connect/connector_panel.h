@@ -26,7 +26,7 @@ signals:
 };
 
 /// The panel draws its own card. It needs about 240 pixels of height, and fits the page of the smallest window.
-/// `cluster` is the key of the Kafka cluster, as in a Location.
+/// `cluster` is the key of the Kafka cluster, as in a Location. Its actions belong to the page kind "flow".
 ConnectorPanel* makeConnectorPanel(models::workbench::Services& services, shell::PageContext& context,
                                    const QString& cluster, QWidget* parent);
 
