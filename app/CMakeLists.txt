@@ -45,8 +45,8 @@ if(SAMSA_BUILD_DESKTOP)
     LINKS models_serdes models_workbench Qt6::Core)
 
   samsa_qt_library(app_demo_workbench
-    SOURCES demo/workbench_target.cpp
-    LINKS app_common app_demo models_client PkgConfig::RDKAFKA)
+    SOURCES demo/workbench_target.cpp demo/queue.cpp
+    LINKS app_common app_demo models_client PkgConfig::RDKAFKA models_wire)
   target_link_libraries(samsa-demo PRIVATE app_demo_workbench)
 
   # samsa-commands: every command that needs Qt Core but no window.

@@ -14,4 +14,7 @@ samsa_library(broker_handlers
     delete_records.cpp init_producer_id.cpp describe_producers.cpp describe_log_dirs.cpp
     partition_reassignments.cpp replica_selector.cpp quota_manager.cpp delegation_tokens.cpp
     alter_replica_log_dirs.cpp injected_errors.cpp fetched_ranges.cpp
-  LINKS broker_base broker_protocol broker_security broker_raft broker_metadata broker_replication broker_groups broker_transactions fmt::fmt)
+    share_groups.cpp share_offsets.cpp share_state.cpp share_requests.cpp share_fetch.cpp share_acknowledge.cpp
+    streams_handlers.cpp
+  LINKS broker_base broker_protocol broker_security broker_raft broker_metadata broker_replication broker_groups broker_transactions fmt::fmt
+    broker_share)
