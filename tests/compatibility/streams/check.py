@@ -295,6 +295,19 @@ def kills(options: argparse.Namespace) -> str:
     return f"{options.rounds} rounds, {handovers} handovers"
 
 
+@contextlib.contextmanager
+def kafka_on(node: pathlib.Path) -> Iterator[None]:
+    """Runs Apache Kafka on the directory of a stopped node, without the timeouts that are too short for a JVM."""
+    lines = (node / "broker.properties").read_text().splitlines()
+    kept = [line for line in lines if not line.startswith(("broker.session", "broker.heartbeat"))]
+    (node / "kafka.properties").write_text("\n".join(kept))
+    start = f"{os.environ['KAFKA_HOME']}/bin/kafka-server-start.sh"
+    with Program(["env", "KAFKA_HEAP_OPTS=-Xmx512m", start, str(node / "kafka.properties")]) as kafka:
+        yield
+        kafka.process.terminate()
+        kafka.process.wait(PATIENCE)
+
+
 def move(_: argparse.Namespace) -> str:
     """Members keep running while their cluster moves to Apache Kafka and back, in the middle of a rebalance."""
     settings = QUICK | {"group.streams.num.standby.replicas": 1, "group.streams.max.session.timeout.ms": 300_000,
@@ -303,12 +316,15 @@ def move(_: argparse.Namespace) -> str:
         create_topics(servers, 6, "in")
         with Program([*java("TaskOwners"), servers, "1"]) as members:
             members.ask("settle")
-            for engine in ("apache", "samsa"):
+            members.ask("shuffle")
+            samsa("down", "samsa")
+            with kafka_on(pathlib.Path(os.environ["SAMSA_HOME"]) / "clusters/samsa/node-1"):
                 members.ask("shuffle")
-                samsa("down", "samsa")
-                samsa("up", "samsa", *engine_options(engine))
+                members.ask("settle")
                 members.ask("shuffle")
-                handovers = members.ask("settle")
+            samsa("up", "samsa")
+            members.ask("shuffle")
+            handovers = members.ask("settle")
     return f"{handovers} handovers"
 
 
