@@ -93,7 +93,8 @@ models::Result<QStringList> namesOf(models::workbench::Workbench& workbench, Nam
 QStringList connectClusterNames(models::workbench::Workbench& workbench, models::workbench::ClusterAddress address) {
     address.onlyIdentity = true;
     QStringList names;
-    for (const auto& name : address.namesKafka() ? QStringList{address.name} : workbench.clusterNames().value_or(QStringList())) {
+    for (const auto& name :
+         address.namesKafka() ? QStringList{address.name} : workbench.clusterNames().value_or(QStringList())) {
         address.name = name;
         if (const auto cluster = workbench.open(address))
             for (const auto& each : models::connect::connectClustersOf((*cluster)->info().config))
@@ -129,7 +130,8 @@ QByteArrayList candidatesFor(models::workbench::Workbench& workbench, const QByt
     if (kind == Names::Topics || kind == Names::Brokers) // These never contain a comma, and are often given as a list.
         nameStart = std::max(nameStart, typed.lastIndexOf(',') + 1);
     const bool isConnect = operation != nullptr && operation->needs.service && option->parameter.name == u"connect";
-    const QStringList names = isConnect ? connectClusterNames(workbench, addressFor(*option, parsed)) : kind == Names::None
+    const QStringList names = isConnect ? connectClusterNames(workbench, addressFor(*option, parsed))
+                              : kind == Names::None
                                   ? option->parameter.choices
                                   : namesOf(workbench, kind, addressFor(*option, parsed)).value_or(QStringList());
     QByteArrayList candidates;

@@ -191,6 +191,8 @@ int runSearch(int argc, char** argv) {
                  "also print decodedKey and decodedValue: Avro, Protobuf and others as JSON");
     cli.add_flag("--show-originals", request.showOriginals,
                  "print masked fields as they are stored; this is recorded in the audit log");
+    cli.add_flag("--local-only", request.localOnly,
+                 "with tiered storage, skip the messages that are only in remote storage");
     cli.add_flag("--count", request.count, "print only the number of matches");
     cli.add_option("--limit", request.limit, "stop after this many matches")->check(CLI::PositiveNumber);
     cli.add_option("--bytes-max", request.bytesMax, "stop after reading this much, for example 2GB")
@@ -309,6 +311,8 @@ int runWatch(int argc, char** argv) {
     CLI::App cli{"Watch a cluster and print its alerts as JSON, one object per line. With a webhook, post them too.",
                  "samsa watch"};
     addClusterOptions(cli, options.cluster);
+    cli.add_option("--connect", options.cluster.connect,
+                   "also watch the Kafka Connect cluster at this URL for failed tasks");
     cli.add_option("--name", options.name,
                    "the cluster's name in alerts (default: the name given with -c, or the first bootstrap server)");
     cli.add_option("--only", options.only,

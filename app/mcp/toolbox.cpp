@@ -226,7 +226,8 @@ Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bo
     if (const auto* operation = call.operation) {
         call.address.onlyServices = operation->needs.service && !operation->needs.kafka;
         for (const auto& parameter : operation->parameters)
-            if (!m_options.address.isEmpty() && operation->noun() != u"audit" && call.arguments.contains(parameter.name) &&
+            if (!m_options.address.isEmpty() && operation->noun() != u"audit" &&
+                call.arguments.contains(parameter.name) &&
                 parameter.completion == models::operations::Parameter::Names::Connections)
                 return fail(ErrorCode::Refused, parameter.name, u"this server was started for one cluster"_s);
     }

@@ -72,7 +72,8 @@ Result<QList<Rule>> chosenRules(const Options& options, const client::ClientConf
         if (!kind)
             return badOption("--only", u"there is no alert named '%1'; see samsa watch --help"_s.arg(name));
         if (kind == Kind::FailedTasks && !hasConnect)
-            return badOption("--only", u"failed-tasks needs a Connect cluster: add one to the connection, or use --connect URL"_s);
+            return badOption(
+                "--only", u"failed-tasks needs a Connect cluster: add one to the connection, or use --connect URL"_s);
         if (!watchesGroups(*kind))
             rules.append(defaultRule(*kind));
         else if (kind == Kind::Lag && options.lags.empty())
@@ -130,6 +131,9 @@ Result<std::optional<Webhook>> webhookOf(const Options& options) {
 
 Result<Settings> settingsOf(const Options& options) {
     Settings settings;
+    if (const QString& url = options.cluster.connect; !url.isEmpty() && !connect::isAddress(url))
+        return badOption("--connect",
+                         u"expected a URL; the connection's own Connect clusters are watched without it"_s);
     settings.webhook = TRY(webhookOf(options));
     if (options.state) {
         settings.stateIntervalMs = parseDuration(QString::fromStdString(options.stateInterval)).value_or(0);

@@ -2,8 +2,8 @@
 
 #include "models/alerts/alert_operations.h"
 #include "models/alerts/text.h"
-#include "models/connect/connect_settings.h"
 #include "models/base/moment.h"
+#include "models/connect/connect_settings.h"
 
 #include <QJsonArray>
 
@@ -127,7 +127,8 @@ Result<operations::Change> ruleToSet(const operations::Arguments& arguments, con
 Result<operations::Change> missingRules(const operations::Arguments&, const operations::Context& context) {
     const auto stored = TRY(storedAlerts(context));
     const QString protocol = context.cluster().config.properties.value(u"security.protocol"_s);
-    auto rules = recommendedRules(protocol.endsWith(u"ssl", Qt::CaseInsensitive), !connect::connectClustersOf(context.cluster().config).isEmpty());
+    auto rules = recommendedRules(protocol.endsWith(u"ssl", Qt::CaseInsensitive),
+                                  !connect::connectClustersOf(context.cluster().config).isEmpty());
     rules.removeIf([&stored](const Rule& rule) { return findRule(stored, rule) != nullptr; });
     return operations::Change(AlterRules{.set = rules});
 }

@@ -28,7 +28,8 @@ void ConnectChecks::stop() {
 
 void ConnectChecks::poll(const session::ClusterSession& session, bool isNeeded) {
     // Settings that are incomplete, or that were refused as unsafe, must not reach a worker.
-    const bool isUsable = session.state() != session::SessionState::Idle && session.stateError().code != ErrorCode::Locked &&
+    const bool isUsable = session.state() != session::SessionState::Idle &&
+                          session.stateError().code != ErrorCode::Locked &&
                           (session.state() != session::SessionState::Failed || session.handle() != nullptr);
     if (!isNeeded || !isUsable || session.config().client != m_config)
         stop();
@@ -45,7 +46,8 @@ void ConnectChecks::poll(const session::ClusterSession& session, bool isNeeded) 
         this,
         [clusters = m_clusters] {
             const auto backends = std::make_shared<operations::Backends>();
-            backends->provide<connect::ConnectClusters>([clusters]() -> Result<std::shared_ptr<connect::ConnectClusters>> { return clusters; });
+            backends->provide<connect::ConnectClusters>(
+                [clusters]() -> Result<std::shared_ptr<connect::ConnectClusters>> { return clusters; });
             operations::Context context({}, backends);
             return std::make_shared<const Result<connect::ConnectorList>>(connect::readConnectors(context));
         },
@@ -80,11 +82,13 @@ Reading failedTasksReading(const Rule& rule, const Result<connect::ConnectorList
         count += std::max(connector.countTasks(connect::State::Failed), 1);
         names.append(connector.name);
     }
-    const auto silent = std::ranges::find_if(list->clusters, [](const connect::ClusterReport& each) { return each.error.has_value(); });
+    const auto silent =
+        std::ranges::find_if(list->clusters, [](const connect::ClusterReport& each) { return each.error.has_value(); });
     if (silent != list->clusters.end() && !rule.isViolatedBy(count))
         return unknownReading(silent->error->why);
     return {count,
-            count == 0 ? Text::tr("No connector task has failed") : Text::tr("%Ln failed task(s) in %1", nullptr, count).arg(someOf(names)),
+            count == 0 ? Text::tr("No connector task has failed")
+                       : Text::tr("%Ln failed task(s) in %1", nullptr, count).arg(someOf(names)),
             false, silent == list->clusters.end() ? Certainty() : Certainty::atLeast(list->certainty.reason)};
 }
 

@@ -24,8 +24,8 @@ enum class Kind {
     Stopped,
     FailedTasks ///< of Kafka Connect
 };
-inline constexpr std::array kKinds{Kind::Unreachable, Kind::BrokersDown,     Kind::Quorum, Kind::Offline,
-                                   Kind::UnderMinIsr, Kind::UnderReplicated, Kind::Disk,   Kind::Certificate,
+inline constexpr std::array kKinds{Kind::Unreachable, Kind::BrokersDown,     Kind::Quorum,  Kind::Offline,
+                                   Kind::UnderMinIsr, Kind::UnderReplicated, Kind::Disk,    Kind::Certificate,
                                    Kind::Lag,         Kind::Stalled,         Kind::Stopped, Kind::FailedTasks};
 
 constexpr bool watchesGroups(Kind kind) {

@@ -49,8 +49,9 @@ Result<Config> configOfJson(const QString& text) {
     for (auto setting = object.constBegin(); setting != object.constEnd(); ++setting) {
         const QJsonValue value = setting.value();
         if (value.isArray() || value.isObject())
-            return fail(ErrorCode::Invalid, {},
-                        Text::tr("The value of %1 must be text. Write a list as one text with commas.").arg(setting.key()));
+            return fail(
+                ErrorCode::Invalid, {},
+                Text::tr("The value of %1 must be text. Write a list as one text with commas.").arg(setting.key()));
         if (!value.isNull())
             config.insert(setting.key(), value.isString() ? value.toString() : scalarJson(value));
     }
@@ -103,7 +104,8 @@ Result<QList<Offset>> parseOffsets(const QString& text) {
         const QJsonValue offset = each[u"offset"];
         if (!each[u"partition"].isObject() || !(offset.isObject() || offset.isNull()))
             return malformed;
-        offsets.append({each[u"partition"].toObject(), offset.isNull() ? std::nullopt : std::optional(offset.toObject())});
+        offsets.append(
+            {each[u"partition"].toObject(), offset.isNull() ? std::nullopt : std::optional(offset.toObject())});
     }
     return offsets;
 }

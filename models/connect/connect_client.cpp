@@ -52,7 +52,8 @@ QMap<QString, QString> pluginsUsedBy(const Config& config) {
             continue;
         if (name == u"key.converter" || name == u"value.converter" || name == u"header.converter")
             classes.insert(name + u'.', setting->trimmed());
-        else if ((name.startsWith(u"transforms.") || name.startsWith(u"predicates.")) && name.section(u'.', 2) == u"type")
+        else if ((name.startsWith(u"transforms.") || name.startsWith(u"predicates.")) &&
+                 name.section(u'.', 2) == u"type")
             classes.insert(name.chopped(4), setting->trimmed());
     }
     return classes;
@@ -159,7 +160,8 @@ Result<QList<Connector>> ConnectClient::connectors() {
         const QJsonValue entry = each.value();
         if (!entry[u"info"].isObject() && !entry[u"status"].isObject())
             return d.connection.notConnect();
-        auto connector = connectorOf(d.cluster.name, each.key(), entry[u"info"].toObject(), entry[u"status"].toObject());
+        auto connector =
+            connectorOf(d.cluster.name, each.key(), entry[u"info"].toObject(), entry[u"status"].toObject());
         connector.cloudId = entry[u"id"][u"id"].toString();
         QSet<QString> passwords;
         if (mayQuotePassword(connector)) {
@@ -221,7 +223,8 @@ Result<QStringList> ConnectClient::activeTopics(const QString& name) {
 Result<QList<Offset>> ConnectClient::offsets(const QString& name) {
     const auto answer = m_private->read(name, u"/offsets"_s);
     if (!answer && answer.error().code == ErrorCode::Unsupported)
-        return fail(ErrorCode::Unsupported, {}, Text::tr("Only workers of Kafka 3.5 or later show a connector's offsets."));
+        return fail(ErrorCode::Unsupported, {},
+                    Text::tr("Only workers of Kafka 3.5 or later show a connector's offsets."));
     if (!answer)
         return std::unexpected(answer.error());
     QList<Offset> offsets;
@@ -235,7 +238,8 @@ Result<QList<Offset>> ConnectClient::offsets(const QString& name) {
 }
 
 Result<QList<Plugin>> ConnectClient::plugins() {
-    const auto all = TRY(m_private->array(cluster().isCloud ? u"/connector-plugins"_s : u"/connector-plugins?connectorsOnly=false"_s));
+    const auto all = TRY(
+        m_private->array(cluster().isCloud ? u"/connector-plugins"_s : u"/connector-plugins?connectorsOnly=false"_s));
     QList<Plugin> plugins;
     for (const QJsonValue each : all) {
         const QString version = each[u"version"].toString();
@@ -336,7 +340,8 @@ Result<Validation> ConnectClient::validate(const Config& config, const QString& 
         return d.connection.notConnect();
     auto validation = validationOf(*answer, sent, passwords);
     for (auto each = withheld.cbegin(); each != withheld.cend(); ++each) {
-        if (const auto found = std::ranges::find(validation.settings, each.key(), &Setting::name); found != validation.settings.end())
+        if (const auto found = std::ranges::find(validation.settings, each.key(), &Setting::name);
+            found != validation.settings.end())
             found->errors = QStringList{*each};
         else
             validation.settings.append({.name = each.key(), .type = u"STRING"_s, .errors = {*each}, .secret = true});
@@ -356,13 +361,15 @@ Result<QList<Logger>> ConnectClient::loggers() {
     return loggers;
 }
 
-Result<void> ConnectClient::create(const client::ApprovedPlan&, const QString& name, const Config& config, State initial) {
+Result<void> ConnectClient::create(const client::ApprovedPlan&, const QString& name, const Config& config,
+                                   State initial) {
     const auto passwords = TRY(passwordsOf(config));
     QJsonObject body{{u"name"_s, name}, {u"config"_s, jsonOf(config)}};
     if (initial != State::Running)
         body.insert(u"initial_state", idOf(initial).toUpper());
-    TRY(m_private->connection.send({u"/connectors"_s, "POST", RequestKind::Change, body,
-                                    [&](const QString& message) { return maskedMessage(message, config, passwords); }}));
+    TRY(m_private->connection.send({u"/connectors"_s, "POST", RequestKind::Change, body, [&](const QString& message) {
+                                        return maskedMessage(message, config, passwords);
+                                    }}));
     return {};
 }
 
@@ -374,7 +381,10 @@ Result<void> ConnectClient::replaceConfig(const client::ApprovedPlan&, const QSt
 }
 
 Result<void> ConnectClient::setState(const client::ApprovedPlan&, const QString& name, State target) {
-    return m_private->change(name, "PUT", target == State::Paused ? u"/pause"_s : target == State::Stopped ? u"/stop"_s : u"/resume"_s);
+    return m_private->change(name, "PUT",
+                             target == State::Paused    ? u"/pause"_s
+                             : target == State::Stopped ? u"/stop"_s
+                                                        : u"/resume"_s);
 }
 
 Result<void> ConnectClient::restart(const client::ApprovedPlan& plan, const QString& name, bool onlyFailed) {
@@ -415,12 +425,15 @@ Result<void> ConnectClient::Private::alterCloudOffsets(const QString& name, cons
             return {};
         if (phase == u"FAILED")
             return fail(ErrorCode::Refused, {},
-                        Text::tr("Confluent Cloud could not change the offsets: %1").arg(maskedText(progress[u"message"].toString())));
+                        Text::tr("Confluent Cloud could not change the offsets: %1")
+                            .arg(maskedText(progress[u"message"].toString())));
     }
-    return fail(ErrorCode::TimedOut, {}, Text::tr("Confluent Cloud has accepted the new offsets, but has not confirmed them yet."));
+    return fail(ErrorCode::TimedOut, {},
+                Text::tr("Confluent Cloud has accepted the new offsets, but has not confirmed them yet."));
 }
 
-Result<void> ConnectClient::alterOffsets(const client::ApprovedPlan&, const QString& name, const QList<Offset>& offsets) {
+Result<void> ConnectClient::alterOffsets(const client::ApprovedPlan&, const QString& name,
+                                         const QList<Offset>& offsets) {
     if (cluster().isCloud)
         return m_private->alterCloudOffsets(name, offsets);
     // A source may connect to its database for this, and name the password in its error.
@@ -434,7 +447,9 @@ Result<void> ConnectClient::alterOffsets(const client::ApprovedPlan&, const QStr
 
 Result<bool> ConnectClient::setLogLevel(const client::ApprovedPlan&, const QString& logger, const QString& level) {
     const auto reply = TRY(m_private->connection.send({u"/admin/loggers/%1?scope=cluster"_s.arg(pathSegment(logger)),
-                                                       "PUT", RequestKind::Change, {{u"level"_s, level}}}));
+                                                       "PUT",
+                                                       RequestKind::Change,
+                                                       {{u"level"_s, level}}}));
     return reply.status == 204;
 }
 

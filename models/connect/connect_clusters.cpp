@@ -53,7 +53,8 @@ Result<ConnectClient*> ConnectClusters::client(const QString& name) {
     for (const auto& part : name.split(u',', Qt::SkipEmptyParts))
         wanted.append(isAddress(part) ? plainUrl(part) : part);
     const auto found = std::ranges::find_if(all, [&](const ConnectCluster& cluster) {
-        return name.isEmpty() ? all.size() == 1 : cluster.name == wanted.join(u',') || cluster.urls.contains(wanted.join(u','));
+        return name.isEmpty() ? all.size() == 1
+                              : cluster.name == wanted.join(u',') || cluster.urls.contains(wanted.join(u','));
     });
     if (found == all.end()) {
         QStringList names;
@@ -61,9 +62,11 @@ Result<ConnectClient*> ConnectClusters::client(const QString& name) {
             names.append(cluster.name);
         if (name.isEmpty())
             return fail(ErrorCode::Invalid, {},
-                        Text::tr("This connection has several Connect clusters. Choose one with --connect: %1").arg(names.join(u", ")));
+                        Text::tr("This connection has several Connect clusters. Choose one with --connect: %1")
+                            .arg(names.join(u", ")));
         return fail(ErrorCode::NotFound, {},
-                    Text::tr("This connection has no Connect cluster %1. It has: %2").arg(wanted.join(u','), names.join(u", ")));
+                    Text::tr("This connection has no Connect cluster %1. It has: %2")
+                        .arg(wanted.join(u','), names.join(u", ")));
     }
     const std::lock_guard lock(d.mutex);
     auto& client = d.clients[found->name];

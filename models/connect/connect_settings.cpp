@@ -47,7 +47,9 @@ QString settingsPrefix(const QString& name) {
 }
 
 QString problemOfClusterName(const QString& name) {
-    const auto isAllowed = [](QChar c) { return (c.unicode() < 128 && c.isLetterOrNumber()) || c == u'-' || c == u'_'; };
+    const auto isAllowed = [](QChar c) {
+        return (c.unicode() < 128 && c.isLetterOrNumber()) || c == u'-' || c == u'_';
+    };
     if (!name.isEmpty() && std::ranges::all_of(name, isAllowed))
         return {};
     return Text::tr("Name the Connect cluster with letters, digits, hyphens and underscores.");

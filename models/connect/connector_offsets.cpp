@@ -29,18 +29,23 @@ QString movementOf(const Offset& before, const Offset& after) {
     if (before.kafkaOffset() < 0 || after.kafkaOffset() < 0)
         return {};
     const qint64 distance = after.kafkaOffset() - before.kafkaOffset();
-    return (distance > 0 ? Text::tr("up to %1 skipped") : Text::tr("up to %1 delivered again")).arg(format::count(std::abs(distance)));
+    return (distance > 0 ? Text::tr("up to %1 skipped") : Text::tr("up to %1 delivered again"))
+        .arg(format::count(std::abs(distance)));
 }
 
 Result<void> checkForm(const Connector& connector, const Offset& offset) {
-    const bool isOfSink = !offset.topic().isEmpty() && offset.kafkaPartition() >= 0 && (!offset.offset || offset.kafkaOffset() >= 0);
+    const bool isOfSink =
+        !offset.topic().isEmpty() && offset.kafkaPartition() >= 0 && (!offset.offset || offset.kafkaOffset() >= 0);
     if (connector.type == ConnectorType::Sink && !isOfSink)
-        return fail(ErrorCode::Invalid, {}, Text::tr("%1 is a sink, so each offset needs a topic, a partition and a number.").arg(connector.name));
+        return fail(
+            ErrorCode::Invalid, {},
+            Text::tr("%1 is a sink, so each offset needs a topic, a partition and a number.").arg(connector.name));
     return {};
 }
 
 /// A consumer whose offset is beyond the end starts over, so such an offset would do the opposite of what was meant.
-Result<void> checkAgainstKafka(operations::Context& context, const FoundConnector& found, const QList<Offset>& offsets) {
+Result<void> checkAgainstKafka(operations::Context& context, const FoundConnector& found,
+                               const QList<Offset>& offsets) {
     if (found.connector.type != ConnectorType::Sink || !requireSinkCluster(context, *found.client))
         return {};
     QHash<QString, std::optional<QList<Backlog>>> topics;
@@ -48,7 +53,8 @@ Result<void> checkAgainstKafka(operations::Context& context, const FoundConnecto
         if (!offset.offset)
             continue;
         if (!topics.contains(offset.topic())) {
-            const auto read = readBacklog(context.cluster().config, found.connector, offset.topic(), -1, {}, QDeadlineTimer(), {});
+            const auto read =
+                readBacklog(context.cluster().config, found.connector, offset.topic(), -1, {}, QDeadlineTimer(), {});
             if (!read && read.error().code == ErrorCode::NotFound)
                 return fail(ErrorCode::Invalid, {}, Text::tr("There is no topic %1.").arg(offset.topic()));
             topics.insert(offset.topic(), read ? std::optional(*read) : std::nullopt);
@@ -60,7 +66,8 @@ Result<void> checkAgainstKafka(operations::Context& context, const FoundConnecto
         if (backlog == backlogs->end())
             return fail(ErrorCode::Invalid, {}, Text::tr("There is no partition %1.").arg(offset.partitionText()));
         if (offset.kafkaOffset() > backlog->end)
-            return fail(ErrorCode::Invalid, {}, Text::tr("%1 ends at offset %2.").arg(offset.partitionText(), QString::number(backlog->end)));
+            return fail(ErrorCode::Invalid, {},
+                        Text::tr("%1 ends at offset %2.").arg(offset.partitionText(), QString::number(backlog->end)));
     }
     return {};
 }
@@ -69,11 +76,14 @@ Result<Offset> parseOffsetArgument(const QString& text) {
     static const QRegularExpression ofSink(u"\\A([A-Za-z0-9._-]+)-(\\d{1,9})=(\\d{1,18}|none)\\z"_s);
     if (const auto match = ofSink.match(text.trimmed()); match.hasMatch())
         return Offset::ofSink(match.captured(1), match.captured(2).toInt(),
-                              match.captured(3) == u"none" ? std::nullopt : std::optional(match.captured(3).toLongLong()));
+                              match.captured(3) == u"none" ? std::nullopt
+                                                           : std::optional(match.captured(3).toLongLong()));
     if (const auto parsed = parseOffsets(u'[' + text + u']'); parsed && parsed->size() == 1)
         return parsed->first();
-    return fail(ErrorCode::Invalid, u"--offset"_s,
-                Text::tr("Write TOPIC-PARTITION=OFFSET, such as orders-0=120, or a JSON object with \"partition\" and \"offset\"."));
+    return fail(
+        ErrorCode::Invalid, u"--offset"_s,
+        Text::tr(
+            "Write TOPIC-PARTITION=OFFSET, such as orders-0=120, or a JSON object with \"partition\" and \"offset\"."));
 }
 
 Result<operations::Change> offsetChangeOf(const operations::Arguments& arguments, operations::Context&) {
@@ -87,7 +97,8 @@ Result<operations::Change> offsetChangeOf(const operations::Arguments& arguments
 
 } // namespace
 
-Result<void> addOffsetSteps(Plan& plan, operations::Context& context, const FoundConnector& found, const QList<Offset>& offsets) {
+Result<void> addOffsetSteps(Plan& plan, operations::Context& context, const FoundConnector& found,
+                            const QList<Offset>& offsets) {
     const auto& [client, connector] = found;
     const QString& name = connector.name;
     if (client->cluster().isCloud) {
@@ -107,7 +118,8 @@ Result<void> addOffsetSteps(Plan& plan, operations::Context& context, const Foun
     const bool isPaused = connector.ownState == State::Paused;
     plan.hasSteps = true;
     plan.command = QStringList{curlLine(*client, "PUT", name, u"/stop"_s), plan.command,
-                               curlLine(*client, "PUT", name, isPaused ? u"/pause"_s : u"/resume"_s)}.join(u'\n');
+                               curlLine(*client, "PUT", name, isPaused ? u"/pause"_s : u"/resume"_s)}
+                       .join(u'\n');
     plan.consequences.append(isPaused ? Text::tr("The connector is stopped for the change, and then paused again.")
                                       : Text::tr("The connector is stopped for the change, and then resumed."));
     return {};
@@ -126,15 +138,19 @@ Result<void> alterWhileStopped(const client::ApprovedPlan& approved, ConnectClie
     const State after = before == State::Paused ? State::Paused : State::Running;
     const auto altered = [&]() -> Result<void> {
         TRY(client.setState(approved, name, State::Stopped));
-        const auto isStopped = [](const Connector& now) { return now.ownState == State::Stopped && now.tasks.isEmpty(); };
+        const auto isStopped = [](const Connector& now) {
+            return now.ownState == State::Stopped && now.tasks.isEmpty();
+        };
         if (!TRY(client.waitFor(name, isStopped)))
-            return fail(ErrorCode::Busy, {}, Text::tr("%1 did not stop in time, so its offsets were not changed.").arg(name));
+            return fail(ErrorCode::Busy, {},
+                        Text::tr("%1 did not stop in time, so its offsets were not changed.").arg(name));
         return alter();
     }();
     // Whatever became of the offsets, the connector must not be left stopped unnoticed.
     if (const auto restored = client.setState(approved, name, after); !restored)
         return fail(altered ? restored.error().code : altered.error().code, {},
-                    altered ? Text::tr("The offsets were changed, but %1 may still be stopped, so resume it. %2").arg(name, restored.error().why)
+                    altered ? Text::tr("The offsets were changed, but %1 may still be stopped, so resume it. %2")
+                                  .arg(name, restored.error().why)
                             : Text::tr("%2 %1 may still be stopped, so resume it.").arg(name, altered.error().why));
     (void)client.waitFor(name, [](const Connector& now) { return now.ownState != State::Stopped; });
     return altered;
@@ -162,8 +178,9 @@ QList<QStringList> AlterOffsets::commands() const {
     QStringList options;
     for (const auto& each : offsets)
         options << u"--offset"_s
-                << (each.kafkaPartition() < 0 ? jsonLine(offsetsJson({each}).value(u"offsets").toArray().first().toObject())
-                                              : u"%1=%2"_s.arg(each.partitionText(), each.offset ? each.offsetText() : u"none"_s));
+                << (each.kafkaPartition() < 0
+                        ? jsonLine(offsetsJson({each}).value(u"offsets").toArray().first().toObject())
+                        : u"%1=%2"_s.arg(each.partitionText(), each.offset ? each.offsetText() : u"none"_s));
     return {commandWords(u"set-offsets"_s, cluster, name, options)};
 }
 
@@ -201,13 +218,18 @@ Result<Plan> AlterOffsets::plan(operations::Context& context) const {
             plan.lines.append({partition, before.offsetText(), after.offsetText(), movementOf(before, after)});
         // The offsets of a running connector move all the time, so no plan can rely on them.
         if (isIdle(connector))
-            plan.assumptions.append({u"connector-offset:%1:%2"_s.arg(name, partition), before.offsetText(), {},
+            plan.assumptions.append({u"connector-offset:%1:%2"_s.arg(name, partition),
+                                     before.offsetText(),
+                                     {},
                                      Text::tr("the offset of %1 has moved").arg(partition)});
         if (connector.type == ConnectorType::Source && !before.offset && after.offset && !current.isEmpty())
-            plan.warnings.append(Text::tr("The connector has no offset for %1 yet. If that is a typing mistake, it has no effect.").arg(partition));
+            plan.warnings.append(
+                Text::tr("The connector has no offset for %1 yet. If that is a typing mistake, it has no effect.")
+                    .arg(partition));
     }
     if (undo.offsets.isEmpty())
-        return fail(ErrorCode::NothingToDo, {}, (resetAll ? Text::tr("%1 has no offsets") : Text::tr("%1 already has these offsets")).arg(name));
+        return fail(ErrorCode::NothingToDo, {},
+                    (resetAll ? Text::tr("%1 has no offsets") : Text::tr("%1 already has these offsets")).arg(name));
     TRY(checkAgainstKafka(context, found, decided.offsets));
     TRY(addOffsetSteps(plan, context, found, decided.offsets));
 
@@ -218,14 +240,16 @@ Result<Plan> AlterOffsets::plan(operations::Context& context) const {
     if (const auto more = static_cast<int>(undo.offsets.size() - plan.lines.size()); more > 0)
         plan.consequences.append(Text::tr("%n more partition(s) change as well.", nullptr, more));
     if (resetAll)
-        plan.warnings.append(connector.type == ConnectorType::Sink
-                                 ? Text::tr("The sink starts over, and usually delivers every message of its topics again.")
-                                 : Text::tr("The source starts over, and usually writes all its data to Kafka again."));
+        plan.warnings.append(
+            connector.type == ConnectorType::Sink
+                ? Text::tr("The sink starts over, and usually delivers every message of its topics again.")
+                : Text::tr("The source starts over, and usually writes all its data to Kafka again."));
     if (!isIdle(connector))
         plan.warnings.append(Text::tr("The connector is running, so its offsets may move on until it has stopped."));
     plan.safety = operations::Safety::Disruptive;
     plan.undo = undo;
-    plan.undoText = Text::tr("Undo restores the offsets that this plan shows. It does not take back data that was moved meanwhile.");
+    plan.undoText = Text::tr(
+        "Undo restores the offsets that this plan shows. It does not take back data that was moved meanwhile.");
     plan.expectation = operations::fingerprint({u"connector-offsets"_s, name});
     return plan;
 }
@@ -248,33 +272,40 @@ Result<Verified> AlterOffsets::verify(const Plan&, operations::Context& context)
         return (found == now.end() ? std::nullopt : found->offset) == wanted.offset;
     };
     const bool seen = resetAll ? now.isEmpty() : std::ranges::all_of(offsets, isThere);
-    return Verified{seen ? Text::tr("the worker has the new offsets") : Text::tr("the worker still shows the old offsets"), seen};
+    return Verified{
+        seen ? Text::tr("the worker has the new offsets") : Text::tr("the worker still shows the old offsets"), seen};
 }
 
 void declareConnectorOffsets(operations::Registry& registry) {
     using operations::Parameter;
     registry.addChange<AlterOffsets>();
-    const QString stops = Text::tr("A connector that is not stopped is stopped for the change, and then returned to its state.");
-    registry.add({.id = u"connector set-offsets"_s,
-                  .title = Text::tr("Change a connector's offsets"),
-                  .description = stops,
-                  .parameters = {connectorParameter(),
-                                 {.name = u"offset"_s,
-                                  .help = Text::tr("For a sink, TOPIC-PARTITION=OFFSET, where none removes the offset. For a "
-                                                   "source, a JSON object with \"partition\" and \"offset\"."),
-                                  .repeated = true},
-                                 {.name = u"file"_s, .type = Parameter::Type::File, .help = Text::tr("The offsets as 'connector offsets --json' prints them.")},
-                                 connectParameter()},
-                  .needs = kNeedsConnect,
-                  .examples = {{u"orders-archive"_s, u"--offset"_s, u"orders-0=0"_s}, {u"inventory"_s, u"--file"_s, u"offsets.json"_s}},
-                  .change = offsetChangeOf});
+    const QString stops =
+        Text::tr("A connector that is not stopped is stopped for the change, and then returned to its state.");
+    registry.add(
+        {.id = u"connector set-offsets"_s,
+         .title = Text::tr("Change a connector's offsets"),
+         .description = stops,
+         .parameters = {connectorParameter(),
+                        {.name = u"offset"_s,
+                         .help = Text::tr("For a sink, TOPIC-PARTITION=OFFSET, where none removes the offset. For a "
+                                          "source, a JSON object with \"partition\" and \"offset\"."),
+                         .repeated = true},
+                        {.name = u"file"_s,
+                         .type = Parameter::Type::File,
+                         .help = Text::tr("The offsets as 'connector offsets --json' prints them.")},
+                        connectParameter()},
+         .needs = kNeedsConnect,
+         .examples = {{u"orders-archive"_s, u"--offset"_s, u"orders-0=0"_s},
+                      {u"inventory"_s, u"--file"_s, u"offsets.json"_s}},
+         .change = offsetChangeOf});
     registry.add({.id = u"connector reset-offsets"_s,
                   .title = Text::tr("Remove a connector's offsets, so that it starts over"),
                   .description = stops,
                   .parameters = {connectorParameter(), connectParameter()},
                   .needs = kNeedsConnect,
                   .examples = {{u"orders-archive"_s}},
-                  .change = forEachConnector([](const QString& cluster, const QString& name, const operations::Arguments&) -> operations::Change {
+                  .change = forEachConnector([](const QString& cluster, const QString& name,
+                                                const operations::Arguments&) -> operations::Change {
                       return AlterOffsets{cluster, name, {}, true};
                   })});
 }

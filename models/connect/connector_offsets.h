@@ -11,6 +11,7 @@ Result<void> addOffsetSteps(operations::Plan& plan, operations::Context& context
 /// Stops the connector, changes its offsets, and returns it to its state, also if the change fails.
 /// `checkWhenStopped` runs once the offsets no longer move.
 Result<void> alterWhileStopped(const client::ApprovedPlan& approved, ConnectClient& client, const QString& name,
-                               const QList<Offset>& offsets, const std::function<Result<void>()>& checkWhenStopped = {});
+                               const QList<Offset>& offsets,
+                               const std::function<Result<void>()>& checkWhenStopped = {});
 
 } // namespace models::connect

@@ -28,8 +28,10 @@ Result<FoundConnector> findConnector(operations::Context& context, const QString
 }
 
 Result<WorkerInfo> workerOf(operations::Context& context, ConnectClient& client) {
-    const auto worker = context.once(u"connect-worker:"_s + client.cluster().name, [&client] { return client.worker(); });
-    const bool isHidden = !worker && (worker.error().code == ErrorCode::Unsupported || worker.error().code == ErrorCode::NotAuthorized);
+    const auto worker =
+        context.once(u"connect-worker:"_s + client.cluster().name, [&client] { return client.worker(); });
+    const bool isHidden =
+        !worker && (worker.error().code == ErrorCode::Unsupported || worker.error().code == ErrorCode::NotAuthorized);
     return isHidden ? WorkerInfo() : worker;
 }
 
@@ -57,12 +59,15 @@ Result<operations::Plan> startPlan(operations::Context& context, ConnectClient& 
     plan.linesOmitTarget = true;
     if (const QString warning = foreignClusterWarning(context, cluster, worker); !warning.isEmpty())
         plan.warnings.append(warning);
-    plan.assumptions.append({u"connect-kafka:"_s + cluster.name, worker.kafkaClusterId, {},
+    plan.assumptions.append({u"connect-kafka:"_s + cluster.name,
+                             worker.kafkaClusterId,
+                             {},
                              Text::tr("%1 now works for another Kafka cluster").arg(cluster.name)});
     return plan;
 }
 
-Result<void> requireVersion(operations::Context& context, ConnectClient& client, int major, int minor, const QString& what) {
+Result<void> requireVersion(operations::Context& context, ConnectClient& client, int major, int minor,
+                            const QString& what) {
     const auto worker = TRY(workerOf(context, client));
     if (isAtLeast(worker.version, major, minor))
         return {};
@@ -102,10 +107,12 @@ QJsonObject changeJson(const QString& kind, const QString& cluster, const QStrin
 
 QStringList commandWords(const QString& verb, const QString& cluster, const QString& name, const QStringList& options) {
     const QStringList all = options + (cluster.isEmpty() ? QStringList() : QStringList{u"--connect"_s, cluster});
-    return QStringList{u"connector"_s, verb} + (name.startsWith(u'-') ? all + QStringList{u"--"_s, name} : QStringList{name} + all);
+    return QStringList{u"connector"_s, verb} +
+           (name.startsWith(u'-') ? all + QStringList{u"--"_s, name} : QStringList{name} + all);
 }
 
-QString curlLine(const ConnectClient& client, const char* method, const QString& name, const QString& path, const QString& data) {
+QString curlLine(const ConnectClient& client, const char* method, const QString& name, const QString& path,
+                 const QString& data) {
     QString url = client.cluster().urls.value(0);
     if (!name.isEmpty())
         url += u"/connectors/"_s + QString::fromLatin1(QUrl::toPercentEncoding(name));
@@ -147,8 +154,9 @@ QString stateSummary(const Connector& connector) {
 
 Parameter connectParameter() {
     return {.name = u"connect"_s,
-            .help = Text::tr("The name of one of the connection's Connect clusters. On the command line, it may also be "
-                             "the URL of a worker, which needs no Kafka cluster.")};
+            .help =
+                Text::tr("The name of one of the connection's Connect clusters. On the command line, it may also be "
+                         "the URL of a worker, which needs no Kafka cluster.")};
 }
 
 Parameter connectorParameter(bool repeated) {
@@ -160,7 +168,8 @@ Parameter connectorParameter(bool repeated) {
             .completion = Parameter::Names::Connectors};
 }
 
-operations::MakeChange forEachConnector(operations::Change (*make)(const QString&, const QString&, const operations::Arguments&)) {
+operations::MakeChange forEachConnector(operations::Change (*make)(const QString&, const QString&,
+                                                                   const operations::Arguments&)) {
     return [make](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
         QStringList names = arguments.texts(u"connector"_s);
         names.removeDuplicates();

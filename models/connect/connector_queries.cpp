@@ -46,12 +46,20 @@ Answer listAnswer(const ConnectorList& list) {
                       {u"cause"_s, Text::tr("Cause")}}};
     for (const auto& each : list.connectors)
         table.rows.append({each.cluster + u'\n' + each.name,
-                           {{each.name}, connectorStateCell(each.state), countCell(each.tasks.size()),
-                            countCell(each.countTasks(State::Failed)), typeCell(each.type),
-                            {.text = shortClassName(each.connectorClass), .json = each.connectorClass}, {each.cluster},
+                           {{each.name},
+                            connectorStateCell(each.state),
+                            countCell(each.tasks.size()),
+                            countCell(each.countTasks(State::Failed)),
+                            typeCell(each.type),
+                            {.text = shortClassName(each.connectorClass), .json = each.connectorClass},
+                            {each.cluster},
                             textOrNullCell(causeOf(each.firstTrace()))}});
-    Answer answer{{{.id = u"connectors"_s, .title = Text::tr("Connectors"), .table = table, .certainty = list.certainty,
-                    .emptyText = list.certainty.isExact() ? Text::tr("There are no connectors.") : Text::tr("No connector is known.")}}};
+    Answer answer{{{.id = u"connectors"_s,
+                    .title = Text::tr("Connectors"),
+                    .table = table,
+                    .certainty = list.certainty,
+                    .emptyText = list.certainty.isExact() ? Text::tr("There are no connectors.")
+                                                          : Text::tr("No connector is known.")}}};
     for (const auto& report : list.clusters)
         if (report.error)
             answer.notes.append(u"%1: %2"_s.arg(report.cluster.name, report.error->why));
@@ -73,20 +81,33 @@ Answer detailsAnswer(const ConnectorDetails& details) {
                        {u"deadLetterTopic"_s, Text::tr("Dead letters")},
                        {u"trace"_s, Text::tr("Cause")}}};
     record.rows.append({connector.name,
-                        {{connector.name}, {connector.cluster}, connectorStateCell(connector.state), typeCell(connector.type),
-                         {connector.connectorClass}, textOrNullCell(connector.version), textOrNullCell(connector.worker),
-                         operations::listCell(details.topics.topics), textOrNullCell(connector.group()),
-                         textOrNullCell(details.topics.deadLetterTopic), traceCell(connector.firstTrace())}});
-    PlainTable tasks{{{u"id"_s, Text::tr("Task"), true}, {u"state"_s, Text::tr("State")}, {u"worker"_s, Text::tr("Worker")}, {u"trace"_s, Text::tr("Cause")}}};
+                        {{connector.name},
+                         {connector.cluster},
+                         connectorStateCell(connector.state),
+                         typeCell(connector.type),
+                         {connector.connectorClass},
+                         textOrNullCell(connector.version),
+                         textOrNullCell(connector.worker),
+                         operations::listCell(details.topics.topics),
+                         textOrNullCell(connector.group()),
+                         textOrNullCell(details.topics.deadLetterTopic),
+                         traceCell(connector.firstTrace())}});
+    PlainTable tasks{{{u"id"_s, Text::tr("Task"), true},
+                      {u"state"_s, Text::tr("State")},
+                      {u"worker"_s, Text::tr("Worker")},
+                      {u"trace"_s, Text::tr("Cause")}}};
     for (const auto& task : connector.tasks)
-        tasks.rows.append({QString::number(task.id), {idCell(task.id), connectorStateCell(task.state), textOrNullCell(task.worker), traceCell(task.trace)}});
+        tasks.rows.append(
+            {QString::number(task.id),
+             {idCell(task.id), connectorStateCell(task.state), textOrNullCell(task.worker), traceCell(task.trace)}});
     PlainTable settings{{{u"name"_s, Text::tr("Setting")}, {u"value"_s, Text::tr("Value")}}};
     for (auto setting = connector.config.begin(); setting != connector.config.end(); ++setting)
         settings.rows.append({setting.key(), {{setting.key()}, {*setting}}});
-    Answer answer{{{.id = u"connector"_s, .title = Text::tr("Connector"), .table = record, .isRecord = true},
-                   {.id = u"tasks"_s, .title = Text::tr("Tasks"), .table = tasks, .emptyText = Text::tr("It has no tasks.")},
-                   {.id = u"settings"_s, .title = Text::tr("Settings"), .table = settings}},
-                  details.warnings};
+    Answer answer{
+        {{.id = u"connector"_s, .title = Text::tr("Connector"), .table = record, .isRecord = true},
+         {.id = u"tasks"_s, .title = Text::tr("Tasks"), .table = tasks, .emptyText = Text::tr("It has no tasks.")},
+         {.id = u"settings"_s, .title = Text::tr("Settings"), .table = settings}},
+        details.warnings};
     if (!details.topics.certainty.isExact())
         answer.notes.append(Text::tr("It may use more topics, because %1.").arg(details.topics.certainty.reason));
     answer.detail = details;
@@ -101,11 +122,16 @@ Answer diagnosisAnswer(const Diagnosis& diagnosis) {
                        {u"summary"_s, Text::tr("Diagnosis")},
                        {u"deadLetterTopic"_s, Text::tr("Dead-letter topic")},
                        {u"deadLetters"_s, Text::tr("Dead letters")}}};
-    const Figure deadLetters{diagnosis.deadLetterCount, diagnosis.deadLetterCount == 0 ? Certainty() : Certainty::atMost(Text::tr("offsets may have gaps"))};
+    const Figure deadLetters{diagnosis.deadLetterCount, diagnosis.deadLetterCount == 0
+                                                            ? Certainty()
+                                                            : Certainty::atMost(Text::tr("offsets may have gaps"))};
     record.rows.append({diagnosis.connector.name,
-                        {{diagnosis.connector.name}, connectorStateCell(diagnosis.connector.state),
-                         diagnosis.task < 0 ? operations::nullCell() : idCell(diagnosis.task), textOrNullCell(diagnosis.cause),
-                         {diagnosis.summary}, textOrNullCell(diagnosis.deadLetterTopic),
+                        {{diagnosis.connector.name},
+                         connectorStateCell(diagnosis.connector.state),
+                         diagnosis.task < 0 ? operations::nullCell() : idCell(diagnosis.task),
+                         textOrNullCell(diagnosis.cause),
+                         {diagnosis.summary},
+                         textOrNullCell(diagnosis.deadLetterTopic),
                          deadLetters.value < 0 ? operations::nullCell() : operations::figureCell(deadLetters)}});
     PlainTable suspects{{{u"topic"_s, Text::tr("Topic")},
                          {u"partition"_s, Text::tr("Partition"), true},
@@ -115,13 +141,22 @@ Answer diagnosisAnswer(const Diagnosis& diagnosis) {
                          {u"reason"_s, Text::tr("Reason")}}};
     for (const auto& each : diagnosis.suspects)
         suspects.rows.append({u"%1-%2"_s.arg(each.topic, QString::number(each.partition)),
-                              {{each.topic}, idCell(each.partition), idCell(each.offset),
-                               {.text = titleOf(each.confidence), .json = idOf(each.confidence)}, countCell(each.earlierCount), {each.reason}}});
+                              {{each.topic},
+                               idCell(each.partition),
+                               idCell(each.offset),
+                               {.text = titleOf(each.confidence), .json = idOf(each.confidence)},
+                               countCell(each.earlierCount),
+                               {each.reason}}});
     return {{{.id = u"diagnosis"_s, .title = Text::tr("Diagnosis"), .table = record, .isRecord = true},
-             {.id = u"suspects"_s, .title = Text::tr("Suspected messages"), .table = suspects,
-              .certainty = diagnosis.notes.isEmpty() ? Certainty() : Certainty::atLeast(Text::tr("not every message was examined")),
+             {.id = u"suspects"_s,
+              .title = Text::tr("Suspected messages"),
+              .table = suspects,
+              .certainty = diagnosis.notes.isEmpty() ? Certainty()
+                                                     : Certainty::atLeast(Text::tr("not every message was examined")),
               .emptyText = Text::tr("No message is suspected.")}},
-            diagnosis.notes + diagnosis.advice, !diagnosis.hasFailed, diagnosis};
+            diagnosis.notes + diagnosis.advice,
+            !diagnosis.hasFailed,
+            diagnosis};
 }
 
 Result<Answer> describeOrExport(const Arguments& arguments, Context& context) {
@@ -148,7 +183,8 @@ Result<ConnectorList> readConnectors(Context& context, const QString& cluster) {
     std::vector<std::future<Result<QList<Connector>>>> answers;
     answers.reserve(clients.size());
     for (auto* client : std::as_const(clients))
-        answers.push_back(std::async(answers.empty() ? std::launch::deferred : std::launch::async, [client] { return client->connectors(); }));
+        answers.push_back(std::async(answers.empty() ? std::launch::deferred : std::launch::async,
+                                     [client] { return client->connectors(); }));
 
     ConnectorList list;
     QStringList silent;
@@ -222,9 +258,16 @@ operations::Query offsetsQuery(const QString& cluster, const QString& name) {
         const auto offsets = TRY(client->offsets(name));
         PlainTable table{{{u"partition"_s, Text::tr("Partition")}, {u"offset"_s, Text::tr("Offset")}}};
         for (const auto& each : offsets)
-            table.rows.append({each.partitionText(), {{.text = each.partitionText(), .json = each.partition}, {.text = each.offsetText(), .json = *each.offset}}});
-        return Answer{{{.id = u"offsets"_s, .title = Text::tr("Offsets"), .table = table,
-                        .emptyText = Text::tr("The connector has not committed any offset.")}}, {}, true, offsets};
+            table.rows.append({each.partitionText(),
+                               {{.text = each.partitionText(), .json = each.partition},
+                                {.text = each.offsetText(), .json = *each.offset}}});
+        return Answer{{{.id = u"offsets"_s,
+                        .title = Text::tr("Offsets"),
+                        .table = table,
+                        .emptyText = Text::tr("The connector has not committed any offset.")}},
+                      {},
+                      true,
+                      offsets};
     };
 }
 
@@ -247,12 +290,15 @@ void declareConnectorQueries(operations::Registry& registry) {
                   .parameters = {connectParameter()},
                   .needs = kNeedsConnect,
                   .examples = {{}, {u"--connect"_s, u"http://localhost:8083"_s}},
-                  .query = [](const Arguments& arguments, Context& context) { return listQuery(arguments.text(u"connect"_s))({}, context); }});
+                  .query = [](const Arguments& arguments, Context& context) {
+                      return listQuery(arguments.text(u"connect"_s))({}, context);
+                  }});
     registry.add({.id = u"connector describe"_s,
                   .title = Text::tr("Show a connector's tasks, topics and settings"),
                   .description = Text::tr("Secrets are masked. The JSON has the whole trace of each failed task."),
                   .parameters = {connectorParameter(),
-                                 {.name = u"export"_s, .type = operations::Parameter::Type::Flag,
+                                 {.name = u"export"_s,
+                                  .type = operations::Parameter::Type::Flag,
                                   .help = Text::tr("Print only the settings, as a file for 'connector edit'.")},
                                  connectParameter()},
                   .needs = kNeedsConnect,

@@ -17,7 +17,8 @@ QString verbOf(State target) {
 
 /// The state that the connector was last asked to have.
 State intendedState(const Connector& connector) {
-    return connector.ownState == State::Paused || connector.ownState == State::Stopped ? connector.ownState : State::Running;
+    return connector.ownState == State::Paused || connector.ownState == State::Stopped ? connector.ownState
+                                                                                       : State::Running;
 }
 
 void describeStateChange(Plan& plan, const Connector& connector, State target) {
@@ -26,13 +27,15 @@ void describeStateChange(Plan& plan, const Connector& connector, State target) {
         plan.action = Text::tr("Pause");
         plan.doneText = Text::tr("Paused connector %1").arg(connector.name);
         plan.titleOfMany = [](int count) { return Text::tr("Pause %n connector(s)", nullptr, count); };
-        plan.consequences.append(Text::tr("The connector moves no data until it is resumed. Its tasks keep their connections."));
+        plan.consequences.append(
+            Text::tr("The connector moves no data until it is resumed. Its tasks keep their connections."));
     } else if (target == State::Stopped) {
         plan.title = Text::tr("Stop connector %1").arg(connector.name);
         plan.action = Text::tr("Stop");
         plan.doneText = Text::tr("Stopped connector %1").arg(connector.name);
         plan.titleOfMany = [](int count) { return Text::tr("Stop %n connector(s)", nullptr, count); };
-        plan.consequences.append(Text::tr("Its tasks are shut down, and their traces are forgotten. Its settings and offsets are kept."));
+        plan.consequences.append(
+            Text::tr("Its tasks are shut down, and their traces are forgotten. Its settings and offsets are kept."));
     } else {
         plan.title = Text::tr("Resume connector %1").arg(connector.name);
         plan.action = Text::tr("Resume");
@@ -52,9 +55,10 @@ operations::Change stateChangeOf(const QString& cluster, const QString& name, co
 Result<operations::Change> restartsOf(const operations::Arguments& arguments, operations::Context& context) {
     if (arguments.has(u"task"_s) && (arguments.flag(u"all"_s) || arguments.integer(u"task"_s) < 0))
         return fail(ErrorCode::Invalid, u"--task"_s, Text::tr("Give the number of a task, and leave out --all."));
-    return forEachConnector([](const QString& cluster, const QString& name, const operations::Arguments& given) -> operations::Change {
-        return RestartConnector{cluster, name, !given.flag(u"all"_s), given.integer(u"task"_s)};
-    })(arguments, context);
+    return forEachConnector(
+        [](const QString& cluster, const QString& name, const operations::Arguments& given) -> operations::Change {
+            return RestartConnector{cluster, name, !given.flag(u"all"_s), given.integer(u"task"_s)};
+        })(arguments, context);
 }
 
 } // namespace
@@ -67,7 +71,9 @@ operations::ChangeType SetConnectorState::type() {
 }
 
 QString SetConnectorState::auditKind() const {
-    return target == State::Paused ? u"PauseConnector"_s : target == State::Stopped ? u"StopConnector"_s : u"ResumeConnector"_s;
+    return target == State::Paused    ? u"PauseConnector"_s
+           : target == State::Stopped ? u"StopConnector"_s
+                                      : u"ResumeConnector"_s;
 }
 
 QJsonObject SetConnectorState::toJson() const {
@@ -77,7 +83,9 @@ QJsonObject SetConnectorState::toJson() const {
 Result<SetConnectorState> SetConnectorState::fromJson(const QJsonObject& json) {
     const QString kind = json[u"kind"].toString();
     return SetConnectorState{json[u"connect"].toString(), json[u"name"].toString(),
-                             kind == u"PauseConnector" ? State::Paused : kind == u"StopConnector" ? State::Stopped : State::Running};
+                             kind == u"PauseConnector"  ? State::Paused
+                             : kind == u"StopConnector" ? State::Stopped
+                                                        : State::Running};
 }
 
 QList<QStringList> SetConnectorState::commands() const {
@@ -93,7 +101,8 @@ Result<Plan> SetConnectorState::plan(operations::Context& context) const {
         TRY(requireVersion(context, *client, 3, 5, Text::tr("stop a connector")));
     const State before = intendedState(connector);
     if (before == target && target == State::Running && connector.state <= State::Degraded)
-        return fail(ErrorCode::Refused, {}, Text::tr("%1 is not paused, but has failed. Restart it instead.").arg(name));
+        return fail(ErrorCode::Refused, {},
+                    Text::tr("%1 is not paused, but has failed. Restart it instead.").arg(name));
     // A connector that no worker runs does not show what it was last asked to do.
     if (connector.ownState == target)
         return fail(ErrorCode::NothingToDo, {},
@@ -104,11 +113,12 @@ Result<Plan> SetConnectorState::plan(operations::Context& context) const {
     describeStateChange(plan, connector, target);
     plan.change = SetConnectorState{connector.cluster, name, target};
     plan.lines.append({Text::tr("state"), titleOf(connector.state), titleOf(target)});
-    plan.safety = before == State::Running && target != State::Running ? operations::Safety::Disruptive : operations::Safety::Safe;
+    plan.safety = before == State::Running && target != State::Running ? operations::Safety::Disruptive
+                                                                       : operations::Safety::Safe;
     if (before != target)
         plan.undo = SetConnectorState{connector.cluster, name, before};
-    plan.undoText = before == target          ? Text::tr("This cannot be undone, because the connector's state is not known.")
-                    : before == State::Paused ? Text::tr("Undo pauses the connector again.")
+    plan.undoText = before == target ? Text::tr("This cannot be undone, because the connector's state is not known.")
+                    : before == State::Paused  ? Text::tr("Undo pauses the connector again.")
                     : before == State::Stopped ? Text::tr("Undo stops the connector again.")
                                                : Text::tr("Undo resumes the connector.");
     plan.expectation = operations::fingerprint({u"connector-state"_s, name, idOf(before)});
@@ -120,14 +130,16 @@ Result<QString> SetConnectorState::apply(const client::ApprovedPlan& approved, o
     auto* client = TRY(clientOf(context, cluster));
     TRY(client->setState(approved, name, target));
     // The request was accepted whatever happens now, and verify() reports how far the connector has come.
-    (void)client->waitFor(name, [this](const Connector& now) { return now.ownState == target || now.ownState == State::Failed; });
+    (void)client->waitFor(
+        name, [this](const Connector& now) { return now.ownState == target || now.ownState == State::Failed; });
     return QString();
 }
 
 Result<Verified> SetConnectorState::verify(const Plan&, operations::Context& context) const {
     const auto connector = TRY(findConnector(context, cluster, name)).connector;
     const bool isSettled = connector.state != State::NoTasks && connector.state != State::Starting;
-    return Verified{target == State::Running ? stateSummary(connector) : titleOf(connector.state), connector.ownState == target && isSettled};
+    return Verified{target == State::Running ? stateSummary(connector) : titleOf(connector.state),
+                    connector.ownState == target && isSettled};
 }
 
 operations::ChangeType RestartConnector::type() {
@@ -142,12 +154,15 @@ QJsonObject RestartConnector::toJson() const {
 }
 
 Result<RestartConnector> RestartConnector::fromJson(const QJsonObject& json) {
-    return RestartConnector{json[u"connect"].toString(), json[u"name"].toString(), json[u"onlyFailed"].toBool(true), json[u"task"].toInt(-1)};
+    return RestartConnector{json[u"connect"].toString(), json[u"name"].toString(), json[u"onlyFailed"].toBool(true),
+                            json[u"task"].toInt(-1)};
 }
 
 QList<QStringList> RestartConnector::commands() const {
     return {commandWords(u"restart"_s, cluster, name,
-                         task >= 0 ? QStringList{u"--task"_s, QString::number(task)} : onlyFailed ? QStringList() : QStringList{u"--all"_s})};
+                         task >= 0    ? QStringList{u"--task"_s, QString::number(task)}
+                         : onlyFailed ? QStringList()
+                                      : QStringList{u"--all"_s})};
 }
 
 Result<Plan> RestartConnector::plan(operations::Context& context) const {
@@ -155,7 +170,8 @@ Result<Plan> RestartConnector::plan(operations::Context& context) const {
     Plan plan = TRY(startPlan(context, *client, name));
     const bool isCloud = client->cluster().isCloud;
     if (task >= 0 && isCloud)
-        return fail(ErrorCode::Unsupported, {}, Text::tr("Confluent Cloud cannot restart a single task. Restart the connector instead."));
+        return fail(ErrorCode::Unsupported, {},
+                    Text::tr("Confluent Cloud cannot restart a single task. Restart the connector instead."));
     if (connector.ownState == State::Stopped)
         return fail(ErrorCode::Refused, {}, Text::tr("%1 is stopped. Resume it instead.").arg(name));
     if (task < 0 && onlyFailed && connector.state > State::Degraded)
@@ -184,15 +200,17 @@ Result<Plan> RestartConnector::plan(operations::Context& context) const {
                     : restartsAll ? Text::tr("Restarted %1 and all its tasks").arg(name)
                                   : Text::tr("Restarted the failed tasks of %1").arg(name);
     plan.titleOfMany = [](int count) { return Text::tr("Restart %n connector(s)", nullptr, count); };
-    plan.consequences.append(Text::tr("A task continues from its last committed offsets, so some messages may be handled twice."));
+    plan.consequences.append(
+        Text::tr("A task continues from its last committed offsets, so some messages may be handled twice."));
     if (connector.state <= State::Degraded)
         plan.consequences.append(Text::tr("If the cause of the failure remains, the task fails again."));
     plan.undoText = Text::tr("A restart cannot be undone.");
     plan.expectation = operations::fingerprint({u"connector-restart"_s, name});
-    plan.command = curlLine(*client, "POST", name,
-                            task >= 0 ? u"/tasks/%1/restart"_s.arg(task)
-                            : isCloud ? u"/restart"_s
-                                      : u"/restart?includeTasks=true&onlyFailed=%1"_s.arg(onlyFailed ? u"true"_s : u"false"_s));
+    plan.command =
+        curlLine(*client, "POST", name,
+                 task >= 0 ? u"/tasks/%1/restart"_s.arg(task)
+                 : isCloud ? u"/restart"_s
+                           : u"/restart?includeTasks=true&onlyFailed=%1"_s.arg(onlyFailed ? u"true"_s : u"false"_s));
     return plan;
 }
 
@@ -223,16 +241,21 @@ void declareConnectorState(operations::Registry& registry) {
                       .examples = {{example}},
                       .change = change});
     };
-    add(u"pause"_s, Text::tr("Pause connectors"), Text::tr("Their tasks stay alive, but move no data."), u"orders-archive"_s,
-        forEachConnector(stateChangeOf<State::Paused>));
-    add(u"resume"_s, Text::tr("Resume paused or stopped connectors"), {}, u"inventory"_s, forEachConnector(stateChangeOf<State::Running>));
+    add(u"pause"_s, Text::tr("Pause connectors"), Text::tr("Their tasks stay alive, but move no data."),
+        u"orders-archive"_s, forEachConnector(stateChangeOf<State::Paused>));
+    add(u"resume"_s, Text::tr("Resume paused or stopped connectors"), {}, u"inventory"_s,
+        forEachConnector(stateChangeOf<State::Running>));
     add(u"stop"_s, Text::tr("Stop connectors"), Text::tr("Their tasks are shut down. Settings and offsets are kept."),
         u"orders-archive"_s, forEachConnector(stateChangeOf<State::Stopped>));
     registry.add({.id = u"connector restart"_s,
                   .title = Text::tr("Restart the failed tasks of connectors"),
                   .parameters = {connectorParameter(true),
-                                 {.name = u"all"_s, .type = Parameter::Type::Flag, .help = Text::tr("Restart the connector and all its tasks, failed or not.")},
-                                 {.name = u"task"_s, .type = Parameter::Type::Integer, .help = Text::tr("Restart only this task.")},
+                                 {.name = u"all"_s,
+                                  .type = Parameter::Type::Flag,
+                                  .help = Text::tr("Restart the connector and all its tasks, failed or not.")},
+                                 {.name = u"task"_s,
+                                  .type = Parameter::Type::Integer,
+                                  .help = Text::tr("Restart only this task.")},
                                  connectParameter()},
                   .needs = kNeedsConnect,
                   .examples = {{u"orders-search"_s}, {u"orders-archive"_s, u"--all"_s}},

@@ -86,15 +86,17 @@ Result<Plan> CreateConnector::plan(operations::Context& context) const {
     plan.consequences.append(
         Text::tr("If a connector of this name existed before, the new one continues from its offsets."));
     if (masked != settings && !client->cluster().isCloud)
-        plan.warnings.append(Text::tr("Kafka Connect stores secrets in clear, and shows them to whoever can reach it. A "
-                                      "reference such as ${file:PATH:KEY} avoids that."));
+        plan.warnings.append(
+            Text::tr("Kafka Connect stores secrets in clear, and shows them to whoever can reach it. A "
+                     "reference such as ${file:PATH:KEY} avoids that."));
     plan.undo = DeleteConnector{client->cluster().name, name};
     plan.undoText = Text::tr("Undo deletes the connector. The data that it has moved stays where it is.");
     plan.expectation = operations::fingerprint({u"no-connector"_s, name});
     QJsonObject body{{u"name"_s, name}, {u"config"_s, jsonOf(masked)}};
     if (initialState != State::Running)
         body.insert(u"initial_state", idOf(initialState).toUpper());
-    plan.command = curlLine(*client, "POST", {}, u"/connectors"_s, masked == settings ? jsonLine(body) : u"@connector.json"_s);
+    plan.command =
+        curlLine(*client, "POST", {}, u"/connectors"_s, masked == settings ? jsonLine(body) : u"@connector.json"_s);
     return plan;
 }
 
@@ -107,7 +109,8 @@ Result<QString> CreateConnector::apply(const client::ApprovedPlan& approved, ope
 Result<Verified> CreateConnector::verify(const Plan&, operations::Context& context) const {
     const auto found = TRY(findConnector(context, cluster, name));
     // A connector has no tasks for a moment after its creation, which is no trouble yet.
-    return Verified{found.connector.state == State::NoTasks ? titleOf(State::Starting) : stateSummary(found.connector), true};
+    return Verified{found.connector.state == State::NoTasks ? titleOf(State::Starting) : stateSummary(found.connector),
+                    true};
 }
 
 operations::ChangeType DeleteConnector::type() {
@@ -154,13 +157,16 @@ Result<Plan> DeleteConnector::plan(operations::Context& context) const {
         const bool isIdle = connector.ownState == State::Paused || connector.ownState == State::Stopped;
         const auto worker = TRY(workerOf(context, *client));
         const bool keepsState = isIdle && !client->cluster().isCloud && isAtLeast(worker.version, 3, 7);
-        plan.undo = CreateConnector{connector.cluster, name, connector.config, keepsState ? connector.ownState : State::Running};
-        plan.undoText = isIdle && !keepsState ? Text::tr("Undo creates the connector again, and it then starts at once.")
-                                              : Text::tr("Undo creates the connector again with the same settings.");
+        plan.undo = CreateConnector{connector.cluster, name, connector.config,
+                                    keepsState ? connector.ownState : State::Running};
+        plan.undoText = isIdle && !keepsState
+                            ? Text::tr("Undo creates the connector again, and it then starts at once.")
+                            : Text::tr("Undo creates the connector again with the same settings.");
     } else {
         plan.safety = operations::Safety::Destructive;
         plan.losses.append(Text::tr("Samsa keeps no copy of these secrets: %1.").arg(changes::someOf(secrets)));
-        plan.undoText = Text::tr("This cannot be undone, because the secrets are gone. The audit log keeps the other settings.");
+        plan.undoText =
+            Text::tr("This cannot be undone, because the secrets are gone. The audit log keeps the other settings.");
     }
     plan.expectation = operations::fingerprint(settingFacts(connector.config) << u"connector"_s << name);
     plan.command = curlLine(*client, "DELETE", name, {});
@@ -185,7 +191,8 @@ void declareCreateConnector(operations::Registry& registry) {
     registry.addChange<CreateConnector>();
     registry.addChange<DeleteConnector>();
     const operations::Parameter name{.name = u"connector"_s,
-                                     .help = Text::tr("The name of the connector. The default is the name in the file."),
+                                     .help =
+                                         Text::tr("The name of the connector. The default is the name in the file."),
                                      .positional = true};
     const operations::Parameter state{.name = u"state"_s,
                                       .help = Text::tr("The state in which the connector starts."),

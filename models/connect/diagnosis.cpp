@@ -49,10 +49,12 @@ public:
         , m_testsKeys(canReport(trace.fault, diagnosis.connector.config.value(u"key.converter"_s)))
         , m_testsValues(canReport(trace.fault, diagnosis.connector.config.value(u"value.converter"_s))) {}
 
-    void read(const client::ClientConfig& connection, const QString& topic, const SinkOffsets& committed, const QDeadlineTimer& deadline) {
+    void read(const client::ClientConfig& connection, const QString& topic, const SinkOffsets& committed,
+              const QDeadlineTimer& deadline) {
         QMap<int, ExaminedPartition> partitions;
-        const auto backlogs = readBacklog(connection, m_diagnosis.connector, topic, -1, committed, deadline,
-                                          [&](const client::Record& record) { return examine(topic, record, partitions[record.partition]); });
+        const auto backlogs = readBacklog(
+            connection, m_diagnosis.connector, topic, -1, committed, deadline,
+            [&](const client::Record& record) { return examine(topic, record, partitions[record.partition]); });
         if (!backlogs) {
             m_isComplete = false;
             m_diagnosis.notes.append(Text::tr("Samsa could not read %1. %2").arg(topic, backlogs.error().why));
@@ -68,7 +70,8 @@ public:
                 m_partitions.append(partition);
         }
         if (!isComplete)
-            m_diagnosis.notes.append(Text::tr("Samsa has examined only a part of the uncommitted messages of %1.").arg(topic));
+            m_diagnosis.notes.append(
+                Text::tr("Samsa has examined only a part of the uncommitted messages of %1.").arg(topic));
         m_isComplete = m_isComplete && isComplete;
     }
 
@@ -76,22 +79,25 @@ public:
     QString addSuspects() {
         for (const auto& partition : std::as_const(m_partitions))
             if (partition.beforeNamed >= 0) {
-                add(partition, m_trace.offset, partition.beforeNamed, Confidence::Certain, Text::tr("The trace names it."));
+                add(partition, m_trace.offset, partition.beforeNamed, Confidence::Certain,
+                    Text::tr("The trace names it."));
                 return {};
             }
         // Unless the connector names its converters, only the trace can say whether a key or a value is meant.
-        const auto has = [this](FaultyPart ExaminedPartition::*part, bool isQuoted) {
+        const auto has = [this](FaultyPart ExaminedPartition::* part, bool isQuoted) {
             return std::ranges::any_of(m_partitions, [&](const ExaminedPartition& each) {
                 return isQuoted ? (each.*part).isQuoted : (each.*part).count > 0;
             });
         };
-        const bool isKey = !has(&ExaminedPartition::value, true) && (has(&ExaminedPartition::key, true) || !has(&ExaminedPartition::value, false));
+        const bool isKey = !has(&ExaminedPartition::value, true) &&
+                           (has(&ExaminedPartition::key, true) || !has(&ExaminedPartition::value, false));
         const auto part = isKey ? &ExaminedPartition::key : &ExaminedPartition::value;
         if (!m_trace.quoted.isEmpty() ? !has(part, true) : !has(part, false)) {
             addNextMessages();
             return {};
         }
-        const auto quotedCount = std::ranges::count_if(m_partitions, [part](const ExaminedPartition& each) { return (each.*part).isQuoted; });
+        const auto quotedCount = std::ranges::count_if(
+            m_partitions, [part](const ExaminedPartition& each) { return (each.*part).isQuoted; });
         qint64 faulty = 0;
         for (const auto& partition : std::as_const(m_partitions)) {
             const FaultyPart& found = partition.*part;
@@ -99,13 +105,16 @@ public:
             if (found.count == 0)
                 continue;
             const bool isQuoted = m_isComplete && found.isQuoted && quotedCount == 1;
-            add(partition, found.offset, found.earlier, isQuoted || isOnlyMessage() ? Confidence::Certain : Confidence::Likely,
-                faultText(m_trace.fault, isKey) + (found.isQuoted ? u' ' + Text::tr("The trace quotes it.") : QString()));
+            add(partition, found.offset, found.earlier,
+                isQuoted || isOnlyMessage() ? Confidence::Certain : Confidence::Likely,
+                faultText(m_trace.fault, isKey) +
+                    (found.isQuoted ? u' ' + Text::tr("The trace quotes it.") : QString()));
         }
         if (faulty < kAllBadMin || faulty < examined())
             return {};
-        return Text::tr("All %Ln examined message(s) have this fault, so skipping will not help. Check %1 and its settings.",
-                        nullptr, static_cast<int>(faulty))
+        return Text::tr(
+                   "All %Ln examined message(s) have this fault, so skipping will not help. Check %1 and its settings.",
+                   nullptr, static_cast<int>(faulty))
             .arg(isKey ? u"key.converter"_s : u"value.converter"_s);
     }
 
@@ -118,7 +127,8 @@ private:
             partition.beforeNamed = partition.examined;
         const auto test = [&](const std::optional<QByteArray>& bytes, FaultyPart& part) {
             if (hasFault(m_trace.fault, bytes) && part.count++ == 0)
-                part = {record.offset, partition.examined, 1, !m_trace.quoted.isEmpty() && bytes->contains(m_trace.quoted)};
+                part = {record.offset, partition.examined, 1,
+                        !m_trace.quoted.isEmpty() && bytes->contains(m_trace.quoted)};
         };
         if (m_testsKeys)
             test(record.key, partition.key);
@@ -145,13 +155,16 @@ private:
     /// A converter also fails on good messages, for example while its schema registry is down.
     void addNextMessages() {
         for (const auto& partition : std::as_const(m_partitions))
-            add(partition, partition.firstOffset, 0, isOnlyMessage() && m_trace.isAboutMessage ? Confidence::Likely : Confidence::Possible,
+            add(partition, partition.firstOffset, 0,
+                isOnlyMessage() && m_trace.isAboutMessage ? Confidence::Likely : Confidence::Possible,
                 isOnlyMessage() ? Text::tr("It is the only message that the sink has not committed.")
                                 : Text::tr("It is the next message of its partition. A later one may be the cause."));
     }
 
-    void add(const ExaminedPartition& partition, qint64 offset, qint64 earlier, Confidence confidence, const QString& reason) {
-        m_diagnosis.suspects.append({partition.topic, partition.backlog.partition, offset, confidence, reason, partition.backlog.start, earlier});
+    void add(const ExaminedPartition& partition, qint64 offset, qint64 earlier, Confidence confidence,
+             const QString& reason) {
+        m_diagnosis.suspects.append({partition.topic, partition.backlog.partition, offset, confidence, reason,
+                                     partition.backlog.start, earlier});
     }
 
     Diagnosis& m_diagnosis;
@@ -179,7 +192,8 @@ Result<QStringList> topicsOfSink(operations::Context& context, const Connector& 
 }
 
 /// Returns advice if the converter, rather than a message, is wrong.
-Result<QString> findSuspects(operations::Context& context, ConnectClient& client, Diagnosis& diagnosis, const FailureTrace& trace) {
+Result<QString> findSuspects(operations::Context& context, ConnectClient& client, Diagnosis& diagnosis,
+                             const FailureTrace& trace) {
     TRY(requireSinkCluster(context, client));
     const auto committed = TRY(committedBy(context, client, diagnosis.connector));
     const auto topics = TRY(topicsOfSink(context, diagnosis.connector));
@@ -197,7 +211,8 @@ Result<QString> findSuspects(operations::Context& context, ConnectClient& client
 void countDeadLetters(operations::Context& context, ConnectClient& client, Diagnosis& diagnosis) {
     if (diagnosis.deadLetterTopic.isEmpty() || !requireSinkCluster(context, client))
         return;
-    const auto partitions = readBacklog(context.cluster().config, {}, diagnosis.deadLetterTopic, -1, {}, QDeadlineTimer(), {});
+    const auto partitions =
+        readBacklog(context.cluster().config, {}, diagnosis.deadLetterTopic, -1, {}, QDeadlineTimer(), {});
     if (!partitions)
         return;
     diagnosis.deadLetterCount = 0;
@@ -207,41 +222,55 @@ void countDeadLetters(operations::Context& context, ConnectClient& client, Diagn
 
 QString summaryOfSuspects(const Diagnosis& diagnosis, const FailureTrace& trace) {
     if (diagnosis.suspects.isEmpty() || diagnosis.suspects.first().confidence == Confidence::Possible)
-        return trace.isAboutMessage ? Text::tr("A converter or a transform failed, but Samsa cannot tell on which message.")
-                                    : Text::tr("The trace does not point to a message, so the cause may lie in the system that the sink writes to.");
+        return trace.isAboutMessage
+                   ? Text::tr("A converter or a transform failed, but Samsa cannot tell on which message.")
+                   : Text::tr("The trace does not point to a message, so the cause may lie in the system that the sink "
+                              "writes to.");
     const Suspect& first = diagnosis.suspects.first();
-    const QString sentence = first.confidence == Confidence::Certain ? Text::tr("The sink failed on offset %1 of %2-%3.")
-                                                                     : Text::tr("The sink probably failed on offset %1 of %2-%3.");
-    return sentence.arg(QString::number(first.offset), first.topic, QString::number(first.partition)) + u' ' + first.reason;
+    const QString sentence = first.confidence == Confidence::Certain
+                                 ? Text::tr("The sink failed on offset %1 of %2-%3.")
+                                 : Text::tr("The sink probably failed on offset %1 of %2-%3.");
+    return sentence.arg(QString::number(first.offset), first.topic, QString::number(first.partition)) + u' ' +
+           first.reason;
 }
 
 void addAdvice(Diagnosis& diagnosis, const FailureTrace& trace) {
-    const bool hasSuspect = !diagnosis.suspects.isEmpty() && diagnosis.suspects.first().confidence != Confidence::Possible;
+    const bool hasSuspect =
+        !diagnosis.suspects.isEmpty() && diagnosis.suspects.first().confidence != Confidence::Possible;
     const bool isSingle = diagnosis.connector.config.value(u"consumer.override.max.poll.records"_s) == u"1";
     if (hasSuspect && diagnosis.suspects.first().earlierCount == 0)
         diagnosis.advice.append(Text::tr("Skipping the message affects no other message."));
     else if (hasSuspect)
-        diagnosis.advice.append(Text::tr("The sink has not committed the %Ln message(s) before it, so a skip would drop them too.",
-                                         nullptr, static_cast<int>(diagnosis.suspects.first().earlierCount)));
+        diagnosis.advice.append(
+            Text::tr("The sink has not committed the %Ln message(s) before it, so a skip would drop them too.", nullptr,
+                     static_cast<int>(diagnosis.suspects.first().earlierCount)));
     else if (!trace.isAboutMessage)
         diagnosis.advice.append(Text::tr("Remove the cause, and then restart the failed tasks."));
     if (!isSingle && (hasSuspect ? diagnosis.suspects.first().earlierCount > 0 : trace.isAboutMessage))
-        diagnosis.advice.append(Text::tr("With consumer.override.max.poll.records=1, the sink delivers the good messages and "
-                                         "fails exactly on the bad one. Remove that setting afterwards, because it slows the sink."));
+        diagnosis.advice.append(
+            Text::tr("With consumer.override.max.poll.records=1, the sink delivers the good messages and "
+                     "fails exactly on the bad one. Remove that setting afterwards, because it slows the sink."));
     if (trace.isAboutMessage && diagnosis.connector.config.value(u"errors.tolerance"_s) != u"all")
-        diagnosis.advice.append(diagnosis.deadLetterTopic.isEmpty()
-                                    ? Text::tr("To set such messages aside in future, set errors.tolerance=all and errors.deadletterqueue.topic.name.")
-                                    : Text::tr("With errors.tolerance=all, the sink would leave such messages in %1 and continue.").arg(diagnosis.deadLetterTopic));
+        diagnosis.advice.append(
+            diagnosis.deadLetterTopic.isEmpty()
+                ? Text::tr("To set such messages aside in future, set errors.tolerance=all and "
+                           "errors.deadletterqueue.topic.name.")
+                : Text::tr("With errors.tolerance=all, the sink would leave such messages in %1 and continue.")
+                      .arg(diagnosis.deadLetterTopic));
 }
 
 } // namespace
 
 QString idOf(Confidence confidence) {
-    return confidence == Confidence::Certain ? u"certain"_s : confidence == Confidence::Likely ? u"likely"_s : u"possible"_s;
+    return confidence == Confidence::Certain  ? u"certain"_s
+           : confidence == Confidence::Likely ? u"likely"_s
+                                              : u"possible"_s;
 }
 
 QString titleOf(Confidence confidence) {
-    return confidence == Confidence::Certain ? Text::tr("Certain") : confidence == Confidence::Likely ? Text::tr("Likely") : Text::tr("Possible");
+    return confidence == Confidence::Certain  ? Text::tr("Certain")
+           : confidence == Confidence::Likely ? Text::tr("Likely")
+                                              : Text::tr("Possible");
 }
 
 Result<Diagnosis> diagnose(operations::Context& context, const QString& cluster, const QString& name) {
@@ -252,18 +281,26 @@ Result<Diagnosis> diagnose(operations::Context& context, const QString& cluster,
     countDeadLetters(context, *client, diagnosis);
     diagnosis.hasFailed = connector.state <= State::Degraded;
     if (!diagnosis.hasFailed) {
-        diagnosis.summary = connector.state == State::NoTasks ? Text::tr("The connector has no tasks. It may still be starting, or it may have found nothing to do.")
-                            : connector.state == State::Unassigned ? Text::tr("No worker runs the connector or one of its tasks. The workers may be rebalancing.")
-                                                                   : Text::tr("No task of %1 has failed.").arg(name);
+        diagnosis.summary =
+            connector.state == State::NoTasks
+                ? Text::tr("The connector has no tasks. It may still be starting, or it may have found nothing to do.")
+            : connector.state == State::Unassigned
+                ? Text::tr("No worker runs the connector or one of its tasks. The workers may be rebalancing.")
+                : Text::tr("No task of %1 has failed.").arg(name);
         return diagnosis;
     }
     const auto failed = std::ranges::find(connector.tasks, State::Failed, &Task::state);
-    diagnosis.task = failed == connector.tasks.end() || (connector.ownState == State::Failed && !client->cluster().isCloud) ? -1 : failed->id;
+    diagnosis.task =
+        failed == connector.tasks.end() || (connector.ownState == State::Failed && !client->cluster().isCloud)
+            ? -1
+            : failed->id;
     diagnosis.cause = causeOf(connector.firstTrace());
     const auto trace = readFailureTrace(connector.firstTrace());
     if (connector.type != ConnectorType::Sink || (diagnosis.task < 0 && !trace.isAboutMessage)) {
-        diagnosis.summary = diagnosis.task < 0 ? Text::tr("The connector itself has failed, so no message is to blame.")
-                                               : Text::tr("Task %1 has failed. A source has no message in Kafka to examine.").arg(diagnosis.task);
+        diagnosis.summary =
+            diagnosis.task < 0
+                ? Text::tr("The connector itself has failed, so no message is to blame.")
+                : Text::tr("Task %1 has failed. A source has no message in Kafka to examine.").arg(diagnosis.task);
         diagnosis.advice.append(Text::tr("Remove the cause, and then restart the failed tasks."));
         return diagnosis;
     }
@@ -271,9 +308,12 @@ Result<Diagnosis> diagnose(operations::Context& context, const QString& cluster,
     if (!wrongConverter) {
         diagnosis.notes.append(Text::tr("Samsa could not look at the messages. %1").arg(wrongConverter.error().why));
         if (trace.offset >= 0) {
-            const qint64 start = committedBy(context, *client, connector).value_or(SinkOffsets()).value({trace.topic, trace.partition}, 0);
-            diagnosis.suspects.append({trace.topic, trace.partition, trace.offset, Confidence::Certain, Text::tr("The trace names it."),
-                                       start, std::max<qint64>(trace.offset - start, 0)});
+            const qint64 start = committedBy(context, *client, connector)
+                                     .value_or(SinkOffsets())
+                                     .value({trace.topic, trace.partition}, 0);
+            diagnosis.suspects.append({trace.topic, trace.partition, trace.offset, Confidence::Certain,
+                                       Text::tr("The trace names it."), start,
+                                       std::max<qint64>(trace.offset - start, 0)});
         }
     }
     std::ranges::stable_sort(diagnosis.suspects, {}, &Suspect::confidence);
@@ -292,7 +332,8 @@ Result<Diagnosis> diagnose(operations::Context& context, const QString& cluster,
 SkipMessage skipOf(const Connector& connector, const Suspect& suspect, bool withEarlier) {
     SkipMessage skip{connector.cluster, connector.name, suspect.topic, suspect.partition, suspect.offset, withEarlier};
     if (suspect.confidence == Confidence::Likely)
-        skip.doubt = Text::tr("This message is probably the cause, but the trace does not name it. %1").arg(suspect.reason);
+        skip.doubt =
+            Text::tr("This message is probably the cause, but the trace does not name it. %1").arg(suspect.reason);
     else if (suspect.confidence == Confidence::Possible)
         skip.doubt = Text::tr("This may be a good message. %1").arg(suspect.reason);
     return skip;

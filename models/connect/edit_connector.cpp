@@ -23,8 +23,9 @@ struct ClearEdit {
 
 Result<ClearEdit> resolveEdit(const EditConnector& edit, ConnectClient& client) {
     if (edit.set.value(u"name"_s, edit.name) != edit.name)
-        return fail(ErrorCode::Invalid, {},
-                    Text::tr("These settings are for %1. A connector cannot be renamed.").arg(edit.set.value(u"name"_s)));
+        return fail(
+            ErrorCode::Invalid, {},
+            Text::tr("These settings are for %1. A connector cannot be renamed.").arg(edit.set.value(u"name"_s)));
     ClearEdit clear{TRY(client.clearConfig(edit.name)), {}, edit.passwords};
     clear.before.insert(u"name"_s, edit.name);
     clear.after = edit.removeOthers ? Config() : clear.before;
@@ -55,11 +56,12 @@ void addUndoOfEdit(Plan& plan, const QString& cluster, const QString& name, cons
     }
     if (!undo.set.isEmpty() || !undo.remove.isEmpty())
         plan.undo = undo;
-    plan.undoText = lost.isEmpty() ? Text::tr("Undo restores the previous settings.")
-                    : plan.undo    ? Text::tr("Undo restores the previous settings except %1, because Samsa keeps no copy of secrets.")
-                                      .arg(changes::someOf(lost))
-                                : Text::tr("This cannot be undone, because Samsa keeps no copy of the previous secret of %1.")
-                                      .arg(changes::someOf(lost));
+    plan.undoText =
+        lost.isEmpty() ? Text::tr("Undo restores the previous settings.")
+        : plan.undo ? Text::tr("Undo restores the previous settings except %1, because Samsa keeps no copy of secrets.")
+                          .arg(changes::someOf(lost))
+                    : Text::tr("This cannot be undone, because Samsa keeps no copy of the previous secret of %1.")
+                          .arg(changes::someOf(lost));
 }
 
 Result<operations::Change> editOf(const operations::Arguments& arguments, operations::Context&) {
@@ -146,11 +148,13 @@ Result<Plan> EditConnector::plan(operations::Context& context) const {
     plan.consequences.append(isIdle ? Text::tr("The settings take effect when the connector is resumed.")
                                     : Text::tr("The connector and its tasks restart with the new settings."));
     if (changed.contains(u"consumer.override.group.id"))
-        plan.warnings.append(Text::tr("The sink's offsets belong to its group, so it starts from those of the new group."));
+        plan.warnings.append(
+            Text::tr("The sink's offsets belong to its group, so it starts from those of the new group."));
     if (changed.contains(u"errors.tolerance") && after.value(u"errors.tolerance"_s) == u"all" &&
         connector.type == ConnectorType::Sink && !client->cluster().isCloud &&
         after.value(u"errors.deadletterqueue.topic.name"_s).isEmpty())
-        plan.warnings.append(Text::tr("Without errors.deadletterqueue.topic.name, the sink drops bad messages without a copy."));
+        plan.warnings.append(
+            Text::tr("Without errors.deadletterqueue.topic.name, the sink drops bad messages without a copy."));
     plan.safety = isIdle ? operations::Safety::Safe : operations::Safety::Disruptive;
     addUndoOfEdit(plan, connector.cluster, name, clear);
     plan.expectation = operations::fingerprint(settingFacts(before) << u"connector"_s << name);
@@ -174,7 +178,8 @@ Result<Verified> EditConnector::verify(const Plan&, operations::Context& context
     const bool seen = client->cluster().isCloud
                           ? maskedConfig(clear.before, clear.passwords) == maskedConfig(clear.after, clear.passwords)
                           : clear.before == clear.after;
-    return Verified{seen ? Text::tr("the worker has the new settings") : Text::tr("the worker still has the old settings"), seen};
+    return Verified{
+        seen ? Text::tr("the worker has the new settings") : Text::tr("the worker still has the old settings"), seen};
 }
 
 void declareEditConnector(operations::Registry& registry) {
@@ -184,16 +189,18 @@ void declareEditConnector(operations::Registry& registry) {
     const Parameter merge{.name = u"merge"_s,
                           .type = Parameter::Type::Flag,
                           .help = Text::tr("Keep the settings that the file does not name.")};
-    registry.add({.id = u"connector edit"_s,
-                  .title = Text::tr("Change a connector's settings"),
-                  .description = Text::tr("A file replaces all settings, unless --merge is given. The value %1 keeps the "
-                                          "secret that the connector has.")
-                                     .arg(kMask),
-                  .parameters = QList<Parameter>{connectorParameter()} + settingParameters() << unset << merge << connectParameter(),
-                  .needs = kNeedsConnect,
-                  .examples = {{u"orders-archive"_s, u"--set"_s, u"tasks.max=2"_s},
-                               {u"orders-archive"_s, u"--file"_s, u"connector.json"_s}},
-                  .change = editOf});
+    registry.add(
+        {.id = u"connector edit"_s,
+         .title = Text::tr("Change a connector's settings"),
+         .description = Text::tr("A file replaces all settings, unless --merge is given. The value %1 keeps the "
+                                 "secret that the connector has.")
+                            .arg(kMask),
+         .parameters = QList<Parameter>{connectorParameter()} + settingParameters()
+                       << unset << merge << connectParameter(),
+         .needs = kNeedsConnect,
+         .examples = {{u"orders-archive"_s, u"--set"_s, u"tasks.max=2"_s},
+                      {u"orders-archive"_s, u"--file"_s, u"connector.json"_s}},
+         .change = editOf});
 }
 
 } // namespace models::connect

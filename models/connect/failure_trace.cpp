@@ -102,7 +102,8 @@ QString faultText(MessageFault fault, bool isKey) {
         return isKey ? Text::tr("Its key lacks the \"schema\" and \"payload\" that the converter expects.")
                      : Text::tr("Its value lacks the \"schema\" and \"payload\" that the converter expects.");
     case MessageFault::NoSchemaId:
-        return isKey ? Text::tr("Its key does not start with a schema ID.") : Text::tr("Its value does not start with a schema ID.");
+        return isKey ? Text::tr("Its key does not start with a schema ID.")
+                     : Text::tr("Its value does not start with a schema ID.");
     case MessageFault::None:
         break;
     }

@@ -54,7 +54,8 @@ qsizetype typingDistance(const QString& from, const QString& to) {
     for (const QChar c : from) {
         qsizetype diagonal = row[0]++;
         for (qsizetype i = 1; i <= to.size(); ++i)
-            diagonal = std::exchange(row[i], std::min({row[i] + 1, row[i - 1] + 1, diagonal + (c == to[i - 1] ? 0 : 1)}));
+            diagonal =
+                std::exchange(row[i], std::min({row[i] + 1, row[i - 1] + 1, diagonal + (c == to[i - 1] ? 0 : 1)}));
     }
     return row.last();
 }
@@ -106,8 +107,8 @@ Connector connectorOf(const QString& cluster, const QString& name, const QJsonOb
     connector.version = own[u"version"].toString();
     // Confluent Cloud calls a task's trace "msg".
     for (const QJsonValue task : status[u"tasks"].toArray())
-        connector.tasks.append({task[u"id"].toInt(), stateNamed(task[u"state"].toString()), task[u"worker_id"].toString(),
-                                task[u"trace"].toString(task[u"msg"].toString())});
+        connector.tasks.append({task[u"id"].toInt(), stateNamed(task[u"state"].toString()),
+                                task[u"worker_id"].toString(), task[u"trace"].toString(task[u"msg"].toString())});
     std::ranges::sort(connector.tasks, {}, &Task::id);
     connector.state = deriveState(connector.ownState, connector.tasks);
     return connector;
@@ -181,7 +182,8 @@ Validation validationOf(const QJsonObject& json, const Config& config, QSet<QStr
     }
     for (const auto& name : config.keys())
         if (!positions.contains(name) && name != u"name" && name != u"connector.class")
-            if (const QString closest = closestSetting(name, validation.settings); !closest.isEmpty() || !isPassedOn(name))
+            if (const QString closest = closestSetting(name, validation.settings);
+                !closest.isEmpty() || !isPassedOn(name))
                 validation.unknown.insert(name, closest);
     return validation;
 }

@@ -61,7 +61,8 @@ Result<Plan> SetLogLevel::plan(operations::Context& context) const {
     Plan plan = TRY(startPlan(context, *client, logger));
     const QString before = effectiveLevel(loggers, logger);
     const auto countBelow = [&](const QString& other) {
-        return static_cast<int>(std::ranges::count_if(loggers, [&](const Logger& each) { return isBelow(each.name, logger) && each.level != other; }));
+        return static_cast<int>(std::ranges::count_if(
+            loggers, [&](const Logger& each) { return isBelow(each.name, logger) && each.level != other; }));
     };
     if (before == level && countBelow(level) == 0)
         return fail(ErrorCode::NothingToDo, {}, Text::tr("%1 already logs at %2").arg(logger, level));
@@ -72,18 +73,23 @@ Result<Plan> SetLogLevel::plan(operations::Context& context) const {
     plan.lines.append({logger, before, level});
     plan.linesOmitTarget = false;
     const auto worker = TRY(workerOf(context, *client));
-    plan.consequences.append(isAtLeast(worker.version, 3, 7)
-                                 ? Text::tr("Each worker uses this level, also for the loggers below this one, until it restarts.")
-                                 : Text::tr("Only the worker that answers uses this level, until it restarts."));
+    plan.consequences.append(
+        isAtLeast(worker.version, 3, 7)
+            ? Text::tr("Each worker uses this level, also for the loggers below this one, until it restarts.")
+            : Text::tr("Only the worker that answers uses this level, until it restarts."));
     if (level == u"TRACE" || level == u"DEBUG")
         plan.warnings.append(Text::tr("At this level, the log grows quickly and may contain messages and secrets."));
     if (logLevels().contains(before) && before != level)
         plan.undo = SetLogLevel{client->cluster().name, logger, before};
-    plan.undoText = !plan.undo               ? Text::tr("This cannot be undone in one step.")
-                    : countBelow(before) > 0 ? Text::tr("Undo sets %1 again, also for the %n logger(s) below it that had another level.", nullptr, countBelow(before)).arg(before)
-                                             : Text::tr("Undo sets %1 again.").arg(before);
+    plan.undoText = !plan.undo ? Text::tr("This cannot be undone in one step.")
+                    : countBelow(before) > 0
+                        ? Text::tr("Undo sets %1 again, also for the %n logger(s) below it that had another level.",
+                                   nullptr, countBelow(before))
+                              .arg(before)
+                        : Text::tr("Undo sets %1 again.").arg(before);
     plan.expectation = operations::fingerprint({u"connect-logger"_s, logger, before});
-    plan.command = curlLine(*client, "PUT", {}, u"/admin/loggers/%1?scope=cluster"_s.arg(logger), jsonLine({{u"level"_s, level}}));
+    plan.command =
+        curlLine(*client, "PUT", {}, u"/admin/loggers/%1?scope=cluster"_s.arg(logger), jsonLine({{u"level"_s, level}}));
     return plan;
 }
 
@@ -102,16 +108,24 @@ Result<Verified> SetLogLevel::verify(const Plan&, operations::Context& context) 
 
 void declareSetLogLevel(operations::Registry& registry) {
     registry.addChange<SetLogLevel>();
-    registry.add({.id = u"connector set-log-level"_s,
-                  .title = Text::tr("Set a log level on the workers of Kafka Connect"),
-                  .parameters = {{.name = u"logger"_s, .help = Text::tr("A Java package or class, or root."), .positional = true, .required = true},
-                                 {.name = u"level"_s, .help = Text::tr("The new level."), .positional = true, .required = true, .choices = logLevels()},
-                                 connectParameter()},
-                  .needs = kNeedsConnect,
-                  .examples = {{u"io.debezium"_s, u"DEBUG"_s}},
-                  .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
-                      return SetLogLevel{arguments.text(u"connect"_s), arguments.text(u"logger"_s), arguments.text(u"level"_s)};
-                  }});
+    registry.add(
+        {.id = u"connector set-log-level"_s,
+         .title = Text::tr("Set a log level on the workers of Kafka Connect"),
+         .parameters = {{.name = u"logger"_s,
+                         .help = Text::tr("A Java package or class, or root."),
+                         .positional = true,
+                         .required = true},
+                        {.name = u"level"_s,
+                         .help = Text::tr("The new level."),
+                         .positional = true,
+                         .required = true,
+                         .choices = logLevels()},
+                        connectParameter()},
+         .needs = kNeedsConnect,
+         .examples = {{u"io.debezium"_s, u"DEBUG"_s}},
+         .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
+             return SetLogLevel{arguments.text(u"connect"_s), arguments.text(u"logger"_s), arguments.text(u"level"_s)};
+         }});
 }
 
 } // namespace models::connect

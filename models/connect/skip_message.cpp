@@ -24,8 +24,8 @@ struct EarlierMessages {
     QString unchecked = {}; ///< Why Kafka was not asked.
 };
 
-Result<EarlierMessages> earlierMessages(operations::Context& context, const FoundConnector& found, const SkipMessage& skip,
-                                        const SinkOffsets& committed) {
+Result<EarlierMessages> earlierMessages(operations::Context& context, const FoundConnector& found,
+                                        const SkipMessage& skip, const SinkOffsets& committed) {
     const qint64 start = committed.value({skip.topic, skip.partition}, 0);
     EarlierMessages earlier{start, skip.offset - start, skip.offset == start};
     qint64 counted = 0;
@@ -48,7 +48,8 @@ Result<EarlierMessages> earlierMessages(operations::Context& context, const Foun
                     Text::tr("%1-%2 has no message at offset %3 that the sink has yet to read.")
                         .arg(skip.topic, QString::number(skip.partition), QString::number(skip.offset)));
     const auto& backlog = read->first();
-    return EarlierMessages{backlog.start, backlog.isComplete ? counted : skip.offset - backlog.start, backlog.isComplete};
+    return EarlierMessages{backlog.start, backlog.isComplete ? counted : skip.offset - backlog.start,
+                           backlog.isComplete};
 }
 
 bool readsTopic(const Connector& sink, const QString& topic) {
@@ -58,13 +59,15 @@ bool readsTopic(const Connector& sink, const QString& topic) {
 }
 
 Result<operations::Change> skipFromArguments(const operations::Arguments& arguments, operations::Context& context) {
-    SkipMessage skip{arguments.text(u"connect"_s), arguments.text(u"connector"_s), arguments.text(u"topic"_s), arguments.integer(u"partition"_s)};
+    SkipMessage skip{arguments.text(u"connect"_s), arguments.text(u"connector"_s), arguments.text(u"topic"_s),
+                     arguments.integer(u"partition"_s)};
     skip.withEarlier = arguments.flag(u"with-earlier"_s);
     if (arguments.has(u"offset"_s)) {
         bool isNumber = false;
         skip.offset = arguments.text(u"offset"_s).toLongLong(&isNumber);
         if (!isNumber || skip.topic.isEmpty() || !arguments.has(u"partition"_s))
-            return fail(ErrorCode::Invalid, u"--offset"_s, Text::tr("Give a number, together with --topic and --partition."));
+            return fail(ErrorCode::Invalid, u"--offset"_s,
+                        Text::tr("Give a number, together with --topic and --partition."));
         return skip;
     }
     auto diagnosis = TRY(diagnose(context, skip.cluster, skip.name));
@@ -96,12 +99,13 @@ QJsonObject SkipMessage::toJson() const {
 }
 
 Result<SkipMessage> SkipMessage::fromJson(const QJsonObject& json) {
-    return SkipMessage{json[u"connect"].toString(), json[u"name"].toString(), json[u"topic"].toString(),
+    return SkipMessage{json[u"connect"].toString(),  json[u"name"].toString(),      json[u"topic"].toString(),
                        json[u"partition"].toInt(-1), json[u"offset"].toInteger(-1), json[u"withEarlier"].toBool()};
 }
 
 QList<QStringList> SkipMessage::commands() const {
-    QStringList options{u"--topic"_s, topic, u"--partition"_s, QString::number(partition), u"--offset"_s, QString::number(offset)};
+    QStringList options{u"--topic"_s,           topic, u"--partition"_s, QString::number(partition), u"--offset"_s,
+                        QString::number(offset)};
     if (withEarlier)
         options.append(u"--with-earlier"_s);
     return {commandWords(u"skip"_s, cluster, name, options)};
@@ -127,9 +131,11 @@ Result<Plan> SkipMessage::plan(operations::Context& context) const {
 
     const auto earlier = TRY(earlierMessages(context, found, *this, committed));
     const auto plural = static_cast<int>(std::min<qint64>(earlier.count, std::numeric_limits<int>::max()));
-    const QString others = (earlier.isExact ? Text::tr("%Ln earlier message(s), from offset %1 on, would be skipped too.", nullptr, plural)
-                                            : Text::tr("Up to %Ln earlier message(s), from offset %1 on, would be skipped too.", nullptr, plural))
-                               .arg(earlier.start);
+    const QString others =
+        (earlier.isExact
+             ? Text::tr("%Ln earlier message(s), from offset %1 on, would be skipped too.", nullptr, plural)
+             : Text::tr("Up to %Ln earlier message(s), from offset %1 on, would be skipped too.", nullptr, plural))
+            .arg(earlier.start);
     if (earlier.count > 0 && !withEarlier)
         return fail(ErrorCode::Refused, {},
                     others + u' ' +
@@ -142,10 +148,12 @@ Result<Plan> SkipMessage::plan(operations::Context& context) const {
     plan.action = earlier.count > 0 ? Text::tr("Skip messages") : Text::tr("Skip message");
     plan.doneText = Text::tr("%1 skipped %2").arg(name, place);
     plan.lines.append({after.partitionText(), before.offsetText(), after.offsetText(),
-                       (earlier.isExact ? Text::tr("%1 skipped") : Text::tr("up to %1 skipped")).arg(format::count(earlier.count + 1))});
+                       (earlier.isExact ? Text::tr("%1 skipped") : Text::tr("up to %1 skipped"))
+                           .arg(format::count(earlier.count + 1))});
     plan.consequences.append(Text::tr("The message stays in the topic, but the sink never delivers it."));
     if (earlier.count > 0)
-        plan.losses.append(others + u' ' + Text::tr("The sink has not committed them, and has probably not delivered them."));
+        plan.losses.append(others + u' ' +
+                           Text::tr("The sink has not committed them, and has probably not delivered them."));
     if (!doubt.isEmpty())
         plan.warnings.append(doubt);
     if (!earlier.unchecked.isEmpty())
@@ -170,7 +178,8 @@ Result<QString> SkipMessage::apply(const client::ApprovedPlan& approved, operati
     const auto isStillAhead = [&]() -> Result<void> {
         const auto committed = TRY(committedBy(context, *found.client, found.connector));
         if (committed.value({topic, partition}, -1) > offset)
-            return fail(ErrorCode::ChangedMeanwhile, {}, Text::tr("%1 has moved past the message by itself.").arg(name));
+            return fail(ErrorCode::ChangedMeanwhile, {},
+                        Text::tr("%1 has moved past the message by itself.").arg(name));
         return {};
     };
     TRY(alterWhileStopped(approved, *found.client, name, {Offset::ofSink(topic, partition, offset + 1)}, isStillAhead));
@@ -180,26 +189,32 @@ Result<QString> SkipMessage::apply(const client::ApprovedPlan& approved, operati
 Result<Verified> SkipMessage::verify(const Plan&, operations::Context& context) const {
     const auto [client, sink] = TRY(findConnector(context, cluster, name));
     const qint64 now = TRY(committedBy(context, *client, sink)).value({topic, partition}, -1);
-    return Verified{now > offset ? Text::tr("it continues at offset %1").arg(now) : Text::tr("the worker still shows the old offset"), now > offset};
+    return Verified{now > offset ? Text::tr("it continues at offset %1").arg(now)
+                                 : Text::tr("the worker still shows the old offset"),
+                    now > offset};
 }
 
 void declareSkipMessage(operations::Registry& registry) {
     using operations::Parameter;
     registry.addChange<SkipMessage>();
-    registry.add({.id = u"connector skip"_s,
-                  .title = Text::tr("Make a sink skip the message that it failed on"),
-                  .description = Text::tr("Without --offset, Samsa looks for the message as 'connector diagnose' does. It "
-                                          "refuses to skip other messages unless --with-earlier is given."),
-                  .parameters = {connectorParameter(),
-                                 {.name = u"topic"_s, .help = Text::tr("The message's topic."), .completion = Parameter::Names::Topics},
-                                 {.name = u"partition"_s, .type = Parameter::Type::Integer, .help = Text::tr("The message's partition.")},
-                                 {.name = u"offset"_s, .help = Text::tr("The message's offset.")},
-                                 {.name = u"with-earlier"_s, .type = Parameter::Type::Flag,
-                                  .help = Text::tr("Also skip the messages before it that the sink has not committed.")},
-                                 connectParameter()},
-                  .needs = kNeedsConnect,
-                  .examples = {{u"orders-search"_s}, {u"orders-search"_s, u"--topic"_s, u"orders"_s, u"--partition"_s, u"0"_s, u"--offset"_s, u"17"_s}},
-                  .change = skipFromArguments});
+    registry.add(
+        {.id = u"connector skip"_s,
+         .title = Text::tr("Make a sink skip the message that it failed on"),
+         .description = Text::tr("Without --offset, Samsa looks for the message as 'connector diagnose' does. It "
+                                 "refuses to skip other messages unless --with-earlier is given."),
+         .parameters =
+             {connectorParameter(),
+              {.name = u"topic"_s, .help = Text::tr("The message's topic."), .completion = Parameter::Names::Topics},
+              {.name = u"partition"_s, .type = Parameter::Type::Integer, .help = Text::tr("The message's partition.")},
+              {.name = u"offset"_s, .help = Text::tr("The message's offset.")},
+              {.name = u"with-earlier"_s,
+               .type = Parameter::Type::Flag,
+               .help = Text::tr("Also skip the messages before it that the sink has not committed.")},
+              connectParameter()},
+         .needs = kNeedsConnect,
+         .examples = {{u"orders-search"_s, u"--topic"_s, u"orders"_s, u"--partition"_s, u"0"_s, u"--offset"_s, u"17"_s},
+                      {u"orders-search"_s}},
+         .change = skipFromArguments});
 }
 
 } // namespace models::connect

@@ -119,7 +119,9 @@ Result<http::Response> WorkerConnection::sendToAnyWorker(const Request& request,
 }
 
 Error WorkerConnection::failureOf(const Error& transport) const {
-    const auto worded = [&](const QString& sentence) { return Error{transport.code, {}, sentence.arg(host(), transport.why)}; };
+    const auto worded = [&](const QString& sentence) {
+        return Error{transport.code, {}, sentence.arg(host(), transport.why)};
+    };
     switch (transport.code) {
     case ErrorCode::Cancelled:
         return {transport.code, {}, Text::tr("The request was cancelled.")};
@@ -153,11 +155,12 @@ Error WorkerConnection::failureOf(const Request& request, const http::Response& 
         return error(ErrorCode::AuthenticationFailed,
                      Text::tr("Kafka Connect at %1 needs a login. Add it to the connection.").arg(host()));
     if (status == 401)
-        return error(ErrorCode::AuthenticationFailed,
-                     (m_endpoint.urls.first().contains(u"/connect/v1/environments/")
-                          ? Text::tr("%1 rejected the login. It needs a Cloud API key, not the key of a Kafka cluster.")
-                          : Text::tr("Kafka Connect at %1 rejected the login. Check the credentials in the connection."))
-                         .arg(host()));
+        return error(
+            ErrorCode::AuthenticationFailed,
+            (m_endpoint.urls.first().contains(u"/connect/v1/environments/")
+                 ? Text::tr("%1 rejected the login. It needs a Cloud API key, not the key of a Kafka cluster.")
+                 : Text::tr("Kafka Connect at %1 rejected the login. Check the credentials in the connection."))
+                .arg(host()));
     if (status == 403)
         return error(ErrorCode::NotAuthorized,
                      Text::tr("Kafka Connect at %1 denied access (%2). Ask its administrator for permission.")
@@ -170,17 +173,23 @@ Error WorkerConnection::failureOf(const Request& request, const http::Response& 
     if (status == 404)
         return error(ErrorCode::NotFound, message);
     if (status == 429)
-        return error(ErrorCode::Busy, Text::tr("Kafka Connect at %1 limits the rate of requests. Try again later.").arg(host()));
+        return error(ErrorCode::Busy,
+                     Text::tr("Kafka Connect at %1 limits the rate of requests. Try again later.").arg(host()));
     if (asksToRepeat(response))
-        return error(ErrorCode::Busy, Text::tr("Kafka Connect at %1 is rebalancing (%2). Try again in a moment.").arg(host(), reason));
+        return error(ErrorCode::Busy,
+                     Text::tr("Kafka Connect at %1 is rebalancing (%2). Try again in a moment.").arg(host(), reason));
     if (status == 409)
         return error(ErrorCode::AlreadyExists, message);
-    if (status == 504 || (status == 500 && message.contains(u"timed out")) || (status == 502 && request.kind == Kind::Change))
-        return error(ErrorCode::TimedOut, Text::tr("Kafka Connect at %1 did not finish in time (%2).").arg(host(), reason));
+    if (status == 504 || (status == 500 && message.contains(u"timed out")) ||
+        (status == 502 && request.kind == Kind::Change))
+        return error(ErrorCode::TimedOut,
+                     Text::tr("Kafka Connect at %1 did not finish in time (%2).").arg(host(), reason));
     if (status == 502 || status == 503)
-        return error(ErrorCode::Busy, Text::tr("Kafka Connect at %1 is starting or unavailable (%2).").arg(host(), reason));
+        return error(ErrorCode::Busy,
+                     Text::tr("Kafka Connect at %1 is starting or unavailable (%2).").arg(host(), reason));
     if (status >= 500)
-        return error(ErrorCode::Internal, Text::tr("Kafka Connect at %1 failed (%2). Check the worker's log.").arg(host(), reason));
+        return error(ErrorCode::Internal,
+                     Text::tr("Kafka Connect at %1 failed (%2). Check the worker's log.").arg(host(), reason));
     return error(ErrorCode::Invalid, Text::tr("Kafka Connect refused the request (%1).").arg(reason));
 }
 

@@ -141,9 +141,10 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
                                                      .arg(rule.field, order.sourceTopic, order.targetTopic)});
     }
     if (m_hasConnectSecrets)
-        findings.append({Level::Warning, Text::tr("%1 contains secrets of Kafka Connect. Samsa masks them on screen, but "
-                                                  "the copy has them in clear, so that it works.")
-                                             .arg(order.sourceTopic)});
+        findings.append(
+            {Level::Warning, Text::tr("%1 contains secrets of Kafka Connect. Samsa masks them on screen, but "
+                                      "the copy has them in clear, so that it works.")
+                                 .arg(order.sourceTopic)});
     prepared.masking = m_facts;
     return findings;
 }

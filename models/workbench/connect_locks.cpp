@@ -27,7 +27,8 @@ QStringList workersUnder(const QStringList& urls, const QString& path) {
 
 /// A connection that was never opened has no ID yet. Its cluster is asked if that takes neither a secret nor a tunnel.
 QString askedClusterId(const client::ClientConfig& config) {
-    const bool needsLogin = config.properties.value(QStringLiteral("security.protocol")).contains(u"sasl", Qt::CaseInsensitive);
+    const bool needsLogin =
+        config.properties.value(QStringLiteral("security.protocol")).contains(u"sasl", Qt::CaseInsensitive);
     if (needsLogin || !config.properties.value(client::kRouteSetting).isEmpty())
         return {};
     return connect::ConnectClusters(config).kafkaClusterId();
@@ -45,8 +46,9 @@ QList<connections::ConnectionProfile> locksOnConnect(const QList<connections::Co
     ids.reserve(candidates.size());
     for (const auto& profile : std::as_const(candidates)) {
         const bool asks = profile.clusterId.isEmpty() && !kafkaClusterId.isEmpty();
-        ids.push_back(std::async(asks ? std::launch::async : std::launch::deferred,
-                                 [profile, asks] { return asks ? askedClusterId(profile.config) : profile.clusterId; }));
+        ids.push_back(std::async(asks ? std::launch::async : std::launch::deferred, [profile, asks] {
+            return asks ? askedClusterId(profile.config) : profile.clusterId;
+        }));
     }
     // Workers take the place of brokers, so that locksOn() compares their addresses.
     for (qsizetype i = 0; i < candidates.size(); ++i) {
@@ -64,7 +66,8 @@ QList<connections::ConnectionProfile> locksOnConnect(const QList<connections::Co
 }
 
 void provideConnectGuard(operations::Backends& backends, const Profile& profile, const QString& key) {
-    const auto check = [getDatabase = profile.database, key](const connect::ConnectGuard::Target& target) -> Result<void> {
+    const auto check = [getDatabase = profile.database,
+                        key](const connect::ConnectGuard::Target& target) -> Result<void> {
         const auto database = TRY(getDatabase());
         const auto saved = TRY(connections::storedProfiles(*database));
         auto locks = locksOnConnect(saved, target.cluster, target.route, target.workersKafkaId);
@@ -72,7 +75,8 @@ void provideConnectGuard(operations::Backends& backends, const Profile& profile,
         const auto own = std::ranges::find(locks, key, &connections::ConnectionProfile::id);
         const auto covered = own == locks.end() ? connections::Access::Writable : own->access();
         locks.removeIf([&](const connections::ConnectionProfile& lock) {
-            return lock.access() <= covered || (!lock.clusterId.isEmpty() && lock.clusterId == target.connectionsKafkaId);
+            return lock.access() <= covered ||
+                   (!lock.clusterId.isEmpty() && lock.clusterId == target.connectionsKafkaId);
         });
         if (locks.isEmpty())
             return {};

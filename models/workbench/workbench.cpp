@@ -68,8 +68,9 @@ Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
     if (info.config.servers().isEmpty() && address.onlyServices)
         if (const auto clusters = connect::connectClustersOf(info.config); !clusters.isEmpty()) {
             const auto named = std::ranges::find(clusters, address.connect, &connect::ConnectCluster::name);
-            info.name = connect::isAddress(address.connect) ? plainUrls(address.connect)
-                                                            : (named == clusters.end() ? clusters.first() : *named).urls.join(u',');
+            info.name = connect::isAddress(address.connect)
+                            ? plainUrls(address.connect)
+                            : (named == clusters.end() ? clusters.first() : *named).urls.join(u',');
             info.key = kConnectKeyPrefix + info.name;
             return ResolvedCluster{info};
         }
@@ -203,10 +204,12 @@ Result<QString> ownerOfConnect(const QString& name, UserProfile& user) {
     if (owners.size() == 1)
         return owners.first();
     if (owners.isEmpty())
-        return fail(ErrorCode::NotFound, name,
-                    Text::tr("no connection has a Connect cluster of this name; give a URL such as http://localhost:8083"));
+        return fail(
+            ErrorCode::NotFound, name,
+            Text::tr("no connection has a Connect cluster of this name; give a URL such as http://localhost:8083"));
     return fail(ErrorCode::Invalid, name,
-                Text::tr("several connections have a Connect cluster of this name; choose one with -c: %1").arg(operations::shellLine(owners)));
+                Text::tr("several connections have a Connect cluster of this name; choose one with -c: %1")
+                    .arg(operations::shellLine(owners)));
 }
 
 } // namespace

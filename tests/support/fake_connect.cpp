@@ -36,7 +36,9 @@ struct StoredConnector {
     int id = 0;
 
     [[nodiscard]] bool isSink() const { return config.value(u"connector.class"_s).contains(u"Sink"); }
-    [[nodiscard]] int taskCount() const { return state == u"STOPPED" ? 0 : config.value(u"tasks.max"_s, u"1"_s).toInt(); }
+    [[nodiscard]] int taskCount() const {
+        return state == u"STOPPED" ? 0 : config.value(u"tasks.max"_s, u"1"_s).toInt();
+    }
     void repair() {
         if (staysBroken)
             return;
@@ -45,7 +47,8 @@ struct StoredConnector {
     }
 };
 
-QJsonObject definition(const QString& name, const QString& type, const QString& group, bool required = false, const QString& preset = {}) {
+QJsonObject definition(const QString& name, const QString& type, const QString& group, bool required = false,
+                       const QString& preset = {}) {
     return {{u"name"_s, name},
             {u"type"_s, type},
             {u"required"_s, required},
@@ -62,7 +65,8 @@ QJsonObject definition(const QString& name, const QString& type, const QString& 
 QList<QJsonObject> definitionsOf(const QString& className) {
     const auto is = [&className](const char* known) {
         const QString full = QString::fromLatin1(known);
-        return className == full || className == full.section(u'.', -1) || className + u"Connector"_s == full.section(u'.', -1);
+        return className == full || className == full.section(u'.', -1) ||
+               className + u"Connector"_s == full.section(u'.', -1);
     };
     const QString database = u"Database"_s;
     if (is(FakeConnect::kSinkClass))
@@ -112,18 +116,22 @@ QStringList choicesOf(const QString& name) {
         return {u"initial"_s, u"always"_s, u"no_data"_s};
     if (name == u"errors.tolerance")
         return {u"none"_s, u"all"_s};
-    return name.startsWith(u"transforms.") && name.endsWith(u".type") ? QStringList{QString::fromLatin1(FakeConnect::kTransformClass)} : QStringList();
+    return name.startsWith(u"transforms.") && name.endsWith(u".type")
+               ? QStringList{QString::fromLatin1(FakeConnect::kTransformClass)}
+               : QStringList();
 }
 
 Reply validate(const Config& config) {
     if (definitionsOf(config.value(u"connector.class"_s)).isEmpty())
-        return failure(500, u"Failed to find any class that implements Connector and which name matches "_s + config.value(u"connector.class"_s));
+        return failure(500, u"Failed to find any class that implements Connector and which name matches "_s +
+                                config.value(u"connector.class"_s));
     QJsonArray configs;
     QStringList groups;
     qsizetype errorCount = 0;
     for (const auto& each : allDefinitions(config)) {
         const QString name = each[u"name"].toString();
-        const QString value = config.value(name).contains(u"${") ? QString::fromLatin1(FakeConnect::kResolvedSecret) : config.value(name);
+        const QString value =
+            config.value(name).contains(u"${") ? QString::fromLatin1(FakeConnect::kResolvedSecret) : config.value(name);
         const QStringList choices = choicesOf(name);
         bool isNumber = false;
         (void)value.toInt(&isNumber);
@@ -138,16 +146,19 @@ Reply validate(const Config& config) {
             errors.append(u"Must configure one of topics or topics.regex"_s);
         errorCount += errors.size();
         groups.append(each[u"group"].toString());
-        configs.append(QJsonObject{{u"definition"_s, each},
-                                   {u"value"_s, QJsonObject{{u"name"_s, name},
-                                                            {u"value"_s, each[u"type"] == u"PASSWORD"_s ? u"[hidden]"_s : value},
-                                                            {u"recommended_values"_s, QJsonArray::fromStringList(choices)},
-                                                            {u"errors"_s, QJsonArray::fromStringList(errors)},
-                                                            {u"visible"_s, true}}}});
+        configs.append(
+            QJsonObject{{u"definition"_s, each},
+                        {u"value"_s, QJsonObject{{u"name"_s, name},
+                                                 {u"value"_s, each[u"type"] == u"PASSWORD"_s ? u"[hidden]"_s : value},
+                                                 {u"recommended_values"_s, QJsonArray::fromStringList(choices)},
+                                                 {u"errors"_s, QJsonArray::fromStringList(errors)},
+                                                 {u"visible"_s, true}}}});
     }
     groups.removeDuplicates();
     groups.removeAll(QString());
-    return {200, QJsonObject{{u"error_count"_s, errorCount}, {u"groups"_s, QJsonArray::fromStringList(groups)}, {u"configs"_s, configs}}};
+    return {200, QJsonObject{{u"error_count"_s, errorCount},
+                             {u"groups"_s, QJsonArray::fromStringList(groups)},
+                             {u"configs"_s, configs}}};
 }
 
 Config configIn(const QJsonObject& json) {
@@ -216,7 +227,9 @@ private:
         const auto connector = connectors.value(name);
         QJsonObject config;
         for (auto each = connector.config.begin(); each != connector.config.end(); ++each)
-            config.insert(each.key(), isCloud && (each.key().endsWith(u"password") || each.key().endsWith(u"handshake")) ? QString(16, u'*') : *each);
+            config.insert(each.key(), isCloud && (each.key().endsWith(u"password") || each.key().endsWith(u"handshake"))
+                                          ? QString(16, u'*')
+                                          : *each);
         return {{u"name"_s, name}, {u"config"_s, config}, {u"type"_s, connector.isSink() ? u"sink"_s : u"source"_s}};
     }
 
@@ -234,7 +247,9 @@ private:
             task.insert(u"id", id);
             tasks.append(task);
         }
-        return {{u"name"_s, name}, {u"connector"_s, entry(connector.state, connector.trace)}, {u"tasks"_s, tasks},
+        return {{u"name"_s, name},
+                {u"connector"_s, entry(connector.state, connector.trace)},
+                {u"tasks"_s, tasks},
                 {u"type"_s, connector.isSink() ? u"sink"_s : u"source"_s}};
     }
 
@@ -308,15 +323,20 @@ private:
         if (request == u"PUT config")
             return replaceConfig(name, configIn(body));
         if (request == u"GET status")
-            return std::exchange(connector.hasStatus, true) ? Reply{200, statusOf(name)} : failure(404, u"No status found for connector "_s + name);
+            return std::exchange(connector.hasStatus, true) ? Reply{200, statusOf(name)}
+                                                            : failure(404, u"No status found for connector "_s + name);
         if (request == u"GET topics" && !isCloud)
-            return {200, QJsonObject{{name, QJsonObject{{u"topics"_s, QJsonArray::fromStringList(connector.activeTopics)}}}}};
+            return {200, QJsonObject{
+                             {name, QJsonObject{{u"topics"_s, QJsonArray::fromStringList(connector.activeTopics)}}}}};
         if (request == u"GET offsets" && (isCloud || since(3, 5)))
             return {200, QJsonObject{{u"offsets"_s, offsets.value(name)}}};
         if (isCloud ? request == u"POST offsets/request" : since(3, 6) && request.endsWith(u" offsets"))
             return alterOffsets(name, request.startsWith(u"DELETE") || body[u"type"] == u"DELETE"_s, body);
         if (request == u"GET offsets/request/status" && isCloud)
-            return {200, QJsonObject{{u"status"_s, QJsonObject{{u"phase"_s, std::exchange(m_isOffsetRequestPending, false) ? u"PENDING"_s : u"APPLIED"_s}}}}};
+            return {200,
+                    QJsonObject{{u"status"_s, QJsonObject{{u"phase"_s, std::exchange(m_isOffsetRequestPending, false)
+                                                                           ? u"PENDING"_s
+                                                                           : u"APPLIED"_s}}}}};
         if (request == u"DELETE ") {
             connectors.remove(name);
             return {204};
@@ -350,10 +370,14 @@ private:
             return validate(configIn(body));
         QJsonArray all;
         if (path.size() == 1) {
-            for (const auto& [className, type] : {std::pair{FakeConnect::kSinkClass, "sink"}, {FakeConnect::kSourceClass, "source"},
-                                                  {FakeConnect::kDatabaseClass, "source"}, {FakeConnect::kTransformClass, "transformation"}})
+            for (const auto& [className, type] : {std::pair{FakeConnect::kSinkClass, "sink"},
+                                                  {FakeConnect::kSourceClass, "source"},
+                                                  {FakeConnect::kDatabaseClass, "source"},
+                                                  {FakeConnect::kTransformClass, "transformation"}})
                 if (*type == 's' || query.contains(u"connectorsOnly=false"))
-                    all.append(QJsonObject{{u"class"_s, QLatin1String(className)}, {u"type"_s, QLatin1String(type)}, {u"version"_s, version}});
+                    all.append(QJsonObject{{u"class"_s, QLatin1String(className)},
+                                           {u"type"_s, QLatin1String(type)},
+                                           {u"version"_s, version}});
             return {200, all};
         }
         if (!since(3, 2))
@@ -382,8 +406,10 @@ private:
 };
 
 std::string responseText(const Reply& reply) {
-    const QJsonDocument body = reply.body.isArray() ? QJsonDocument(reply.body.toArray()) : QJsonDocument(reply.body.toObject());
-    return HttpServer::reply(reply.status, reply.body.isUndefined() ? std::string() : body.toJson(QJsonDocument::Compact).toStdString());
+    const QJsonDocument body =
+        reply.body.isArray() ? QJsonDocument(reply.body.toArray()) : QJsonDocument(reply.body.toObject());
+    return HttpServer::reply(
+        reply.status, reply.body.isUndefined() ? std::string() : body.toJson(QJsonDocument::Compact).toStdString());
 }
 
 std::string troubleText(FakeConnect::Trouble trouble) {
@@ -395,7 +421,8 @@ std::string troubleText(FakeConnect::Trouble trouble) {
     case FakeConnect::Trouble::ServerError:
         return HttpServer::reply(500, "<html><body><h2>HTTP ERROR 500</h2></body></html>");
     case FakeConnect::Trouble::RateLimited:
-        return responseText({429, QJsonObject{{u"error"_s, QJsonObject{{u"code"_s, 429}, {u"message"_s, u"Exceeded rate limit"_s}}}}});
+        return responseText(
+            {429, QJsonObject{{u"error"_s, QJsonObject{{u"code"_s, 429}, {u"message"_s, u"Exceeded rate limit"_s}}}}});
     case FakeConnect::Trouble::Unreachable:
         return "closed\r\n";
     default:
@@ -442,7 +469,8 @@ FakeConnect::FakeConnect(Flavor flavor)
 FakeConnect::~FakeConnect() = default;
 
 QString FakeConnect::url() const {
-    return QStringLiteral("http://127.0.0.1:%1").arg(m_private->server.port()) + (m_private->worker.isCloud ? fake_connect::kCloudPath : QLatin1String());
+    return QStringLiteral("http://127.0.0.1:%1").arg(m_private->server.port()) +
+           (m_private->worker.isCloud ? fake_connect::kCloudPath : QLatin1String());
 }
 
 void FakeConnect::setKafkaClusterId(const QString& id) {
@@ -473,7 +501,8 @@ void FakeConnect::addConnector(const QString& name, const Config& config) {
 }
 
 void FakeConnect::addSink(const QString& name, const QString& topics, const Config& more) {
-    Config config{{QStringLiteral("connector.class"), QString::fromLatin1(kSinkClass)}, {QStringLiteral("file"), name + QStringLiteral(".txt")}};
+    Config config{{QStringLiteral("connector.class"), QString::fromLatin1(kSinkClass)},
+                  {QStringLiteral("file"), name + QStringLiteral(".txt")}};
     if (!topics.isEmpty())
         config.insert(QStringLiteral("topics"), topics);
     config.insert(more);
@@ -481,7 +510,8 @@ void FakeConnect::addSink(const QString& name, const QString& topics, const Conf
 }
 
 void FakeConnect::addSource(const QString& name, const QString& topic, const Config& more) {
-    Config config{{QStringLiteral("connector.class"), QString::fromLatin1(kSourceClass)}, {QStringLiteral("topic"), topic}};
+    Config config{{QStringLiteral("connector.class"), QString::fromLatin1(kSourceClass)},
+                  {QStringLiteral("topic"), topic}};
     config.insert(more);
     addConnector(name, config);
     setActiveTopics(name, {topic});
@@ -523,8 +553,9 @@ void FakeConnect::setActiveTopics(const QString& name, const QStringList& topics
 
 void FakeConnect::setSinkOffset(const QString& name, const QString& topic, int partition, qint64 offset) {
     const std::lock_guard lock(m_private->mutex);
-    m_private->worker.patchOffsets(name, {QJsonObject{{QStringLiteral("partition"), fake_connect::sinkPartition(topic, partition)},
-                                                      {QStringLiteral("offset"), QJsonObject{{QStringLiteral("kafka_offset"), offset}}}}});
+    m_private->worker.patchOffsets(
+        name, {QJsonObject{{QStringLiteral("partition"), fake_connect::sinkPartition(topic, partition)},
+                           {QStringLiteral("offset"), QJsonObject{{QStringLiteral("kafka_offset"), offset}}}}});
 }
 
 void FakeConnect::setOffsets(const QString& name, const QJsonArray& offsets) {
@@ -533,13 +564,15 @@ void FakeConnect::setOffsets(const QString& name, const QJsonArray& offsets) {
 }
 
 QString FakeConnect::jsonTrace(const QString& token) {
-    return QStringLiteral("org.apache.kafka.connect.errors.ConnectException: Tolerance exceeded in error handler\n"
-                          "\tat org.apache.kafka.connect.runtime.WorkerSinkTask.convertAndTransformRecord(WorkerSinkTask.java:558)\n"
-                          "Caused by: org.apache.kafka.connect.errors.DataException: Converting byte[] to Kafka Connect data "
-                          "failed due to serialization error: \n"
-                          "\tat org.apache.kafka.connect.json.JsonConverter.toConnectData(JsonConverter.java:348)\n"
-                          "Caused by: com.fasterxml.jackson.core.JsonParseException: Unrecognized token '%1': was expecting "
-                          "(JSON String, Number, Array, Object or token 'null', 'true' or 'false')\n\t... 19 more\n")
+    return QStringLiteral(
+               "org.apache.kafka.connect.errors.ConnectException: Tolerance exceeded in error handler\n"
+               "\tat "
+               "org.apache.kafka.connect.runtime.WorkerSinkTask.convertAndTransformRecord(WorkerSinkTask.java:558)\n"
+               "Caused by: org.apache.kafka.connect.errors.DataException: Converting byte[] to Kafka Connect data "
+               "failed due to serialization error: \n"
+               "\tat org.apache.kafka.connect.json.JsonConverter.toConnectData(JsonConverter.java:348)\n"
+               "Caused by: com.fasterxml.jackson.core.JsonParseException: Unrecognized token '%1': was expecting "
+               "(JSON String, Number, Array, Object or token 'null', 'true' or 'false')\n\t... 19 more\n")
         .arg(token);
 }
 
