@@ -222,9 +222,13 @@ Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bo
                     names.isEmpty() ? u"there is no saved connection and no local cluster"_s
                                     : u"name one of these: %1"_s.arg(names.join(u", ")));
     }
-    // The argument "connect" never becomes part of the address, so that an assistant reaches only saved workers.
     if (const auto* operation = call.operation) {
         call.address.onlyServices = operation->needs.service && !operation->needs.kafka;
+        if (operation->needs.service)
+            call.address.connect = call.arguments.value(u"connect").toString();
+        if (models::connect::isAddress(call.address.connect))
+            return fail(ErrorCode::Refused, u"connect"_s,
+                        u"give the name of one of the connection's Connect clusters"_s);
         for (const auto& parameter : operation->parameters)
             if (!m_options.address.isEmpty() && operation->noun() != u"audit" &&
                 call.arguments.contains(parameter.name) &&
@@ -261,6 +265,10 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
     const auto arguments = TRY(argumentsOf(*call.operation, call.arguments));
     const auto cluster = TRY(open(call, true));
     const auto pipeline = TRY(cluster->pipeline());
+    // To validate settings, a worker logs in to whatever host they name, with the connector's secrets.
+    if (pipeline.setup().locked &&
+        (call.operation->id == u"connector edit" || call.operation->id == u"connector create"))
+        return fail(ErrorCode::ReadOnly, call.operation->id, kLockedText);
     const auto plan = TRY([&]() -> Result<models::operations::Plan> {
         auto context = cluster->context();
         if (call.operation != &kUndo)
@@ -278,8 +286,11 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
 
     QJsonObject answer{{u"plan"_s, toJson(plan)}, {u"cluster"_s, cluster->info().name}, {u"applied"_s, false}};
     auto locked = pipeline.setup().locked;
-    // Another connection may lock the plan's Connect cluster, which is only known now.
-    if (const QString worker = models::workbench::connectClusterOf(plan.change); !worker.isEmpty() && !locked) {
+    // Another connection may lock the Connect cluster of an undo, which is only known now.
+    if (const QString worker = models::workbench::connectClusterOf(plan.change);
+        call.operation == &kUndo && !worker.isEmpty() && !locked) {
+        if (models::connect::isAddress(worker))
+            return fail(ErrorCode::Refused, plan.title, u"only the user can undo this"_s);
         call.address.connect = worker;
         call.address.onlyServices = true;
         const auto withWorker = TRY(m_workbench.open(call.address));

@@ -14,7 +14,7 @@ bool ClientConfig::isSecretName(const QString& name) {
         QStringLiteral("sasl.oauthbearer.config")};
     QString lower = name.trimmed().toLower();
     // The name of a Connect cluster says nothing about its settings.
-    if (lower.startsWith(kConnect.prefix) && lower.count(u'.') > 1 && !lower.startsWith(u"connect.ssl."))
+    if (lower.startsWith(kConnect.prefix) && lower.count(u'.') > 1 && !exact.contains(lower.section(u'.', 1)))
         lower = kConnect.prefix + lower.section(u'.', 2);
     if (lower.endsWith(QLatin1String("auth.user.info"))) // user and password of a schema registry
         return true;

@@ -73,6 +73,7 @@ Result<Plan> CreateConnector::plan(operations::Context& context) const {
 
     const Config settings = withName(config, name);
     const auto found = TRY(validateForPlan(plan, *client, settings, settings.keys()));
+    TRY(withSecretsRestored(settings, {}, found)); // On Confluent Cloud, only validation reveals the passwords.
     const Config masked = maskedConfig(settings, found);
     plan.change = CreateConnector{client->cluster().name, name, settings, initialState, found};
     plan.title = Text::tr("Create connector %1").arg(name);

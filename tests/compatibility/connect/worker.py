@@ -88,8 +88,8 @@ class Worker:
             "offset.storage.partitions": "1",
             "status.storage.partitions": "1",
         }
-        for store, topic in (("config", "connect-configs"), ("offset", "connect-offsets"), ("status", "connect-status")):
-            chosen |= {f"{store}.storage.topic": topic, f"{store}.storage.replication.factor": "-1"}
+        for store, topic in (("config", "configs"), ("offset", "offsets"), ("status", "status")):
+            chosen |= {f"{store}.storage.topic": f"connect-{topic}", f"{store}.storage.replication.factor": "-1"}
         chosen |= settings or {}
         self._properties.write_text("".join(f"{name}={value}\n" for name, value in chosen.items()))
 
