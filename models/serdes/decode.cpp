@@ -125,6 +125,10 @@ QString formatName(Format format) {
         return QStringLiteral("encoded text");
     case Format::Internal:
         return QStringLiteral("Kafka");
+    case Format::WindowKey:
+        return QStringLiteral("Streams window");
+    case Format::SessionKey:
+        return QStringLiteral("Streams session");
     }
     return {};
 }

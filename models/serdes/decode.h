@@ -20,14 +20,17 @@ enum class Format {
     Xml,
     Number,
     Uuid,
-    Connect,  ///< JSON with its Kafka Connect schema
-    Encoded,  ///< text, JSON or XML that is not UTF-8
-    Internal, ///< a record of a coordinator
+    Connect,    ///< JSON with its Kafka Connect schema
+    Encoded,    ///< text, JSON or XML that is not UTF-8
+    Internal,   ///< a record of a coordinator, of tiered storage or of MirrorMaker
+    WindowKey,  ///< Kafka Streams: a key and the start of its time window
+    SessionKey, ///< Kafka Streams: a key, and the end and start of its session
 };
 /// In the order in which people are asked.
-inline constexpr Format kFormats[] = {Format::Automatic,   Format::Avro, Format::Protobuf, Format::Json,
-                                      Format::MessagePack, Format::Cbor, Format::Xml,      Format::Number,
-                                      Format::Uuid,        Format::Text, Format::Hex};
+inline constexpr Format kFormats[] = {Format::Automatic,   Format::Avro,      Format::Protobuf,   Format::Json,
+                                      Format::MessagePack, Format::Cbor,      Format::Xml,        Format::Number,
+                                      Format::Uuid,        Format::WindowKey, Format::SessionKey, Format::Text,
+                                      Format::Hex};
 
 /// What the bytes look like: Json when the whole is one JSON object or array, Text when it is UTF-8 without NULs, else
 /// Hex. `decoder.h` knows more.

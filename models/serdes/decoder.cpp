@@ -15,6 +15,7 @@
 #include "models/serdes/text.h"
 #include "models/serdes/text_encoding.h"
 #include "models/serdes/tree_sink.h"
+#include "models/serdes/window_key.h"
 #include "models/serdes/xml_walker.h"
 
 #include <QCoreApplication>
@@ -129,7 +130,9 @@ Decoder::Decoder(Choice choice, std::shared_ptr<SchemaSource> source, const QStr
     , m_keySubject(topic.isEmpty() ? QString() : topic + QLatin1String("-key"))
     , m_valueSubject(topic.isEmpty() ? QString() : topic + QLatin1String("-value"))
     , m_encoding(m_choice.encoding.toStdString())
-    , m_internalTopic(isCoordinatorTopic(topic.toStdString()) ? topic.toStdString() : std::string()) {}
+    , m_internalTopic(isInternalTopic(topic.toStdString()) ? topic.toStdString() : std::string())
+    , m_mirrorTopic(mirrorTopicKind(topic.toStdString()))
+    , m_isStreamsTopic(isStreamsTopic(topic.toStdString())) {}
 
 const Result<SchemaPointer>& Decoder::file() const {
     std::call_once(m_fileRead, [this] {
@@ -355,7 +358,7 @@ void Decoder::bySelf(const Part& part, const Framing& framing, Sink& sink, Outco
 }
 
 void Decoder::asInternal(const Part& part, Sink& sink, Outcome& out) const {
-    const Fault fault = walkCoordinatorRecord(m_internalTopic, part, sink, &out.variant);
+    const Fault fault = walkInternalRecord(m_internalTopic, part, sink, &out.variant);
     out.format = fault ? Format::Hex : Format::Internal;
     if (!fault)
         return;
@@ -382,10 +385,28 @@ Decoder::Outcome Decoder::asEmpty(const Part& part, Sink& sink, SchemaSource::Wa
 }
 
 Decoder::Outcome Decoder::tell(const Part& part, Sink& sink, SchemaSource::Wait wait, Memory* memory) const {
-    Outcome out;
-    const auto wish = m_choice.format;
     if (part.bytes.empty())
         return asEmpty(part, sink, wait, memory);
+    if (const auto layout = windowLayout(part))
+        return asWindowKey(part, *layout, sink, wait, memory);
+    // The topic's name comes before the registry's framing, because these records also start with a zero or a one.
+    if (m_choice.isAutomatic() && (!m_internalTopic.empty() || m_mirrorTopic != MirrorTopicKind::None)) {
+        Outcome out;
+        if (hasInternalLayout(m_internalTopic, part)) {
+            asInternal(part, sink, out);
+            return out;
+        }
+        if (walkMirrorRecord(m_mirrorTopic, part, sink, &out.variant)) {
+            out.format = Format::Internal;
+            return out;
+        }
+    }
+    return byContent(part, m_choice.format, sink, wait, memory);
+}
+
+Decoder::Outcome Decoder::byContent(const Part& part, Format wish, Sink& sink, SchemaSource::Wait wait,
+                                    Memory* memory) const {
+    Outcome out;
     if (wish == Format::Text || wish == Format::Hex) {
         out.format = wish;
         return out;
@@ -399,10 +420,6 @@ Decoder::Outcome Decoder::tell(const Part& part, Sink& sink, SchemaSource::Wait 
         wish == Format::Xml || wish == Format::Encoded) {
         if (!as(wish, part.bytes, 0, sink, out))
             out.format = looksLikeText(viewOf(part.bytes.substr(0, 64 << 10)), true) ? Format::Text : Format::Hex;
-        return out;
-    }
-    if (!m_internalTopic.empty() && m_choice.isAutomatic()) {
-        asInternal(part, sink, out);
         return out;
     }
     Framing framing = framingOf(part);

@@ -10,6 +10,7 @@
 
 #include "models/serdes/decode.h"
 #include "models/serdes/framing.h"
+#include "models/serdes/mirror_records.h"
 
 #include <QJsonObject>
 #include <atomic>
@@ -17,6 +18,8 @@
 #include <mutex>
 
 namespace models::serdes {
+
+enum class WindowLayout;
 
 /// What a source knows of a schema.
 struct Lookup {
@@ -123,8 +126,14 @@ public:
     };
     /// Tells the sink what is in it. `memory` may be null.
     Outcome tell(const Part& part, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;
+    /// Whether the part is read as a key of Kafka Streams with its window. Such bytes may begin like JSON.
+    [[nodiscard]] bool isWindowKey(const Part& part) const;
 
 private:
+    Outcome byContent(const Part& part, Format wish, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;
+    [[nodiscard]] std::optional<WindowLayout> windowLayout(const Part& part) const;
+    Outcome asWindowKey(const Part& part, WindowLayout layout, Sink& sink, SchemaSource::Wait wait,
+                        Memory* memory) const;
     bool byFile(const Framing& framing, Sink& sink, Outcome& out) const;
     bool byId(const Part& part, const Framing& framing, Sink& sink, SchemaSource::Wait wait, Memory* memory,
               Outcome& out) const;
@@ -140,6 +149,8 @@ private:
     const QString m_keySubject, m_valueSubject; ///< empty without a topic
     const std::string m_encoding;
     const std::string m_internalTopic; ///< empty for all others
+    const MirrorTopicKind m_mirrorTopic;
+    const bool m_isStreamsTopic;
     mutable std::once_flag m_fileRead;
     mutable Result<SchemaPointer> m_file;
 };

@@ -1,7 +1,7 @@
 #include "models/serdes/internal_topic.h"
 
-#include "embedded-broker/protocol/record_layout.h"
 #include "models/serdes/byte_reader.h"
+#include "models/serdes/internal_layouts.h"
 #include "models/serdes/number_text.h"
 
 #include <algorithm>
@@ -15,6 +15,10 @@ using broker::protocol::FieldLayout;
 constexpr std::array<std::string_view, 8> kTransactionStates{"Empty",        "Ongoing",          "PrepareCommit",
                                                              "PrepareAbort", "CompleteCommit",   "CompleteAbort",
                                                              "Dead",         "PrepareEpochFence"};
+
+constexpr std::array<std::string_view, 4> kRemoteSegmentStates{"COPY_SEGMENT_STARTED", "COPY_SEGMENT_FINISHED",
+                                                               "DELETE_SEGMENT_STARTED", "DELETE_SEGMENT_FINISHED"};
+constexpr std::string_view kRemoteLogTopic = "__remote_log_metadata";
 
 /// Recurses as deep as the layout, never as deep as the data says.
 class LayoutWalker {
@@ -84,7 +88,8 @@ private:
             return structure({field.children, field.childCount}, sink);
         const auto begin = m_in.at();
         Leaf leaf = scalar(field.type);
-        if (field.type == Type::Int64 && leaf.integer > 0 && field.name.contains("Timestamp")) {
+        if (field.type == Type::Int64 && leaf.integer > 0 &&
+            (field.name.contains("Timestamp") || field.name == "timestamp")) {
             m_text.clear();
             appendTimestamp(m_text, leaf.integer, 3, false);
             leaf.kind = Leaf::Kind::Moment;
@@ -93,6 +98,9 @@ private:
                    field.name == "transactionStatus" && state < kTransactionStates.size()) {
             leaf.kind = Leaf::Kind::Name;
             leaf.text = kTransactionStates[state];
+        } else if (field.name == "remoteLogSegmentState" && state < kRemoteSegmentStates.size()) {
+            leaf.kind = Leaf::Kind::Name;
+            leaf.text = kRemoteSegmentStates[state];
         }
         sink.leaf(leaf, {begin, m_in.at()});
     }
@@ -145,13 +153,49 @@ private:
     std::string m_text;
 };
 
-} // namespace
-
-bool isCoordinatorTopic(std::string_view topic) {
-    return broker::protocol::coordinatorTopic(topic).has_value();
+/// The value starts with three varints: the version of this frame, the record's type and the record's version.
+Fault walkRemoteLogRecord(std::string_view value, Sink& sink, std::string_view* name) {
+    ByteReader in(value, 0, std::ssize(value));
+    const auto frame = in.varint();
+    const auto* layout = remoteLogLayout(in.varint());
+    if (frame != 1 || layout == nullptr || in.varint() != 0 || in.failed())
+        return {Fault::Kind::Unknown, 0};
+    *name = layout->name;
+    LayoutWalker(in, 0, true).structure(layout->fields, sink);
+    if (in.left() > 0)
+        in.fail(Fault::Kind::LeftOver);
+    return in.fault();
 }
 
-Fault walkCoordinatorRecord(std::string_view topic, const Part& part, Sink& sink, std::string_view* name) {
+} // namespace
+
+bool isInternalTopic(std::string_view topic) {
+    return topic == kRemoteLogTopic || broker::protocol::coordinatorTopic(topic).has_value();
+}
+
+bool hasInternalLayout(std::string_view topic, const Part& part) {
+    return !topic.empty() && !(part.isKey && topic == kRemoteLogTopic);
+}
+
+bool walkMirrorRecord(MirrorTopicKind kind, const Part& part, Sink& sink, std::string_view* name) {
+    const auto key = part.isKey ? part.bytes : part.key;
+    const auto value = part.isKey ? std::string_view() : part.bytes;
+    const bool fits = (kind == MirrorTopicKind::Heartbeats && parseHeartbeat(key, value)) ||
+                      (kind == MirrorTopicKind::Checkpoints && parseCheckpoint(key, value)) ||
+                      (kind == MirrorTopicKind::OffsetSyncs && parseOffsetSync(key, value));
+    if (!fits)
+        return false;
+    const auto& layout = mirrorLayout(kind, part.isKey);
+    *name = layout.name;
+    const bool hasVersion = !part.isKey && kind != MirrorTopicKind::OffsetSyncs;
+    ByteReader in(part.bytes, hasVersion ? 2 : 0, std::ssize(part.bytes));
+    LayoutWalker(in, 0, false).structure(layout.fields, sink);
+    return true;
+}
+
+Fault walkInternalRecord(std::string_view topic, const Part& part, Sink& sink, std::string_view* name) {
+    if (topic == kRemoteLogTopic)
+        return walkRemoteLogRecord(part.bytes, sink, name);
     const auto key = part.isKey ? part.bytes : part.key;
     ByteReader ofKey(key, 0, std::ssize(key)), in(part.bytes, 0, std::ssize(part.bytes));
     const auto type = ofKey.big<std::int16_t>();
