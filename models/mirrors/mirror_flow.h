@@ -35,7 +35,7 @@ struct MirrorFlow {
     QString separator = QStringLiteral(".");
 
     State state = State::Unknown;
-    /// The age of the newest copied heartbeat. It is stale if the flow is silent.
+    /// The age of the newest copied heartbeat. It is unknown if the flow is silent.
     Figure delayMs = {};
     qint64 lastHeartbeatMs = -1; ///< When that heartbeat was written on the source.
 
@@ -54,16 +54,29 @@ struct MirrorFlow {
     [[nodiscard]] const QString& localName(const MirroredTopic& topic) const {
         return isInbound() ? topic.target : topic.source;
     }
+    /// What the copy of a source topic is called. An unknown policy counts as the default one.
+    [[nodiscard]] QString copyName(const QString& topic) const {
+        return policy == Policy::Identity ? topic : source + separator + topic;
+    }
+    /// The reverse of copyName().
+    [[nodiscard]] QString originalName(const QString& copy) const {
+        const QString prefix = copyName({});
+        return copy.startsWith(prefix) ? copy.mid(prefix.size()) : copy;
+    }
     bool operator==(const MirrorFlow&) const = default;
 };
 
 struct MirrorFlows {
     QList<MirrorFlow> flows = {}; ///< The inbound flows and then the outbound ones, each sorted by remote().
     Certainty certainty = {};     ///< AtLeast if a topic that may prove another flow could not be read.
+    QString alias = {};           ///< What MirrorMaker calls this cluster. Empty if that is not known.
+    QStringList peers = {};       ///< The other clusters that heartbeats on this one name. They prove no flow.
 };
 
 /// Finds the flows that MirrorMaker's topics on this cluster prove. It blocks. On a cluster without such topics it only
 /// needs changes::metadataOf(); otherwise it reads a bounded number of messages from the end of each of them.
 Result<MirrorFlows> findFlows(operations::Context& context);
+/// The flow with this remote alias, or the only flow if `alias` is empty. An inbound flow comes before an outbound one.
+Result<MirrorFlow> chooseFlow(const MirrorFlows& found, const QString& alias, bool inboundOnly);
 
 } // namespace models::mirrors

@@ -18,6 +18,8 @@ QString commandNotesPath() {
 }
 
 Result<std::shared_ptr<store::Database>> UserProfile::database() {
+    if (m_shared.database)
+        return m_shared.database();
     const std::lock_guard lock(m_mutex);
     if (!m_database)
         m_database = TRY(store::Database::open(store::databasePath()));
@@ -38,6 +40,8 @@ Result<std::shared_ptr<audit::AuditLog>> UserProfile::auditLog() {
 }
 
 std::shared_ptr<secrets::SecretClient> UserProfile::secretClient() {
+    if (auto shared = m_shared.secrets ? m_shared.secrets().value_or(nullptr) : nullptr)
+        return shared;
     const std::lock_guard lock(m_mutex);
     if (!m_secrets) {
         secrets::SecretClient::MakeKeychain keychain;
@@ -50,6 +54,8 @@ std::shared_ptr<secrets::SecretClient> UserProfile::secretClient() {
 }
 
 Result<QList<connections::ConnectionProfile>> UserProfile::savedConnections() {
+    if (m_connections)
+        return m_connections();
     // Only a file that is known to be missing means that nothing was saved.
     if (::access(QFile::encodeName(store::databasePath()).constData(), F_OK) != 0 && errno == ENOENT)
         return QList<connections::ConnectionProfile>();

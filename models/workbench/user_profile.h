@@ -15,6 +15,13 @@ class UserProfile : public std::enable_shared_from_this<UserProfile> {
 public:
     explicit UserProfile(Workbench::Options options)
         : m_options(std::move(options)) {}
+    using ReadConnections = std::function<Result<QList<connections::ConnectionProfile>>()>;
+    /// Shares the database and the secrets of a profile that is open already, for clusters that are only read. If
+    /// `connections` is set, it replaces the saved ones.
+    UserProfile(Profile shared, ReadConnections connections)
+        : m_options{.via = {}, .interactive = false, .forAssistant = true}
+        , m_shared(std::move(shared))
+        , m_connections(std::move(connections)) {}
 
     [[nodiscard]] const QString& via() const { return m_options.via; }
     [[nodiscard]] bool isForAssistant() const { return m_options.forAssistant; }
@@ -28,6 +35,8 @@ public:
 
 private:
     const Workbench::Options m_options;
+    const Profile m_shared = {};
+    const ReadConnections m_connections = {};
     std::mutex m_mutex; ///< Guards the members below.
     std::shared_ptr<store::Database> m_database;
     std::shared_ptr<audit::AuditLog> m_audit;
