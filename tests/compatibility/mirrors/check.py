@@ -100,9 +100,10 @@ def worker_arguments(folder: pathlib.Path, connectors: str, west: dict[str, str]
 def mirror_maker(arguments: list[str], folder: pathlib.Path, password: str) -> Iterator[subprocess.Popen[bytes]]:
     log = folder / "mirror.log"
     with log.open("w") as output:
-        process = subprocess.Popen(["java", "-Xmx400m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", class_path(),
-                                    f"-Dlog4j2.configurationFile={KAFKA}/config/log4j2.properties", *arguments],
-                                   stdout=output, stderr=output, env=os.environ | {"MIRROR_SOURCE_PASSWORD": password})
+        command = ["java", "-Xmx400m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", class_path(),
+                   f"-Dlog4j2.configurationFile={KAFKA}/config/log4j2.properties", *arguments]
+        process = subprocess.Popen(command, stdout=output, stderr=output,
+                                   env=os.environ | {"MIRROR_SOURCE_PASSWORD": password})
     try:
         yield process
     except BaseException:
@@ -152,10 +153,11 @@ def resume(west: dict[str, str], topic: str) -> list[list[int]]:
 
 def is_ready(copy: str) -> bool:
     flows = on_west("mirror", "list")["flows"]
-    if not flows or flows[0]["state"] != "copying" or not on_west("mirror", "checkpoints")["checkpoints"]:
+    if not flows or flows[0]["state"] != "copying":
         return False
-    partitions = {row["partition"] for row in on_west("mirror", "checkpoints")["checkpoints"]}
-    return partitions == {0, 1} and len(samsa("search", "-c", "west", "-t", copy).splitlines()) >= MESSAGES * len(READ)
+    if {row["partition"] for row in on_west("mirror", "checkpoints")["checkpoints"]} != {0, 1}:
+        return False
+    return len(samsa("search", "-c", "west", "-t", copy, "--regex", ".").splitlines()) >= MESSAGES * len(READ)
 
 
 def check(form: str, engine: str, folder: pathlib.Path) -> None:
@@ -163,8 +165,8 @@ def check(form: str, engine: str, folder: pathlib.Path) -> None:
     copy = "east.shop.orders" if dedicated else "shop.orders"
     with cluster("east", engine, dedicated) as east, cluster("west", engine, False) as west:
         fill(east)
-        text = samsa("mirror", "generate", "east", "-c", "west", "--format", form, "--topic", "shop.*", "--group", GROUP,
-                     "--interval", "1", *([] if dedicated else ["--keep-names", "--separator", "_"]))
+        text = samsa("mirror", "generate", "east", "-c", "west", "--format", form, "--topic", "shop.*",
+                     "--group", GROUP, "--interval", "1", *([] if dedicated else ["--keep-names", "--separator", "_"]))
         password = east.get("sasl.password", "none is needed")
         assert password not in text, "the configuration contains the password"
         if dedicated:
