@@ -90,6 +90,14 @@ public:
         printToStderr(
             QStringLiteral("partition %1%2 not read: %3").arg(problem.partition).arg(where, problem.error.toString()));
     }
+    void remoteData(qint64 offsets) override {
+        printToStderr(
+            (skipsRemoteData
+                 ? QStringLiteral("%1: skipping the oldest %2 offsets, which are in remote storage")
+                 : QStringLiteral("%1: warning: the oldest %2 offsets are in remote storage, which is slow to "
+                                  "read and may be billed; --local-only skips them"))
+                .arg(QString::fromStdString(m_topic), QString::number(offsets)));
+    }
     /// What stands there for longer than kWriteWait.
     void tick() {
         const std::lock_guard lock(m_mutex);
@@ -112,6 +120,7 @@ public:
     /// The matches that could not be masked.
     [[nodiscard]] const serdes::Unread& withheld() const { return m_withheld; }
     std::function<void()> onClosed;
+    bool skipsRemoteData = false;
 
 private:
     template <class Record>
@@ -271,6 +280,7 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
     options.partitions = QSet<int>(request.partitions.begin(), request.partitions.end());
     options.scan.readCommitted = request.committed || config.properties.value(QStringLiteral("isolation.level")) ==
                                                           QLatin1String("read_committed");
+    options.remote = request.localOnly ? models::search::RemoteData::Skip : models::search::RemoteData::Read;
     options.scan.checkCrc = request.checkCrc;
     options.scan.bytesMax =
         request.bytesMax == 0 ? 0 : std::max<qint64>(1, static_cast<qint64>(request.bytesMax) - totals.bytes);
@@ -279,6 +289,7 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
 
     const auto route = (*scan)->route();
     Printer printer(topic.toStdString(), request.count, request.decode ? *decoders : models::search::Decoders());
+    printer.skipsRemoteData = request.localOnly;
     if (masks->appliesTo(topic))
         printer.maskWith(*masks, topic, *decoders);
     SearchRun search(std::move(*scan), std::move(*pattern), printer);

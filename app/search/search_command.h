@@ -24,6 +24,7 @@ struct Request {
     std::uint64_t bytesMax = 0;
     std::uint64_t bytesPerSecond = 0;
     bool committed = false;
+    bool localOnly = false; ///< Messages that are only in remote storage are skipped.
     bool checkCrc = false;
     bool quiet = false;
     bool showOriginals = false; ///< Masked fields are printed as they are, and the audit log records that.

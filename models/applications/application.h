@@ -51,6 +51,11 @@ struct ProducerEvidence {
 QList<Application> findApplications(const session::TopicsSnapshot& topics, const session::GroupsSnapshot& groups,
                                     const ProducerEvidence& evidence = {});
 
+/// Returns the Streams application with this ID, even if the cluster shows no trace of it. In that case nothing proves
+/// that its topics are its own.
+Application findStreamsApplication(const QString& id, const session::TopicsSnapshot& topics,
+                                   const session::GroupsSnapshot& groups, const ProducerEvidence& evidence);
+
 /// Returns the topics that each transactional ID wrote to, sorted. It covers producers of no application, too.
 QHash<QString, QStringList> topicsByTransactionalId(const ProducerEvidence& evidence);
 

@@ -89,15 +89,8 @@ Certainty orUnchecked(const Result<Certainty>& checked) {
                          Text::tr("it is not known whether this login sees everything (%1)").arg(checked.error().why));
 }
 
-/// Kafka assigns a group to a partition of __consumer_offsets by Java's hash of its name.
 bool hasCoordinator(const client::TopicState* offsets, const QString& group) {
-    if (offsets == nullptr || offsets->partitions.isEmpty())
-        return true;
-    quint32 hash = 0;
-    for (const QChar c : group)
-        hash = 31 * hash + c.unicode();
-    const qint64 magnitude = std::abs(qint64{static_cast<qint32>(hash)}) & 0x7fffffff;
-    return offsets->partitions[magnitude % offsets->partitions.size()].leader >= 0;
+    return offsets == nullptr || offsets->partitions.isEmpty() || offsetsPartitionOf(group, *offsets).leader >= 0;
 }
 
 /// For each topic, the groups that have offsets in it.
@@ -164,6 +157,14 @@ Certainty groupVisibility(Context& context) {
 const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const QString& name) {
     const auto found = std::ranges::find(metadata.topics, name, &client::TopicState::name);
     return found == metadata.topics.end() ? nullptr : &*found;
+}
+
+const client::PartitionState& offsetsPartitionOf(const QString& group, const client::TopicState& offsets) {
+    quint32 hash = 0; // Kafka uses Java's hash of the name.
+    for (const QChar c : group)
+        hash = 31 * hash + c.unicode();
+    const qint64 magnitude = std::abs(qint64{static_cast<qint32>(hash)}) & 0x7fffffff;
+    return offsets.partitions[magnitude % offsets.partitions.size()];
 }
 
 QMap<client::TopicPartition, client::PartitionState> partitionStates(const client::ClusterMetadata& metadata) {

@@ -22,6 +22,8 @@ Certainty groupVisibility(operations::Context& context);
 
 /// Returns null if there is no such topic.
 const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const QString& name);
+/// The partition of __consumer_offsets that holds the group. `offsets` must have partitions.
+const client::PartitionState& offsetsPartitionOf(const QString& group, const client::TopicState& offsets);
 QMap<client::TopicPartition, client::PartitionState> partitionStates(const client::ClusterMetadata& metadata);
 
 /// The plan relies on this very topic, and not on another one that is created under its name later.

@@ -4,6 +4,7 @@
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/offset_plans.h"
+#include "models/groups/recent_commits.h"
 #include "models/groups/text.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
@@ -68,6 +69,8 @@ Result<operations::Plan> DeleteGroup::plan(operations::Context& context) const {
                              : Text::tr("Deletes its committed offsets."));
     plan.consequences.append(Text::tr("Consumers that restart in this group begin as set by %1.")
                                  .arg(share ? u"share.auto.offset.reset"_s : u"auto.offset.reset"_s));
+    if (!share)
+        warnIfStillCommitting(context, group, plan);
     if (!unreadable.isEmpty())
         plan.warnings.append(Text::tr("These offsets could not be read, so undo cannot restore them: %1.")
                                  .arg(changes::someOf(unreadable)));

@@ -56,6 +56,10 @@ QString stateText(const QString& kafkaState) {
     return kafkaState.isEmpty() ? Text::tr("unknown") : kafkaState;
 }
 
+QString stateText(const Group& group) {
+    return group.commitsWithoutMembers ? Text::tr("committing") : stateText(group.state);
+}
+
 GroupTableModel::GroupTableModel(ClusterSession* session, QObject* parent)
     : SnapshotTableModel(
           {{QStringLiteral("id"), tr("Group")},
@@ -106,7 +110,7 @@ QVariant GroupTableModel::cellOf(const Group& row, int column, int role) {
             return QStringLiteral("warning");
         if (!row.lagCertainty.isUpperBound() || row.judgement.uncommitted)
             return QStringLiteral("off");
-        return row.members.isEmpty() ? QStringLiteral("off") : QStringLiteral("ok");
+        return row.members.isEmpty() && !row.commitsWithoutMembers ? QStringLiteral("off") : QStringLiteral("ok");
     case Qt::ToolTipRole:
         if (column == VerdictColumn || column == ReasonColumn)
             return healthReason(row, QDateTime::currentMSecsSinceEpoch());
@@ -130,7 +134,7 @@ QVariant GroupTableModel::cellOf(const Group& row, int column, int role) {
         return words(row.type.toLower());
     case StateColumn: {
         const bool stale = row.lagCertainty.kind == Certainty::Kind::Stale;
-        return words(stale ? qualifiedShort(stateText(row.state), row.lagCertainty) : stateText(row.state));
+        return words(stale ? qualifiedShort(stateText(row), row.lagCertainty) : stateText(row));
     }
     case MembersColumn: return number(members, format::count(members));
     case PartitionsColumn: return number(partitions, format::count(partitions));
@@ -221,7 +225,10 @@ QVariant GroupPartitionTableModel::cellOf(const GroupPartition& row, int column,
         return role == NumberRole ? QVariant()
                : role == SortRole ? QVariant(static_cast<int>(row.judgement.verdict))
                                   : QVariant(partitionVerdictText(row));
-    case MemberColumn: return role == NumberRole ? QVariant() : row.memberId.isEmpty() ? QVariant(tr("nobody")) : QVariant(row.clientId);
+    case MemberColumn:
+        if (role == NumberRole)
+            return {};
+        return !row.memberId.isEmpty() ? row.clientId : row.judgement.hasReader ? tr("not a member") : tr("nobody");
     case HostColumn: return role == NumberRole ? QVariant() : QVariant(hostText(row.host));
     default: return {};
     }

@@ -41,6 +41,8 @@ protected:
 
 /// Kafka's state in words: "stable", "empty", "rebalancing", ...
 QString stateText(const QString& kafkaState);
+/// The same, but "committing" for a group that Kafka calls empty although its offsets keep advancing.
+QString stateText(const session::Group& group);
 /// A member's host without the slash that Java puts before it.
 QString hostText(const QString& host);
 

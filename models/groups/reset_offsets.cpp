@@ -4,6 +4,7 @@
 #include "models/changes/cluster_reads.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/offset_plans.h"
+#include "models/groups/recent_commits.h"
 #include "models/groups/text.h"
 #include "models/operations/shell_text.h"
 #include "models/wire/admin_client.h"
@@ -386,6 +387,8 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
         return fail(ErrorCode::AlreadyExists, what, Text::tr("every partition is already at that offset"));
     if (!known)
         plan.consequences.append(Text::tr("Creates the group, which does not exist yet."));
+    if (alive && !done.share)
+        warnIfStillCommitting(context, group, plan);
     weigh(moves, plan);
     if (const auto same = static_cast<int>(moves.size() - done.targets.size()); same > 0)
         plan.consequences.append(Text::tr("No change for %n partition(s).", nullptr, same));

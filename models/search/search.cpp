@@ -21,6 +21,7 @@ struct Search::Run : public MatchSink, public std::enable_shared_from_this<Searc
     std::atomic<qint64> rowsLeft{0};
     std::atomic<qint64> bytesLeft{0};
     std::atomic<bool> full{false};
+    std::atomic<qint64> remoteOffsets{0};
 
     std::mutex mutex; ///< guards what follows
     Search* owner = nullptr;
@@ -57,6 +58,7 @@ struct Search::Run : public MatchSink, public std::enable_shared_from_this<Searc
             problems.append(problem);
         post();
     }
+    void remoteData(qint64 offsets) override { remoteOffsets = offsets; }
     void post() { // with the mutex held
         if (posted || owner == nullptr)
             return;
@@ -134,7 +136,8 @@ void Search::clear() {
     m_positions.clear();
     m_at = 0;
     m_bytesAtStart = 0;
-    m_wasFull = false;
+    m_wasFull = m_hasSkippedRemoteData = false;
+    m_remoteOffsets = 0;
     m_problems.clear();
     m_resultBytes = 0;
     m_skipCounts = {};
@@ -153,6 +156,9 @@ void Search::begin() {
         m_run->disown();
     auto options = m_options;
     options.from = m_positions.value(m_at);
+    m_remoteOffsets = 0;
+    if (options.remote == RemoteData::Ask && m_end == SearchEnd::Finished && !options.from.isEmpty())
+        options.remote = RemoteData::Unchecked; // Only the messages that have just arrived are left.
     if (m_at > 0)
         options.partitions.clear();
     if (options.scan.bytesMax > 0)
@@ -206,6 +212,13 @@ void Search::goOn() {
     begin();
 }
 
+void Search::continueWith(RemoteData choice) {
+    if (m_state != State::Over)
+        return;
+    m_options.remote = choice;
+    goOn();
+}
+
 void Search::takeFound() {
     QList<client::Record> portion;
     {
@@ -236,6 +249,10 @@ void Search::takeEnd(Result<SearchEnd> end) {
     const auto positions = m_run->run->positions();
     for (auto it = positions.begin(); it != positions.end(); ++it)
         m_positions[m_at].insert(it.key(), it.value());
+    if (m_options.remote == RemoteData::Ask)
+        m_remoteOffsets = m_run->remoteOffsets;
+    else if (m_options.remote == RemoteData::Skip && m_run->remoteOffsets > 0)
+        m_hasSkippedRemoteData = true;
     const auto aside = m_run->run->aside();
     m_skipCounts.withoutFields += aside.withoutFields;
     if (m_skipCounts.otherKind.empty()) {

@@ -47,6 +47,8 @@ public:
     void stop();
     /// From where it stopped, with the same question; after Finished: what was written meanwhile.
     void goOn();
+    /// Answers the question that remoteOffsets() asks, for all topics of the search, and continues.
+    void continueWith(RemoteData choice);
     void clear(); ///< Idle again
 
     [[nodiscard]] State state() const { return m_state; }
@@ -71,6 +73,9 @@ public:
     [[nodiscard]] qint64 notRead() const { return m_skipCounts.withoutFields; }
     /// Matches were found that are not among the results.
     [[nodiscard]] bool resultsFull() const;
+    /// With RemoteData::Ask: the search has stopped before so many remote offsets of the topic at topicIndex().
+    [[nodiscard]] qint64 remoteOffsets() const { return m_remoteOffsets; }
+    [[nodiscard]] bool hasSkippedRemoteData() const { return m_hasSkippedRemoteData; }
     [[nodiscard]] FoundRecords* results() { return m_results; }
 
 signals:
@@ -105,6 +110,8 @@ private:
     TimeHistogram m_beforeOverTime;
     QHash<int, QMap<int, qint64>> m_positions; ///< by index of the topic
     bool m_wasFull = false;
+    qint64 m_remoteOffsets = 0;
+    bool m_hasSkippedRemoteData = false;
     QTimer* m_tick;
 };
 

@@ -71,8 +71,10 @@ public:
                                  .arg(problem.partition)
                                  .arg(problem.error.why);
     }
+    void remoteData(qint64 offsets) override { m_remoteOffsets = offsets; }
 
     // Call these after the search has ended.
+    [[nodiscard]] qint64 remoteOffsets() const { return m_remoteOffsets; }
     [[nodiscard]] QList<PlainRow> rows() const { return m_rows.values(); }
     [[nodiscard]] const QString& firstProblem() const { return m_firstProblem; }
     [[nodiscard]] qint64 withheld() const { return m_withheld; }
@@ -142,6 +144,7 @@ private:
     std::vector<Worker> m_workers;
     qint64 m_limit = 0; ///< 0 if the search keeps to the limit itself.
     std::function<void()> m_stop;
+    qint64 m_remoteOffsets = 0;
     std::atomic<qint64> m_withheld{0};
     std::mutex m_mutex; ///< Guards the members below.
     QMap<std::pair<int, qint64>, PlainRow> m_rows;
@@ -170,6 +173,7 @@ Result<SearchOptions> sampleOptions(const Arguments& arguments, wire::TopicScan&
     SearchOptions options;
     options.matchesMax = TRY(sampleNumber(arguments, u"limit"_s, kSampleRowsMax));
     options.scan.readCommitted = arguments.flag(u"committed"_s);
+    options.remote = arguments.flag(u"remote"_s) ? RemoteData::Unchecked : RemoteData::Skip;
     if (arguments.has(u"from"_s))
         options.times.fromMs = TRY(parseMoment(arguments.text(u"from"_s)));
     if (arguments.has(u"until"_s))
@@ -224,6 +228,10 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
         gaps.append(SampleText::tr("the search stopped at its limit of %1").arg(limit));
     else if (end != SearchEnd::Finished)
         gaps.append(SampleText::tr("the search stopped after %1 s").arg(seconds));
+    if (sink.remoteOffsets() > 0)
+        gaps.append(SampleText::tr("the oldest %1 offsets are in remote storage and were not searched (--remote reads "
+                                   "them, which is slow and may be billed)")
+                        .arg(format::count(sink.remoteOffsets())));
     if (!sink.firstProblem().isEmpty())
         gaps.append(sink.firstProblem());
     if (sink.withheld() > 0)
@@ -285,6 +293,8 @@ void declareSearchMessages(operations::Registry& registry) {
                        {u"tail"_s, Type::Integer,
                         SampleText::tr("Read only the last so many offsets of each partition.")},
                        {u"committed"_s, Type::Flag, SampleText::tr("Leave out aborted and open transactions.")},
+                       {u"remote"_s, Type::Flag,
+                        SampleText::tr("With tiered storage, also read what is only in remote storage.")},
                        {.name = u"limit"_s,
                         .type = Type::Integer,
                         .help = SampleText::tr("Stop after so many matches."),

@@ -146,14 +146,16 @@ Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& opti
     Result<QMap<int, wire::TopicScan::Span>> written;
     if (options.scan.readCommitted)
         written = m_scan->spans(topic, {m_times.fromMs, options.partitions, false});
-    const auto spans =
-        !written ? written : m_scan->spans(topic, {m_times.fromMs, options.partitions, options.scan.readCommitted});
+    const auto spans = !written ? written
+                                : m_scan->spans(topic, {m_times.fromMs, options.partitions, options.scan.readCommitted,
+                                                        options.remote != RemoteData::Unchecked});
     if (!spans) {
         leave();
         return std::unexpected(spans.error());
     }
     QList<wire::ScanRange> ranges;
     std::optional<Error> first;
+    qint64 remoteOffsets = 0;
     for (const int partition : options.partitions) {
         if (spans->contains(partition))
             continue;
@@ -169,12 +171,21 @@ Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& opti
             continue;
         }
         // Gone on with: where it was; a partition that could not be read before begins where the first search would have begun.
-        const qint64 from = std::max(it->begin, options.from.value(it.key(), it->begin));
+        qint64 from = std::max(it->begin, options.from.value(it.key(), it->begin));
+        remoteOffsets += std::max<qint64>(0, it->localBegin - from);
+        if (options.remote == RemoteData::Skip)
+            from = std::max(from, it->localBegin);
         ranges.append({it.key(), std::min(from, it->end), it->end});
     }
     if (ranges.isEmpty() && first) {
         leave();
         return std::unexpected(*first);
+    }
+    if (remoteOffsets > 0)
+        m_sink.remoteData(remoteOffsets);
+    if (remoteOffsets > 0 && options.remote == RemoteData::Ask) {
+        leave();
+        return SearchEnd::Stopped;
     }
     {
         const std::lock_guard lock(m_mutex);

@@ -15,12 +15,22 @@
 
 namespace models::search {
 
+/// What a search does about messages that tiered storage has moved off the brokers. Reading them is slow, and often
+/// billed.
+enum class RemoteData {
+    Unchecked, ///< It reads them without finding out that they are remote.
+    Read,      ///< It tells the sink, and then reads them.
+    Ask,       ///< It tells the sink, and ends as Stopped before it reads anything.
+    Skip,      ///< It tells the sink, and leaves them out.
+};
+
 struct SearchOptions {
     TimeRange times;      ///< only messages with these timestamps are searched, wherever they are in their partition
     QSet<int> partitions; ///< empty = all
     wire::ScanOptions scan;
     QMap<int, qint64> from; ///< next offset of each partition: the search continues there
     qint64 matchesMax = 0;  ///< 0 = no end
+    RemoteData remote = RemoteData::Unchecked;
 };
 
 enum class SearchEnd {
@@ -55,6 +65,8 @@ public:
     /// A batch with matches is done: what was kept back may be shown.
     virtual void flush(int worker) = 0;
     virtual void problem(const wire::ScanProblem& problem) = 0;
+    /// Called once before anything is read, if so many offsets of the search are only in remote storage.
+    virtual void remoteData(qint64 /*offsets*/) {}
 };
 
 class SearchRun : private wire::ScanSink {

@@ -19,7 +19,8 @@ constexpr qint64 kConfigFreshMs = 2000;
 constexpr qint64 kRetentionFreshMs = 60'000;
 constexpr int kTopicsPerRequest = 200;
 const QStringList& keepsNames() {
-    static const QStringList names{QStringLiteral("cleanup.policy"), QStringLiteral("retention.ms"), QStringLiteral("retention.bytes")};
+    static const QStringList names{QStringLiteral("cleanup.policy"), QStringLiteral("retention.ms"),
+                                   QStringLiteral("retention.bytes"), QStringLiteral("remote.storage.enable")};
     return names;
 }
 constexpr int kEventsRestored = 500;
@@ -469,6 +470,8 @@ void ClusterSession::noteRetention(const QHash<QString, QList<client::ConfigEntr
             take(keepsNames()[0], retention.cleanupPolicy);
             take(keepsNames()[1], retention.retentionMs);
             take(keepsNames()[2], retention.retentionBytes);
+            if (entry.name == keepsNames()[3])
+                retention.tiered = entry.value == u"true";
         }
         if (!retention.cleanupPolicy.isEmpty())
             all.insert(it.key(), retention);

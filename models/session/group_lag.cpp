@@ -239,8 +239,8 @@ Certainty GroupTracker::hiddenLag(const Note& note, const Readings& readings) co
     return {};
 }
 
-Assessment GroupTracker::assess(const GroupPartition& partition, const Progress& progress, qint64 nowMs) {
-    const bool hasReader = !partition.memberId.isEmpty();
+Assessment GroupTracker::assess(const GroupPartition& partition, const Progress& progress, bool hasReader,
+                                qint64 nowMs) {
     Assessment assessment = judge(progress.window, partition.lag, hasReader, nowMs);
     if (partition.lagCertainty.kind == Certainty::Kind::Stale) {
         assessment = {.hasReader = hasReader};
@@ -272,6 +272,8 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
     group.error = note.error;
     group.isReplay = note.isReplay;
     group.hasProtocol = !note.listing.simple;
+    group.hasStreamsCommits = note.hasStreamsCommits;
+    group.commitsWithoutMembers = note.commitsWithoutMembers(nowMs);
 
     FigureSum lag;
     QList<Assessment> assessments;
@@ -286,7 +288,8 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
             if (partition.lag >= 0)
                 dateBacklog(partition, progress.backlog, readings, nowMs);
             takeOldestBacklog(group, partition);
-            partition.judgement = assess(partition, progress, nowMs);
+            partition.judgement =
+                assess(partition, progress, !partition.memberId.isEmpty() || group.commitsWithoutMembers, nowMs);
             assessments.append(partition.judgement);
             if (partition.judgement.isPastEnd())
                 beyondEnd = partition.judgement;
@@ -330,7 +333,11 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
     for (const auto& point : note.history)
         samples.push_back({point.timeMs, point.lag, point.committed});
     group.lagPerSecond = lagGrowth(samples);
-    if (const auto pace = paceOf(samples, static_cast<int>(group.members.size())); pace != note.pace) {
+    // Between two checkpoints, a job that commits without members only seems to stand still.
+    auto pace = paceOf(samples, static_cast<int>(group.members.size()));
+    if (pace == GroupPace::Stopped && group.commitsWithoutMembers)
+        pace = GroupPace::Unknown;
+    if (pace != note.pace) {
         note.firstPace = note.pace == GroupPace::Unknown ? pace : GroupPace::Unknown;
         note.pace = pace;
         note.paceSinceMs = nowMs;

@@ -93,7 +93,7 @@ GroupHealth groupHealth(const Group& group) {
         return GroupHealth::Unknown;
     switch (group.pace) {
     case GroupPace::CatchingUp: // Without members, the lag may have fallen only because somebody reset the offsets.
-        return group.state == u"Empty" ? GroupHealth::Unknown : GroupHealth::Recovering;
+        return group.state == u"Empty" && !group.commitsWithoutMembers ? GroupHealth::Unknown : GroupHealth::Recovering;
     case GroupPace::Steady:
         return group.lag >= kLagWorthAWord ? GroupHealth::Lagging : GroupHealth::Fine;
     case GroupPace::UpToDate:

@@ -61,15 +61,22 @@ struct Group {
     bool pending = false;    ///< The first answers, which may change the lag or make it more certain, are on their way.
     bool isReplay = false;   ///< It only holds the position of one of Samsa's replays.
     bool hasProtocol = true; ///< False if clients only store offsets in it, without joining.
+    bool hasStreamsCommits = false; ///< The metadata of its offsets is that of Kafka Streams.
+    /// It has no members, but its offsets keep advancing: its consumers pick their own partitions, as Flink's do.
+    bool commitsWithoutMembers = false;
     bool operator==(const Group&) const = default;
 
+    [[nodiscard]] bool isStreamsApplication() const {
+        return hasStreamsCommits || assignor == u"stream" || type.compare(u"streams", Qt::CaseInsensitive) == 0;
+    }
     /// Whether the group certainly reads no topic, like the workers of Kafka Connect. Sums and rules over many groups
     /// leave it out.
     [[nodiscard]] bool readsNothing() const { return lag < 0 && !error && lagCertainty.isExact(); }
     /// Whether the group has no members and has not been seen to commit. Consumers that pick their own partitions
     /// commit without being members.
     [[nodiscard]] bool isIdle() const {
-        return members.isEmpty() && !error && (pace == GroupPace::Unknown || pace == GroupPace::Stopped);
+        return members.isEmpty() && !commitsWithoutMembers && !error &&
+               (pace == GroupPace::Unknown || pace == GroupPace::Stopped);
     }
     /// The number of messages that the group can still read.
     [[nodiscard]] Figure lagFigure() const;

@@ -1,6 +1,7 @@
 #include "models/session/group_tracker.h"
 
 #include "models/client/replay_group.h"
+#include "models/client/streams_commits.h"
 #include "models/session/lag_text.h"
 
 #include <QSet>
@@ -22,6 +23,44 @@ bool holdsReplayPosition(const QString& group, const QList<client::CommittedOffs
 }
 
 } // namespace
+
+void GroupTracker::Note::noteCommits(const QList<client::CommittedOffset>& now, qint64 nowMs) {
+    constexpr qsizetype kTimesKept = 5;
+    hasStreamsCommits =
+        std::ranges::any_of(now, [](const auto& each) { return client::isStreamsCommit(each.metadata); });
+    // A member may have committed just before it left.
+    if (std::exchange(hadMembers, !description.members.isEmpty()) || hadMembers) {
+        memberlessMs.clear();
+        return;
+    }
+    if (std::ranges::equal(committed, now, {}, &client::CommittedOffset::offset, &client::CommittedOffset::offset))
+        return;
+    QHash<client::TopicPartition, qint64> before;
+    for (const auto& each : std::as_const(committed))
+        before.insert(each.partition, each.offset);
+    bool advanced = false, rewound = false;
+    for (const auto& each : now)
+        if (const qint64 offset = before.value(each.partition, -1); offset >= 0 && each.offset >= 0) {
+            advanced = advanced || each.offset > offset;
+            rewound = rewound || each.offset < offset;
+        }
+    if (rewound)
+        memberlessMs.clear();
+    else if (advanced)
+        memberlessMs.append(nowMs);
+    if (memberlessMs.size() > kTimesKept)
+        memberlessMs.removeFirst();
+}
+
+bool GroupTracker::Note::commitsWithoutMembers(qint64 nowMs) const {
+    // One or two steps may be resets. The group counts as running until it has missed three commits.
+    constexpr qsizetype kStepsMin = 3;
+    constexpr qint64 kPauseMinMs = 15'000, kPauseMaxMs = 30 * 60'000;
+    if (memberlessMs.size() < kStepsMin || isReplay || !description.members.isEmpty())
+        return false;
+    const qint64 intervalMs = (memberlessMs.last() - memberlessMs.first()) / (memberlessMs.size() - 1);
+    return nowMs - memberlessMs.last() <= std::clamp(3 * intervalMs, kPauseMinMs, kPauseMaxMs);
+}
 
 void GroupTracker::setCoordinators(const QSet<int>& brokers, bool complete) {
     m_coordinators = brokers;
@@ -93,6 +132,7 @@ void GroupTracker::setCommitted(const QString& group, const Result<QList<client:
         it->error = committed.error();
         return;
     }
+    it->noteCommits(*committed, nowMs);
     it->committed = *committed;
     it->committedMs = nowMs;
     it->isReplay = holdsReplayPosition(group, *committed);

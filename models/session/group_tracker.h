@@ -73,6 +73,9 @@ private:
         qint64 committedMs = -1; ///< When the offsets were last read.
         int committedCount = 0;  ///< How many partitions had a commit and a known end then.
         bool isReplay = false;
+        bool hasStreamsCommits = false;
+        bool hadMembers = false;    ///< When the offsets were last read.
+        QList<qint64> memberlessMs; ///< The last few times at which the offsets advanced without members.
         bool hasWholeLag = true; ///< Otherwise the chart has a gap and there is no trend.
         std::optional<Error> error;
         std::deque<LagPoint> history;
@@ -83,6 +86,9 @@ private:
 
         /// False for consumers that pick their own partitions and use the group only to store offsets.
         [[nodiscard]] bool isSubscribed() const { return !listing.simple || !description.members.isEmpty(); }
+        /// Call it before `committed` is replaced by `now`.
+        void noteCommits(const QList<client::CommittedOffset>& now, qint64 nowMs);
+        [[nodiscard]] bool commitsWithoutMembers(qint64 nowMs) const;
     };
     /// A figure that nobody has confirmed for this long is stale.
     static constexpr qint64 kSilentMs = 15'000;
@@ -98,7 +104,8 @@ private:
     void record(Note& note, qint64 nowMs, Readings& readings);
     /// Returns "at least" if the group may read partitions that Samsa does not know about.
     [[nodiscard]] Certainty hiddenLag(const Note& note, const Readings& readings) const;
-    [[nodiscard]] static Assessment assess(const GroupPartition& partition, const Progress& progress, qint64 nowMs);
+    [[nodiscard]] static Assessment assess(const GroupPartition& partition, const Progress& progress, bool hasReader,
+                                           qint64 nowMs);
     [[nodiscard]] Certainty completeness(qint64 nowMs) const;
     [[nodiscard]] Group groupOf(Note& note, qint64 nowMs, const Readings& readings, qint64 monotonicNs);
     /// Takes back the beginnings of what lasts since an earlier run.

@@ -106,6 +106,7 @@ struct TopicRetention {
     QString cleanupPolicy;  ///< "delete", "compact", "compact,delete"
     QString retentionMs;    ///< "-1" = no limit
     QString retentionBytes; ///< of one partition
+    bool tiered = false;    ///< Older segments are in remote storage, which no size includes.
     bool operator==(const TopicRetention&) const = default;
 };
 struct Topic {

@@ -9,6 +9,7 @@
 #include "models/topics/setting_arguments.h"
 #include "models/topics/setting_guide.h"
 #include "models/topics/text.h"
+#include "models/topics/tiered_storage.h"
 #include "models/topics/topic_plans.h"
 #include "models/wire/admin_client.h"
 
@@ -392,6 +393,8 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
     } else {
         plan.undoText = Text::tr("Cannot be undone: the cluster does not reveal the current secret.");
     }
+    if (resource.kind == ResourceKind::Topic)
+        describeTiers(before, after, plan);
     plan.command = kafkaConfigsCommand(decided, context);
     plan.expectation = operations::fingerprint(facts);
     plan.change = decided;

@@ -4,6 +4,7 @@
 #include "models/topics/setting_arguments.h"
 #include "models/topics/silent_brokers.h"
 #include "models/topics/text.h"
+#include "models/topics/tiered_storage.h"
 #include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
 
@@ -91,6 +92,14 @@ Result<operations::Answer> describeTopic(const operations::Arguments& arguments,
     operations::Answer answer{{summarySection(topic, contents, policy),
                                partitionsSection(topic, contents, policy, silent), settings,
                                readersSection(context, name)}};
+    if (entries && isTiered(*entries)) {
+        for (auto& section : answer.sections)
+            for (auto& column : section.table.columns)
+                if (column.id == u"bytes")
+                    column.title = Text::tr("Local size");
+        answer.sections.insert(2, TRY(tiersSection(context, topic, contents)));
+        answer.notes.append(Text::tr("Sizes count only the brokers' disks. Kafka does not report remote sizes."));
+    }
     for (const int id : silent)
         answer.notes.append(
             Text::tr("Broker %1 does not answer, so it is unknown whether it leads or is in sync.").arg(id));

@@ -3,6 +3,7 @@
 #include "models/changes/cluster_reads.h"
 #include "models/topics/silent_brokers.h"
 #include "models/topics/text.h"
+#include "models/topics/tiered_storage.h"
 #include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
 #include "models/wire/admin_client.h"
@@ -55,7 +56,7 @@ void addSizeColumns(operations::Context& context, wire::AdminClient& admin, cons
     table.columns.append({u"bytes"_s, Text::tr("Size"), true, Text::tr("Not counting replicas")});
     auto contents = contentsOf(context, topics);
     const auto policies = admin.maintenance()
-                              .topicConfigs(contents.keys(), {u"cleanup.policy"_s})
+                              .topicConfigs(contents.keys(), {u"cleanup.policy"_s, tierSettingNames().first()})
                               .value_or(wire::MaintenanceClient::Configs());
     QHash<QString, qint64> sizes;
     for (qsizetype row = 0; row < topics.size(); ++row) {
@@ -63,12 +64,16 @@ void addSizeColumns(operations::Context& context, wire::AdminClient& admin, cons
         auto& held = contents[topic.name];
         addSizes(context, topic, held);
         QString policy;
-        for (const auto& entry : policies.value(topic.name).value_or(QList<client::ConfigEntry>()))
+        const auto settings = policies.value(topic.name).value_or(QList<client::ConfigEntry>());
+        for (const auto& entry : settings)
             if (entry.name == u"cleanup.policy")
                 policy = entry.value.value_or(QString());
         const Figure bytes = held.bytes();
         table.rows[row].cells.append(operations::figureCell(allowingForCompaction(held.messages(), policy)));
-        table.rows[row].cells.append(operations::figureCell(bytes, operations::Unit::Bytes));
+        PlainCell size = operations::figureCell(bytes, operations::Unit::Bytes);
+        if (bytes.value >= 0 && isTiered(settings))
+            size.text = Text::tr("%1 local").arg(size.text);
+        table.rows[row].cells.append(size);
         sizes.insert(topic.name, bytes.value);
     }
     std::ranges::stable_sort(table.rows, std::greater(),
@@ -109,8 +114,8 @@ Result<operations::Answer> listTopics(const operations::Arguments& arguments, op
     }
     if (arguments.flag(u"sizes"_s)) {
         addSizeColumns(context, *admin, topics, section.table);
-        notes.append(
-            Text::tr("Sizes count one replica. Messages are counted from offsets, which include transaction markers."));
+        notes.append(Text::tr("Sizes count one replica, without remote storage. Messages are counted from offsets, "
+                              "which include transaction markers."));
     }
     return operations::Answer{{section}, notes};
 }

@@ -220,7 +220,8 @@ QString implausibleValueWarning(const QString& name, const QString& value) {
                                    Amount{"message.max.bytes", 1000},  Amount{"segment.bytes", 1000}};
     const qint64 number = wholeNumber(value).value_or(0);
     for (const auto& [ending, smallest] : kSmallest) {
-        if (number <= 0 || number >= smallest || !name.endsWith(QLatin1String(ending)))
+        // A short local retention loses nothing.
+        if (number <= 0 || number >= smallest || !name.endsWith(QLatin1String(ending)) || name.contains(u"local."))
             continue;
         return (name.endsWith(u".ms") ? SettingGuideText::tr("%1 will be only %2. A number without a unit is in "
                                                              "milliseconds; a longer time can be written as 7d or 12h.")
@@ -350,6 +351,8 @@ QString settingShown(const QString& name, const QString& value, const QLocale& l
     const auto number = wholeNumber(value);
     if (number == kLargest || (!guide.noLimit.isEmpty() && value == guide.noLimit))
         return SettingGuideText::tr("no limit");
+    if (number == -2 && name.contains(u"local.retention."))
+        return SettingGuideText::tr("as %1").arg(QString(name).remove(QLatin1String("local.")));
     if (!number || (guide.kind != SettingKind::Duration && guide.kind != SettingKind::Size) || *number <= 0 ||
         *number > kLargest / guide.unit)
         return value;

@@ -105,7 +105,7 @@ TopicTableModel::TopicTableModel(ClusterSession* session, QObject* parent)
            {QStringLiteral("replicas"), tr("Replicas"), true},
            {QStringLiteral("messages"), tr("Messages"), true,
             tr("Estimated from offsets; too high after compaction and with transactions")},
-           {QStringLiteral("bytes"), tr("Size"), true, tr("Not counting replicas")},
+           {QStringLiteral("bytes"), tr("Size"), true, tr("Not counting replicas or remote storage")},
            {QStringLiteral("rate"), tr("Messages in"), true},
            {QStringLiteral("byteRate"), tr("Bytes in"), true},
            {QStringLiteral("recent"), tr("Recent"), false,
@@ -162,8 +162,11 @@ QVariant TopicTableModel::cellOf(const Topic& row, int column, int role) {
         return number(replicas, format::count(replicas));
     case MessagesColumn:
         return number(row.messages, figureText(row.messages, format::count(row.messages), row.messageCertainty));
-    case BytesColumn:
-        return number(row.bytes, figureText(row.bytes, format::bytes(row.bytes), row.byteCertainty));
+    case BytesColumn: {
+        const QString size = figureText(row.bytes, format::bytes(row.bytes), row.byteCertainty);
+        return number(row.bytes,
+                      row.bytes >= 0 && row.retention && row.retention->tiered ? tr("%1 local").arg(size) : size);
+    }
     case RateColumn: return number(row.messagesPerSecond, format::rate(row.messagesPerSecond));
     case ByteRateColumn: return number(row.bytesPerSecond, format::byteRate(row.bytesPerSecond));
     case RecentColumn: return role == SortRole ? QVariant(row.messagesPerSecond) : QVariant();
@@ -209,7 +212,15 @@ void PartitionTableModel::take() {
             return qualifiedShort(format::count(row.messages()), Certainty::atMost({}));
         return cellOf(row, column, role);
     };
-    setCellFunction(topic != nullptr && topic->retention && compacts(*topic->retention) ? compactedCellOf : cellOf);
+    const CellFunction tieredCellOf = [](const Partition& row, int column, int role) -> QVariant {
+        const QVariant value = cellOf(row, column, role);
+        return column == BytesColumn && role == Qt::DisplayRole && row.bytes >= 0 ? tr("%1 local").arg(value.toString())
+                                                                                  : value;
+    };
+    const auto retention = topic != nullptr ? topic->retention : std::nullopt;
+    setCellFunction(retention && retention->tiered      ? tieredCellOf
+                    : retention && compacts(*retention) ? compactedCellOf
+                                                        : cellOf);
     setRows(topic == nullptr ? QList<Partition>() : topic->partitions);
 }
 

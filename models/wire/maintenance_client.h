@@ -62,7 +62,18 @@ public:
     virtual Result<void> setStartOffsets(const Approved& plan, const QString& shareGroup,
                                          const QList<client::CommittedOffset>& offsets);
 
+    // maintenance_tiers.cpp
+    enum class Tier {
+        FirstLocal, ///< The first offset on the leader's disk. Needs Kafka 3.5.
+        LastRemote, ///< The last offset in remote storage, or -1 if there is none. Needs Kafka 3.9.
+    };
+    /// One result for each partition, in order.
+    virtual QList<client::OffsetResult> tierOffsets(const client::ClusterMetadata& metadata,
+                                                    const client::TopicState& topic, Tier tier);
+
     // maintenance_transactions.cpp
+    /// Every transactional ID that the coordinators remember, with only its state and producer ID.
+    virtual client::Gathered<client::Transaction> transactionalIds(const QList<client::Node>& brokers);
     /// Of the partitions in `metadata`, or of `only` these.
     client::Gathered<client::PartitionProducer> producers(const client::ClusterMetadata& metadata,
                                                           const QSet<client::TopicPartition>& only = {});

@@ -69,6 +69,25 @@ client::Gathered<client::PartitionProducer> MaintenanceClient::producers(const c
     return all;
 }
 
+client::Gathered<client::Transaction> MaintenanceClient::transactionalIds(const QList<client::Node>& brokers) {
+    const QString what = u"transactions"_s;
+    client::Gathered<client::Transaction> all;
+    const auto requestFor = [](int) { return protocol::ListTransactionsRequest(); };
+    for (const auto& [broker, answer] :
+         askEach<protocol::ListTransactionsResponse>(m_router, brokers, what, requestFor))
+        if (succeeded(answer, all.missing) && succeeded(errorIn(what, *answer), all.missing))
+            for (const auto& each : answer->transactionStates)
+                all.items.append({QString::fromStdString(each.transactionalId),
+                                  QString::fromStdString(each.transactionState),
+                                  broker,
+                                  each.producerId,
+                                  -1,
+                                  -1,
+                                  -1,
+                                  {}});
+    return all;
+}
+
 client::Gathered<client::Transaction> MaintenanceClient::transactions(const QList<client::Node>& brokers,
                                                                       const QSet<qint64>& producers) {
     const QString what = u"transactions"_s;

@@ -15,6 +15,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto kAnswerTimeout = 5s;
+constexpr qint64 kEarliestLocal = -4; ///< The timestamp with which ListOffsets gives the first local offset.
 constexpr int kSpanAttempts = 4;
 
 /// Asking again would bring the same, or lock an account.
@@ -110,7 +111,8 @@ Result<std::map<int, std::pair<qint64, std::optional<Error>>>> NativeScan::offse
         each.timestamp = timestamp;
     }
     auto answer = TRY(m_runtime.wait<protocol::ListOffsetsResponse>(
-        leader, request, QStringLiteral("offsets of %1").arg(topic), kAnswerTimeout));
+        leader, request, QStringLiteral("offsets of %1").arg(topic), kAnswerTimeout,
+        {.first = static_cast<std::int16_t>(timestamp == kEarliestLocal ? 8 : 0)}));
     std::map<int, std::pair<qint64, std::optional<Error>>> all;
     for (const auto& each : answer.topics)
         for (const auto& partition : each.partitions)
@@ -142,7 +144,17 @@ Result<QMap<int, TopicScan::Span>> NativeScan::spans(const QString& topic, const
         }
         for (const auto& [leader, partitions] : byLeader) {
             const Address& address = found.brokers[leader];
-            auto begins = offsetsAt(address, topic, partitions, -2, query.readCommitted);
+            // Where the local log begins at 0, nothing is remote, and the same answer gives the first offset.
+            Result<std::map<int, std::pair<qint64, std::optional<Error>>>> locals;
+            if (query.findsLocalBegin)
+                locals = offsetsAt(address, topic, partitions, kEarliestLocal, query.readCommitted);
+            const bool isSilent = !locals && (locals.error().code == ErrorCode::TimedOut ||
+                                              locals.error().code == ErrorCode::Unreachable);
+            const bool beginsAtZero = locals && !locals->empty() && std::ranges::all_of(*locals, [](const auto& each) {
+                                          return each.second.first == 0 && !each.second.second;
+                                      });
+            auto begins =
+                isSilent || beginsAtZero ? locals : offsetsAt(address, topic, partitions, -2, query.readCommitted);
             auto ends = begins ? offsetsAt(address, topic, partitions, -1, query.readCommitted) : begins;
             auto froms =
                 ends && query.fromMs ? offsetsAt(address, topic, partitions, *query.fromMs, query.readCommitted) : ends;
@@ -160,6 +172,8 @@ Result<QMap<int, TopicScan::Span>> NativeScan::spans(const QString& topic, const
                 span.begin = std::max<qint64>(0, (*begins)[partition].first);
                 span.end = std::max(span.begin, (*ends)[partition].first);
                 const qint64 end = span.end;
+                if (locals && locals->contains(partition) && !locals->at(partition).second)
+                    span.localBegin = std::min(locals->at(partition).first, end);
                 if (query.fromMs) // -1: nothing is that young
                     span.begin =
                         (*froms)[partition].first < 0 ? end : std::clamp((*froms)[partition].first, span.begin, end);

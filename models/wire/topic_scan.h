@@ -72,12 +72,14 @@ public:
         qint64 begin = 0;
         qint64 end = 0;
         std::optional<Error> error; ///< this partition cannot be read
+        qint64 localBegin = 0;      ///< With findsLocalBegin: earlier offsets are only in remote storage.
     };
     struct SpanQuery {
         /// A span begins at the first record at or after this time. No time can end one: see base/time_range.h.
         std::optional<qint64> fromMs;
         QSet<int> partitions;          ///< empty = all
         bool readCommitted = false;
+        bool findsLocalBegin = false; ///< It has no effect before Kafka 3.5, or where librdkafka reads.
     };
     enum class Route { Native, Librdkafka };
 

@@ -390,6 +390,11 @@ void GroupsPage::refresh() {
             m_memberStack->state()->showFailed(tr("The members could not be read"), shell::whatFailed(*group->error),
                                                {});
             m_memberStack->showState();
+        } else if (group != nullptr && group->commitsWithoutMembers) {
+            m_memberStack->state()->showEmpty(tr("In use without members"),
+                                              tr("Its consumers commit without joining, as those of Flink do."),
+                                              nullptr, QStringLiteral("group"));
+            m_memberStack->showState();
         } else {
             m_memberStack->state()->showEmpty(tr("No active members"),
                                               tr("The group's offsets are kept until they expire."), nullptr,
@@ -440,7 +445,7 @@ shell::PageHeader GroupsPage::header() const {
         header.actions = {m_delete, m_access, m_openTopic, m_alert, m_reset};
         header.quiet = {m_delete, m_access};
         if (const auto* group = shown()) {
-            header.pills.append({models::groups::stateText(group->state)});
+            header.pills.append({models::groups::stateText(*group)});
             if (const QString protocol = group->type.toLower(); !protocol.isEmpty() && protocol != u"classic")
                 header.pills.append({tr("%1 group").arg(protocol)});
             if (m_details->refusal().isEmpty())

@@ -7,6 +7,8 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
 
+#include <QMenu>
+
 namespace ui::maintenance {
 
 using namespace Qt::StringLiterals;
@@ -40,13 +42,38 @@ TransactionsPage::TransactionsPage(shell::PageContext& context, models::session:
     watch(m_transactions, {m_abort});
     m_search->hide(); // the header shows it
     m_listState.attach(this, m_transactions, m_search);
-    connect(m_search, &widgets::SearchField::searched, m_producers, &widgets::TableView::setFilterText);
+    connect(m_search, &widgets::SearchField::searched, this, &TransactionsPage::filterProducers);
+    const auto toggle = [this](const QString& key) {
+        if (const QString application = m_folds.applicationOfFold.value(key); !m_unfolded.remove(application))
+            m_unfolded.insert(application);
+        filterProducers();
+    };
+    connect(m_producers, &widgets::TableView::rowActivated, this, toggle);
+    m_producers->setRowMenu([this, toggle](QMenu* menu, const QString& key) {
+        const QString application = m_folds.applicationOfFold.value(key);
+        if (application.isEmpty())
+            return;
+        menu->addAction(m_unfolded.contains(application) ? tr("Hide its producers") : tr("Show its producers"), this,
+                        [toggle, key] { toggle(key); });
+        menu->addAction(tr("Open the application"), this, [this, application] {
+            this->context().go({location().cluster, u"applications"_s, application, {}});
+        });
+    });
+}
+
+/// A filtered list has the producers themselves, so that each can be found.
+void TransactionsPage::filterProducers() {
+    m_producers->setFilterText(m_search->text());
+    m_producers->setRowFilter([this, folds = m_search->text().trimmed().isEmpty()](int row) {
+        const QString key = m_producers->source()->index(row, 0).data(models::KeyRole).toString();
+        return m_folds.applicationOfFold.contains(key) ? folds : !folds || m_folds.shows(key, m_unfolded);
+    });
 }
 
 void TransactionsPage::open(const shell::Location& place) {
     PolledPage::open(place);
     m_listState.restore(place);
-    m_producers->setFilterText(m_search->text());
+    filterProducers();
 }
 
 void TransactionsPage::showAnswer(const models::operations::Answer& answer) {
@@ -62,7 +89,13 @@ void TransactionsPage::setContent(const Content& content) {
                                                     : none);
     };
     fill(m_transactions, content.transactions, tr("No transaction is open."));
-    fill(m_producers, content.producers, tr("No idempotent or transactional producer has written recently."));
+    auto producers = content.producers;
+    const auto groups = cluster()->groups();
+    const auto folds = models::applications::foldProducers(
+        content.report, groups ? *groups : models::session::GroupsSnapshot(), producers);
+    if (std::exchange(m_folds, folds) != folds)
+        filterProducers();
+    fill(m_producers, producers, tr("No idempotent or transactional producer has written recently."));
     contentArrived();
 }
 

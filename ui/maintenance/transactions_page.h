@@ -1,6 +1,7 @@
 #pragma once
 // Open and hanging transactions, and the producers that the partitions remember.
 
+#include "models/applications/folds.h"
 #include "models/maintenance/queries.h"
 #include "ui/changes/list_state.h"
 #include "ui/changes/polled_page.h"
@@ -29,9 +30,12 @@ public:
 private:
     void showAnswer(const models::operations::Answer& answer) override;
     void updateActions() override;
+    void filterProducers();
     [[nodiscard]] std::optional<models::operations::Change> abortOfSelected() const;
 
     Content m_content{{}, 0};
+    models::applications::Folds m_folds;
+    QSet<QString> m_unfolded; ///< The IDs of applications.
     widgets::SearchField* m_search;
     widgets::PlainTableView* m_transactions;
     widgets::PlainTableView* m_producers;

@@ -107,6 +107,8 @@ void MessagesPage::makeWidgets() {
     m_stopButton = m_line->addButton(m_actions.value("searchStop"_L1), tr("Stop"), theme::ButtonKind::Normal);
     m_continueButton =
         m_line->addButton(m_actions.value("searchContinue"_L1), tr("Continue"), theme::ButtonKind::Normal);
+    m_remoteButtons = {m_line->addButton(m_actions.value("searchLocal"_L1), tr("Skip"), theme::ButtonKind::Normal),
+                       m_line->addButton(m_actions.value("searchRemote"_L1), tr("Read"), theme::ButtonKind::Normal)};
     m_newer = widgets::localAction(this, {}, [this] { m_actions.value("newest"_L1)->trigger(); });
     m_line->addButton(m_newer, {}, theme::ButtonKind::Normal);
     m_newer->setVisible(false);
@@ -330,8 +332,11 @@ void MessagesPage::refresh() {
     m_line->histogram()->setCounts(counts);
     m_line->histogram()->setVisible(hasSearch && (isSearching() || !counts.empty()));
     m_stopButton->setVisible(isSearching());
+    const bool asksAboutRemote = hasSearch && m_search.remoteOffsets() > 0;
+    for (auto* button : std::as_const(m_remoteButtons))
+        button->setVisible(asksAboutRemote && m_search.results()->rowCount() > 0);
     m_continueButton->setVisible(
-        hasSearch && !m_search.isRunning() &&
+        hasSearch && !m_search.isRunning() && !asksAboutRemote &&
         (m_search.end() != models::search::SearchEnd::Finished || !m_search.problems().isEmpty()));
     m_closeButton->setVisible(m_mode != Mode::Browsing && !isSearching());
     const qint64 newer = m_mode == Mode::Browsing ? m_window->newCount() : 0;

@@ -117,6 +117,7 @@ void MessagesPage::startSearch() {
     options.partitions = {m_query.partitions.cbegin(), m_query.partitions.cend()};
     options.times = *m_pinned.times();
     options.scan.readCommitted = m_query.committed;
+    options.remote = models::search::RemoteData::Ask;
     options.scan.bytesMax = m_query.bytesMax;
     options.scan.bytesPerSecond = m_query.bytesPerSecond;
     const auto unread = std::make_shared<models::serdes::Unread>();
@@ -248,12 +249,18 @@ ResultText MessagesPage::showResults() {
         text.sentence += u' ' + tr("The list is sorted when the search ends.");
     else if (m_sort.column == u"written")
         text.sentence += u' ' + tr("Listed in the order in which they were written.");
+    if (rows > 0 && m_search.remoteOffsets() > 0)
+        text.notes << remoteDataWarning(m_search);
     if (rows > 0) {
         m_foundStack->showContent();
         return text;
     }
     if (isSearching()) {
         state->showLoading(tr("Searching %1").arg(m_query.valueText(query::Limit::Topics)));
+    } else if (m_search.remoteOffsets() > 0) {
+        state->showEmpty(tr("This search would read remote storage"), remoteDataWarning(m_search),
+                         m_actions.value("searchLocal"_L1), icon);
+        state->setOther(m_actions.value("searchRemote"_L1));
     } else if (!m_search.isRunning() && !m_search.end()) {
         state->showFailed(tr("The search failed"), shell::whatFailed(m_search.error()),
                           shell::nextStep(m_search.error()), m_actions.value("searchContinue"_L1));

@@ -30,6 +30,8 @@ public:
         QString ending;
         if (!search.end())
             ending = tr("The search failed: %1").arg(models::serdes::safeText(search.error().why));
+        else if (search.remoteOffsets() > 0)
+            ending = tr("Paused before remote storage.");
         else if (*search.end() == SearchEnd::Stopped)
             ending = tr("Stopped before the end.");
         else if (*search.end() == SearchEnd::Budget)
@@ -38,6 +40,8 @@ public:
             ending = tr("Reached the result limit.");
         else if (!search.problems().isEmpty())
             ending = tr("The search is incomplete.");
+        else if (search.hasSkippedRemoteData())
+            ending = tr("Searched only local data.");
         else
             return limits.isEmpty() ? tr("Searched all messages.") : tr("Searched %1.").arg(limits);
         return limits.isEmpty() ? ending : tr("%1 Filters: %2.").arg(ending, limits);
@@ -70,6 +74,12 @@ bool dependsOnCase(const Search& search) {
     const QString& text = search.pattern().source();
     return search.state() == Search::State::Over && search.pattern().kind() == PatternKind::Text &&
            text.toLower() != text.toUpper();
+}
+
+QString remoteDataWarning(const Search& search) {
+    return SearchReport::tr("The oldest %1 offsets of %2 are only in remote storage. Reading them is slow and may be "
+                            "billed.")
+        .arg(format::count(search.remoteOffsets()), search.topics().value(search.topicIndex()));
 }
 
 ResultText reportOn(const Search& search, const query::Query& query) {
@@ -116,6 +126,9 @@ std::pair<QString, QString> whyNoResults(const Search& search, const query::Quer
     if (search.end() != SearchEnd::Finished)
         return {SearchReport::tr("No results so far"),
                 withLimits(SearchReport::tr("The search stopped before the end of %1.").arg(topics))};
+    if (search.hasSkippedRemoteData())
+        return {SearchReport::tr("No results in local data"),
+                withLimits(SearchReport::tr("Older messages in remote storage were not searched."))};
     const QString title = SearchReport::tr("No results");
     if (const QString why = search.explanation(); !why.isEmpty())
         return {search.notRead() > 0 ? SearchReport::tr("Some values could not be read") : title, withLimits(why)};

@@ -18,4 +18,7 @@ bool looksLikeCondition(const models::search::Search& search);
 /// Whether the search was for a text with letters that have another case.
 bool dependsOnCase(const models::search::Search& search);
 
+/// Says what the search has paused for, while Search::remoteOffsets() is positive.
+QString remoteDataWarning(const models::search::Search& search);
+
 } // namespace ui::messages

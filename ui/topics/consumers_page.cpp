@@ -51,7 +51,7 @@ models::PlainRow consumerRow(const models::session::Group& group, const QString&
     const QString health = models::groups::healthState(groupHealth(group));
     return {group.id,
             {{group.id},
-             {models::groups::stateText(group.state)},
+             {models::groups::stateText(group)},
              models::countCell(group.error ? -1 : members.size()),
              figureCell(lag, models::format::count(lag.value)),
              figureCell(oldest, models::groups::lagTimeText(oldest)),

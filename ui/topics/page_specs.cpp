@@ -85,6 +85,8 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                           {u"topics.partitions"_s, TopicsPage::tr("Add partitions"), true},
                           {u"topics.purgeAll"_s, TopicsPage::tr("Purge all messages"), true},
                           {u"topics.clone"_s, TopicsPage::tr("Clone topic"), true},
+                          {u"topics.copyFlink"_s, TopicsPage::tr("Copy as Flink SQL"), true},
+                          {u"topics.copySpark"_s, TopicsPage::tr("Copy as Spark"), true},
                           {u"topics.delete"_s, TopicsPage::tr("Delete topic"), true}},
              .section = shell::Section::Data,
              .icon = u"topic"_s,

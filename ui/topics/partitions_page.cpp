@@ -1,7 +1,10 @@
 #include "ui/topics/partitions_page.h"
 
 #include "models/base/format.h"
+#include "models/changes/poller.h"
 #include "models/metrics/metrics_store.h"
+#include "models/topics/tiered_storage.h"
+#include "models/topics/topic_plans.h"
 #include "models/topics/topic_status.h"
 #include "models/topics/topic_table_model.h"
 #include "ui/charts/chart_commands.h"
@@ -12,6 +15,7 @@
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/many.h"
+#include "ui/widgets/plain_table_view.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
@@ -54,7 +58,8 @@ PartitionsPage::PartitionsPage(shell::PageContext& context, models::session::Clu
     m_card = new widgets::Card(tr("Partitions"), {}, split);
     m_card->setMinimumHeight(180);
     makeTable();
-    split->setSizes({200, 560});
+    makeTierCard(split);
+    split->setSizes({200, 560, 240});
     split->setStretchFactor(1, 1);
 }
 
@@ -101,11 +106,47 @@ void PartitionsPage::makeTable() {
     m_card->body()->addWidget(m_stack, 1);
 }
 
+void PartitionsPage::makeTierCard(QWidget* parent) {
+    m_tierCard = new widgets::Card(tr("Tiered storage"), {}, parent);
+    m_tiers = new widgets::PlainTableView(tr("Tiered storage"), models::topics::emptyTierTable(),
+                                          {{u"partition"_s, 80}, {u"remoteRange"_s, 200}, {u"localRange"_s, 200}},
+                                          u"localRange"_s, m_tierCard);
+    m_tierCard->body()->addWidget(m_tiers, 1);
+    m_tierCard->setMinimumHeight(130);
+    m_tierCard->hide();
+    m_tierPoller = new models::changes::Poller(flow()->service(), {}, {}, this);
+    context().onTick(m_tiers, [this] { m_tierPoller->poll(); });
+    connect(m_tierPoller, &models::changes::Poller::answered, this, [this](const models::operations::Answer& answer) {
+        const auto& section = answer.sections.first();
+        m_tiers->setRows(section.table);
+        m_tierCard->setNote(section.certainty.isExact() ? tr("Kafka does not report remote sizes")
+                                                        : section.certainty.reason);
+    });
+    connect(m_tierPoller, &models::changes::Poller::finished, this, [this] {
+        if (const auto& error = m_tierPoller->error()) {
+            m_tiers->setRows({});
+            m_tiers->setEmptyText(shell::whatFailed(*error));
+        }
+    });
+}
+
+bool PartitionsPage::isTiered() const {
+    return topic() != nullptr && topic()->retention && topic()->retention->tiered;
+}
+
 void PartitionsPage::switchTopic() {
     using namespace models::metrics;
     const QString& name = place().name;
     m_table->selectionModel()->clear();
     m_partitions->setTopic(name);
+    m_tiers->setRows({});
+    m_tiers->setEmptyText(tr("Loading…"));
+    m_tierPoller->setQuery([name](const models::operations::Arguments&,
+                                  models::operations::Context& context) -> models::Result<models::operations::Answer> {
+        const auto state = TRY(models::topics::findTopic(context, name, name));
+        return models::operations::Answer{
+            {TRY(models::topics::tiersSection(context, state, models::topics::contentsOf(context, state)))}};
+    });
     m_chart->setTitle(tr("Messages per second in %1").arg(name), charts::Unit::MessagesPerSecond);
     m_chart->setLines({{name, {Quantity::MessagesPerSecond, Scope::Topic, name}}});
 }
@@ -113,6 +154,7 @@ void PartitionsPage::switchTopic() {
 void PartitionsPage::showTopic() {
     const auto* shown = topic();
     m_chartCard->setVisible(shown != nullptr);
+    m_tierCard->setVisible(isTiered());
     if (shown == nullptr || (shown->error && shown->partitions.isEmpty())) {
         if (shown == nullptr)
             explainMissingTopic(m_stack->state());
@@ -130,7 +172,9 @@ void PartitionsPage::showTopic() {
             tr("%1 message(s)", nullptr, widgets::many(shown->messages)).arg(format::count(shown->messages)),
             shown->messageCertainty);
     if (shown->bytes >= 0)
-        parts << models::qualified(format::bytes(shown->bytes), shown->byteCertainty);
+        parts << models::qualified(isTiered() ? tr("%1 local").arg(format::bytes(shown->bytes))
+                                              : format::bytes(shown->bytes),
+                                   shown->byteCertainty);
     m_card->setNote(parts.join(u", "));
     m_chartCard->setNote(shown->messagesPerSecond < 0
                              ? QString()
@@ -148,8 +192,10 @@ shell::PageHeader PartitionsPage::header() const {
                          shown->error ? shell::whatFailed(*shown->error) : status.explanation});
     if (shown->internal)
         header.pills.append({tr("internal"), theme::Tone::Info});
+    if (isTiered())
+        header.pills.append({tr("tiered"), theme::Tone::Info, tr("Older messages are in remote storage.")});
     const auto* actions = topicActions();
-    header.quiet = {actions->remove, actions->purge, actions->move};
+    header.quiet = actions->copySource + QList{actions->remove, actions->purge, actions->move};
     header.actions = header.quiet + QList{actions->addPartitions};
     return header;
 }

@@ -3,6 +3,9 @@
 
 #include "ui/topics/topic_page.h"
 
+namespace models::changes {
+class Poller;
+}
 namespace models::topics {
 class PartitionTableModel;
 }
@@ -11,6 +14,7 @@ class TimeChart;
 }
 namespace ui::widgets {
 class Card;
+class PlainTableView;
 class StateStack;
 } // namespace ui::widgets
 
@@ -27,6 +31,8 @@ public:
 
 private:
     void makeTable();
+    void makeTierCard(QWidget* parent);
+    [[nodiscard]] bool isTiered() const;
     void switchTopic() override;
     void showTopic() override;
 
@@ -36,6 +42,9 @@ private:
     widgets::Card* m_card;
     widgets::TableView* m_table = nullptr;
     widgets::StateStack* m_stack = nullptr;
+    widgets::Card* m_tierCard = nullptr;
+    widgets::PlainTableView* m_tiers = nullptr;
+    models::changes::Poller* m_tierPoller = nullptr; ///< It runs only while the card is visible.
 };
 
 } // namespace ui::topics

@@ -6,6 +6,7 @@
 #include "models/session/cluster_session.h"
 #include "models/topics/delete_records.h"
 #include "models/topics/delete_topic.h"
+#include "ui/changes/copy_source.h"
 #include "ui/changes/move_form.h"
 #include "ui/shell/error_text.h"
 #include "ui/topics/create_topic_dialog.h"
@@ -77,6 +78,8 @@ TopicActions::TopicActions(shell::PageContext& context, models::session::Cluster
     remove = add(
         u"delete"_s, tr("Delete topic"), tr("Its messages will be permanently deleted"), Safety::Destructive,
         [this] { deleteTopics(); }, QKeySequence(tr("Shift+Del")));
+    copySource =
+        changes::addCopySourceActions(context, flow->service(), kind, [this] { return m_targets().value(0); }, page);
 }
 
 void TopicActions::refresh() {
@@ -91,7 +94,8 @@ void TopicActions::refresh() {
         action->setRefusal(!reason.isEmpty() || count > 0 ? reason : notOne);
     for (auto* action : {addPartitions, clone})
         action->setRefusal(reason.isEmpty() ? notOne : reason);
-    showAcls->setRefusal(notOne);
+    for (auto* action : copySource + QList{showAcls})
+        action->setRefusal(notOne);
 }
 
 void TopicActions::addChangesTo(QMenu* menu) {

@@ -30,6 +30,7 @@ public:
     shell::Action* purge;
     shell::Action* purgeAll;
     shell::Action* remove;
+    QList<shell::Action*> copySource;
 
 signals:
     void deleted();

@@ -1,5 +1,6 @@
 #include "ui/topics/topic_settings_page.h"
 
+#include "models/topics/tiered_storage.h"
 #include "ui/changes/settings_editor.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
@@ -92,9 +93,15 @@ void TopicSettingsPage::showTopic() {
     } else {
         m_stack->showContent();
         const auto configs = cluster()->configs(m_editor->model()->resource()); // This also reloads old ones.
-        if (std::exchange(m_generation, configs.generation) != configs.generation)
+        if (std::exchange(m_generation, configs.generation) != configs.generation) {
+            if (configs && models::topics::isTiered(configs->entries))
+                m_editor->setResource(
+                    configs->resource, tr("Topic %1.").arg(place().name),
+                    models::topics::tierSettingNames() +
+                        QStringList{u"retention.ms"_s, u"retention.bytes"_s, u"segment.ms"_s, u"segment.bytes"_s});
             m_editor->setEntries(configs ? &configs->entries : nullptr,
                                  configs.errors.isEmpty() ? nullptr : &configs.errors.first().error);
+        }
     }
     showEdits();
 }

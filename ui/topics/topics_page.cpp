@@ -59,7 +59,11 @@ TopicsPage::TopicsPage(shell::PageContext& context, models::session::ClusterSess
         m_place.view.insert(u"prefix"_s, prefix);
         emit locationChanged();
     });
-    connect(m_search, &widgets::SearchField::searched, this, &TopicsPage::refresh);
+    connect(m_search, &widgets::SearchField::searched, this, [this] {
+        if (!m_folds.applicationOfFold.isEmpty())
+            filterRows();
+        refresh();
+    });
     connect(m_table, &widgets::TableView::currentKeyChanged, this, &TopicsPage::refreshActions);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TopicsPage::refreshActions);
     using models::session::ClusterSession;
@@ -68,6 +72,12 @@ TopicsPage::TopicsPage(shell::PageContext& context, models::session::ClusterSess
             takeTopics();
     };
     connect(session, &ClusterSession::topicsChanged, this, follow);
+    connect(session, &ClusterSession::groupsChanged, this, [this, follow] {
+        QList<models::session::Topic> rows;
+        if (isVisible() && m_session->topics() && m_session->groups() &&
+            models::applications::foldTopics(*m_session->topics(), *m_session->groups(), rows) != m_folds)
+            follow();
+    });
     connect(session, &ClusterSession::stateChanged, this, follow);
     connect(session, &ClusterSession::readOnlyChanged, this, follow);
     connect(changes, &models::changes::ChangeService::applied, this, &TopicsPage::reloadRetention);
@@ -94,6 +104,11 @@ void TopicsPage::open(const shell::Location& place) {
     loadFavorites();
     takeTopics();
     m_listState.restore(place);
+    if (const QString application = m_folds.applicationOfRow.value(place.view.value(u"selected"_s));
+        !application.isEmpty())
+        m_unfolded.insert(application);
+    if (!m_folds.applicationOfFold.isEmpty())
+        filterRows();
     refresh();
 }
 
@@ -108,9 +123,26 @@ void TopicsPage::showEvent(QShowEvent* event) {
 void TopicsPage::takeTopics() {
     if (const auto topics = m_session->topics()) {
         reserveWidths(*topics.data);
-        m_model->setRows(topics->topics);
+        auto rows = topics->topics;
+        const auto groups = m_session->groups();
+        const auto folds =
+            groups ? models::applications::foldTopics(*topics, *groups, rows) : models::applications::Folds();
+        if (std::exchange(m_folds, folds) != folds) {
+            // The selected row must not vanish.
+            const QString selected = location().view.value(u"selected"_s);
+            if (const QString application = folds.applicationOfRow.value(selected); !application.isEmpty())
+                m_unfolded.insert(application);
+            filterRows();
+        }
+        m_model->setRows(rows);
     }
     refresh();
+}
+
+void TopicsPage::toggleFold(const QString& application) {
+    if (!m_unfolded.remove(application))
+        m_unfolded.insert(application);
+    filterRows();
 }
 
 void TopicsPage::refreshPrefixes() {
@@ -135,7 +167,13 @@ void TopicsPage::filterRows() {
     const QString prefix = m_grouped->isChecked() ? m_prefixes->currentKey().remove(u'*') : QString();
     const bool favorites = m_place.view.value(u"only"_s) == u"favorites";
     const bool underMinIsr = m_place.view.value(u"only"_s) == u"under-min-isr";
-    m_table->setRowFilter([this, prefix, favorites, underMinIsr, faulty = listsProblems()](int row) {
+    // Any narrower list has the topics themselves, so that they can be found.
+    const bool folds = prefix.isEmpty() && !m_place.view.contains(u"only"_s) && m_search->text().trimmed().isEmpty();
+    m_table->setRowFilter([this, prefix, favorites, underMinIsr, folds, faulty = listsProblems()](int row) {
+        if (models::applications::isTopicFold(m_model->keyAt(row)))
+            return folds;
+        if (folds && !m_folds.shows(m_model->keyAt(row), m_unfolded))
+            return false;
         if (favorites)
             return m_favorites.contains(m_model->keyAt(row));
         const QModelIndex index = m_model->index(row, 0);

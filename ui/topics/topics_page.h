@@ -1,9 +1,10 @@
 #pragma once
-// The list of a cluster's topics. A row opens that topic's page.
+// The list of a cluster's topics. A row opens that topic's page, or unfolds an application's internal topics.
 //
 // The view's keys: filter, selected, prefix, internal and grouped ("1" or "0"), and only ("faulty", "under-min-isr" or
 // "favorites").
 
+#include "models/applications/folds.h"
 #include "ui/changes/list_state.h"
 
 #include <QSet>
@@ -51,6 +52,7 @@ protected:
 private:
     // topics_page.cpp
     void takeTopics();
+    void toggleFold(const QString& application);
     void refresh();
     void refreshPrefixes();
     void filterRows();
@@ -88,6 +90,8 @@ private:
     shell::Action* m_grouped = nullptr;
     QHash<QString, int> m_leastWidths;
     QSet<QString> m_favorites;
+    models::applications::Folds m_folds;
+    QSet<QString> m_unfolded; ///< The IDs of applications.
     changes::ListState m_listState;
     shell::Location m_place;
 };

@@ -63,10 +63,11 @@ void TopicsPage::makeActions() {
 }
 
 QStringList TopicsPage::targets() const {
-    if (auto selected = m_table->selectedKeys(); selected.size() > 1)
-        return selected;
-    const QString chosen = widgets::chosenKey(m_table);
-    return chosen.isEmpty() ? QStringList() : QStringList{chosen};
+    auto names = m_table->selectedKeys();
+    if (names.size() <= 1)
+        names = {widgets::chosenKey(m_table)};
+    names.removeIf([](const QString& name) { return name.isEmpty() || models::applications::isTopicFold(name); });
+    return names;
 }
 
 void TopicsPage::refreshActions() {

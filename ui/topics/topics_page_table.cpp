@@ -48,6 +48,9 @@ void TopicsPage::setUpTable() {
             look.face = theme::Face::Medium;
         if (index.column() == TopicTableModel::NameColumn && m_favorites.contains(m_model->keyAt(index.row())))
             look.dot = theme::Tone::Accent;
+        if (index.column() == TopicTableModel::NameColumn &&
+            models::applications::isTopicFold(m_model->keyAt(index.row())))
+            look.ink = theme::Ink::Accent;
         const bool stale = m_session->topics() && m_session->topics()->health.kind == models::Certainty::Kind::Stale;
         if (index.column() == TopicTableModel::RetentionColumn ||
             (stale && index.column() != TopicTableModel::NameColumn))
@@ -64,15 +67,30 @@ void TopicsPage::setUpTable() {
         }
         return look;
     });
-    m_table->setRowMenu([this](QMenu* menu, const QString&) {
+    m_table->setRowMenu([this](QMenu* menu, const QString& key) {
+        if (const QString application = m_folds.applicationOfFold.value(key); !application.isEmpty()) {
+            menu->addAction(m_unfolded.contains(application) ? tr("Hide its internal topics")
+                                                             : tr("Show its internal topics"),
+                            this, [this, application] { toggleFold(application); });
+            menu->addAction(tr("Open the application"), this, [this, application] {
+                context().go({m_place.cluster, u"applications"_s, application, {}});
+            });
+            return;
+        }
         for (auto* link : std::as_const(m_links))
             menu->addAction(link);
         menu->addActions({m_actions->showAcls, m_favorite});
+        for (auto* action : std::as_const(m_actions->copySource))
+            menu->addAction(action);
         menu->addSeparator();
         m_actions->addChangesTo(menu);
     });
-    connect(m_table, &widgets::TableView::rowActivated, this,
-            [this](const QString& name) { context().go({m_place.cluster, u"messages"_s, name, {}}); });
+    connect(m_table, &widgets::TableView::rowActivated, this, [this](const QString& name) {
+        if (models::applications::isTopicFold(name))
+            toggleFold(m_folds.applicationOfFold.value(name));
+        else
+            context().go({m_place.cluster, u"messages"_s, name, {}});
+    });
     connect(m_table, &widgets::TableView::stateChanged, this, [this] {
         context().setState(m_place, u"columns"_s, QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
     });
@@ -122,13 +140,16 @@ QList<double> TopicsPage::recent(const QString& topic) const {
 
 /// Asks for the topics in sight, or for all of them while the list is sorted by retention.
 void TopicsPage::requestRetention() {
-    if (m_table->isColumnHidden(TopicTableModel::RetentionColumn))
+    // The same answer says whether a size is only the local part of a tiered topic.
+    if (m_table->isColumnHidden(TopicTableModel::RetentionColumn) &&
+        m_table->isColumnHidden(TopicTableModel::BytesColumn))
         return;
     const auto topics = m_session->topics();
-    m_session->wantRetention(m_table->horizontalHeader()->sortIndicatorSection() == TopicTableModel::RetentionColumn &&
-                                     topics
-                                 ? topics->names(m_internal->isChecked())
-                                 : m_table->keysNearViewport());
+    auto names = m_table->horizontalHeader()->sortIndicatorSection() == TopicTableModel::RetentionColumn && topics
+                     ? topics->names(m_internal->isChecked())
+                     : m_table->keysNearViewport();
+    names.removeIf(models::applications::isTopicFold);
+    m_session->wantRetention(names);
 }
 
 /// The session keeps a topic's retention for a minute, which is too long after a change.

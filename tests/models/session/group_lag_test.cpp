@@ -1,5 +1,6 @@
 // Lag means the messages that a group can still read. These are the cases in which the end minus the commit says
 // something else.
+#include "models/groups/group_table_model.h"
 #include "models/groups/verdict_text.h"
 #include "models/session/group_tracker.h"
 #include "tests/support/test_registry.h"
@@ -317,6 +318,25 @@ private slots:
         const auto group = scene.poll(30);
         QVERIFY(group.readsNothing());
         QCOMPARE(groups::groupHealthText(group), u"replay"_s);
+    }
+
+    void aGroupThatCommitsWithoutMembersIsNeitherEmptyNorStopped() {
+        LagScene scene;
+        scene.assignment = {};
+        scene.simple = true;
+        scene.commits = {0, 0};
+        Group group;
+        for (int second = 1; second <= 200; ++second) { // A checkpoint every 30 seconds.
+            scene.ends[0] += 10;
+            if (second % 30 == 0)
+                scene.commits[0] = scene.ends[0] - 5;
+            group = scene.poll();
+            QCOMPARE(group.commitsWithoutMembers, second >= 90);
+            QVERIFY(second < 90 || (groupHealth(group) != GroupHealth::Stopped && !group.isIdle()));
+        }
+        QCOMPARE(groups::stateText(group), u"committing"_s);
+        group = scene.poll(300);
+        QVERIFY(!group.commitsWithoutMembers && groupHealth(group) == GroupHealth::Stopped);
     }
 
     void theListIsCompleteWhenEveryBrokerHasAnswered() {

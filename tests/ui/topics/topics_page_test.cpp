@@ -7,6 +7,7 @@
 #include "tests/support/fake_page_context.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
+#include "ui/applications/applications_page.h"
 #include "ui/shell/header_bar.h"
 #include "ui/theme/style.h"
 #include "ui/topics/partitions_page.h"
@@ -16,6 +17,7 @@
 #include "ui/widgets/table_view.h"
 
 #include <QAbstractButton>
+#include <QCheckBox>
 #include <QSignalSpy>
 #include <QSpinBox>
 #include <QTest>
@@ -105,6 +107,41 @@ private slots:
         QCOMPARE(m_page->header().pills.first().text, u"Show all topics"_s);
         m_page->open(m_page->header().pills.first().place);
         QTRY_COMPARE(table->shownCount(), 2);
+    }
+
+    void internalTopicsAreFoldedUnderTheirApplication() {
+        session::TopicsSnapshot topics;
+        for (const auto& name : u"orders shop-a-changelog shop-b-changelog shop-eu-c-changelog"_s.split(u' ')) {
+            topics.rowOfName.insert(name, static_cast<int>(topics.topics.size()));
+            topics.topics.emplace_back().name = name;
+        }
+        session::GroupsSnapshot groups;
+        groups.groups.emplace_back().id = u"shop"_s;
+        groups.groups.first().assignor = u"stream"_s;
+        SessionFiller::show(*m_session, {}, topics, groups, 1);
+        SessionFiller::setState(*m_session, session::SessionState::Connected);
+        m_page->open({u"payments"_s, u"topics"_s, {}, {}});
+        QTRY_COMPARE(list()->shownCount(), 3);
+        list()->setCurrentIndex(list()->model()->index(1, 0));
+        QVERIFY(list()->currentKey().startsWith(u"shop (2"));
+        QVERIFY(!m_context->registry.find(u"topics.delete"_s)->isEnabled());
+        QTest::keyClick(list(), Qt::Key_Return);
+        QTRY_COMPARE(list()->shownCount(), 5);
+        QTest::keyClick(list(), Qt::Key_Return);
+        QTRY_COMPARE(list()->shownCount(), 3);
+        m_page->open({u"payments"_s, u"topics"_s, {}, {{u"filter"_s, u"b-changelog"_s}}});
+        QTRY_COMPARE(list()->shownCount(), 1);
+
+        // The application's page asks about the topic that may be another's.
+        ui::applications::ApplicationsPage page(*m_context, m_session.get(), m_changes.get());
+        page.open({u"payments"_s, u"applications"_s, u"shop"_s, {}});
+        page.setEvidence({});
+        auto* reset = m_context->registry.find(u"applications.reset"_s);
+        QTRY_COMPARE(page.location().view.value(u"selected"_s), u"shop"_s);
+        QTRY_VERIFY(reset->isEnabled());
+        reset->trigger();
+        const auto boxes = page.findChildren<QCheckBox*>();
+        QVERIFY(boxes.size() == 1 && boxes.first()->text() == u"shop-eu-c-changelog" && !boxes.first()->isChecked());
     }
 
     void problemsAreCountedAmongTheListedTopics() {

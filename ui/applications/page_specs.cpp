@@ -1,0 +1,19 @@
+#include "ui/applications/page_specs.h"
+
+#include "ui/applications/applications_page.h"
+
+namespace ui::applications {
+
+using namespace Qt::StringLiterals;
+
+QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
+    return {{.kind = u"applications"_s,
+             .title = {},
+             .make = shell::clusterPage<ApplicationsPage>(services),
+             .commands = {{u"applications.reset"_s, ApplicationsPage::tr("Reset application"), true}},
+             .section = shell::Section::Pipelines,
+             .icon = u"application"_s,
+             .subTab = {u"groups"_s, ApplicationsPage::tr("Applications"), 2}}};
+}
+
+} // namespace ui::applications
