@@ -3,16 +3,21 @@
 #include "app/desktop/window.h"
 #include "ui/access/page_specs.h"
 #include "ui/alerts/page_specs.h"
+#include "ui/applications/page_specs.h"
 #include "ui/audit/page_specs.h"
 #include "ui/compose/page_specs.h"
+#include "ui/connect/connector_panel.h"
+#include "ui/connect/page_specs.h"
 #include "ui/connections/vault_dialog.h"
 #include "ui/deadletters/page_specs.h"
+#include "ui/flow/page_specs.h"
 #include "ui/groups/page_specs.h"
 #include "ui/ksql/page_specs.h"
 #include "ui/lab/page_specs.h"
 #include "ui/maintenance/page_specs.h"
 #include "ui/messages/hex_view.h"
 #include "ui/messages/page_specs.h"
+#include "ui/mirrors/page_specs.h"
 #include "ui/overview/page_specs.h"
 #include "ui/replay/page_specs.h"
 #include "ui/schemas/page_specs.h"
@@ -36,6 +41,16 @@ ui::lab::BytesView makeBytesView(QWidget* parent) {
     auto* view = new ui::messages::HexView(parent);
     return {view, std::bind_front(&ui::messages::HexView::setBytes, view),
             std::bind_front(&ui::messages::HexView::light, view)};
+}
+
+/// The details of a connector belong to ui/connect, which other features do not include.
+ui::flow::ConnectorDetails makeConnectorDetails(models::workbench::Services& services, ui::shell::PageContext& context,
+                                                const QString& cluster, QWidget* parent) {
+    using ui::connect::ConnectorPanel;
+    auto* panel = ui::connect::makeConnectorPanel(services, context, cluster, parent);
+    return {panel, std::bind_front(&ConnectorPanel::showConnector, panel), [panel](const std::function<void()>& call) {
+                QObject::connect(panel, &ConnectorPanel::changed, panel, call);
+            }};
 }
 
 QList<ui::shell::PageSpec> pagesWithoutCluster(models::workbench::Services& services) {
@@ -65,7 +80,11 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     }
     pages.addAll(ui::replay::pageSpecs(services));
     pages.addAll(ui::deadletters::pageSpecs(services));
+    pages.addAll(ui::flow::pageSpecs(services, std::bind_front(makeConnectorDetails, std::ref(services))));
     pages.addAll(ui::groups::pageSpecs(services));
+    pages.addAll(ui::applications::pageSpecs(services));
+    pages.addAll(ui::connect::pageSpecs(services));
+    pages.addAll(ui::mirrors::pageSpecs(services));
     pages.addAll(ui::ksql::pageSpecs(services));
     pages.addAll(ui::schemas::pageSpecs(services));
     pages.addAll(ui::settings::pageSpecs(services));

@@ -2,7 +2,9 @@
 set(hot avro_masking.cpp json_masking.cpp masker.cpp part_masker.cpp protobuf_masking.cpp pseudonyms.cpp rule_tree.cpp
         substitutes.cpp tree_masking.cpp)
 samsa_qt_library(models_masking_rewriters SOURCES ${hot} failure_names.cpp masks.cpp rule_path.cpp schema_guide.cpp
-  LINKS models_base models_client models_serdes Qt6::Core)
+    connect_secrets.cpp
+  LINKS models_base models_client models_serdes Qt6::Core
+  PRIVATE_LINKS models_connect_values)
 samsa_qt_library(models_masking
   OPERATIONS mask_changes.cpp mask_queries.cpp
   SOURCES cluster_masks.cpp cluster_masks.h personal_data.cpp saved_masks.cpp suggestions.cpp topic_sample.cpp

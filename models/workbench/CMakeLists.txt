@@ -2,9 +2,10 @@ samsa_qt_library(models_workbench
   SOURCES all_operations.cpp cluster_backends.cpp cluster_rules.cpp local_settings.cpp open_cluster.cpp services.cpp services.h
           services_alerts.cpp services_commands.cpp services_connections.cpp services_local.cpp services_masks.cpp
           session_lock.cpp
-          session_lock.h session_target.cpp user_profile.cpp workbench.cpp
-  LINKS models_access models_alerts_secrets models_audit models_base models_changes models_client models_compaction
-        models_connections models_groups models_lab models_localcluster models_maintenance models_masking models_compose
-        models_messages models_metrics
+          session_lock.h session_target.cpp user_profile.cpp workbench.cpp connect_locks.cpp services_urls.cpp
+    other_clusters.cpp
+  LINKS models_access models_alerts_secrets models_applications models_audit models_base models_changes models_client
+        models_compaction models_compose models_connect models_connections models_flow models_groups models_ksql
+        models_lab models_localcluster models_maintenance models_masking models_messages models_metrics models_mirrors
         models_operations models_registry models_replay models_search models_secrets models_session models_store
-        models_topics models_wire models_ksql Qt6::Core)
+        models_topics models_wire Qt6::Core)

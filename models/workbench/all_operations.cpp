@@ -52,6 +52,18 @@ void registerOperations(operations::Registry& registry);
 namespace models::ksql {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::connect {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::applications {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::mirrors {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::flow {
+void registerOperations(operations::Registry& registry);
+}
 
 namespace models::workbench {
 
@@ -69,6 +81,10 @@ const operations::Registry& allOperations() {
         registry::registerOperations(made);
         maintenance::registerOperations(made);
         ksql::registerOperations(made);
+        connect::registerOperations(made);
+        applications::registerOperations(made);
+        mirrors::registerOperations(made);
+        flow::registerOperations(made);
         alerts::registerOperations(made);
         connections::registerOperations(made);
         localcluster::registerOperations(made);

@@ -3,12 +3,15 @@
 #include "models/audit/audit_log.h"
 #include "models/client/cluster_handle.h"
 #include "models/compaction/survey_estimator.h"
+#include "models/connect/connect_client.h"
 #include "models/ksql/ksql_client.h"
 #include "models/localcluster/local_control.h"
+#include "models/mirrors/topic_reader.h"
 #include "models/registry/subject_client.h"
 #include "models/secrets/secret_client.h"
 #include "models/session/observer.h"
 #include "models/wire/admin_client.h"
+#include "models/workbench/other_clusters.h"
 
 namespace models::workbench {
 
@@ -31,6 +34,8 @@ void provideServices(operations::Backends& backends, const Result<client::Client
         const auto settings = TRY(config);
         return std::make_shared<registry::SubjectClient>(settings);
     });
+    connect::provideBackends(backends, config);
+    mirrors::provideBackends(backends, config);
     ksql::provideBackends(backends, config);
 }
 
@@ -39,6 +44,7 @@ void provideProfile(operations::Backends& backends, const Profile& profile) {
     backends.provide<audit::AuditLog>(profile.audit);
     backends.provide<secrets::SecretClient>(profile.secrets);
     backends.provide<localcluster::LocalControl>([control = profile.localControl] { return control; });
+    provideOtherClusters(backends, profile);
 }
 
 } // namespace models::workbench

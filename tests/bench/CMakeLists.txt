@@ -56,3 +56,9 @@ endif()
 
 add_executable(bare-replicas bare_replicas.cpp)
 target_link_libraries(bare-replicas PRIVATE project_warnings broker_net fmt::fmt)
+
+if(TARGET app_desktop)
+  add_executable(connector-turns connector_turns.cpp)
+  target_link_libraries(connector-turns PRIVATE project_options project_warnings app_desktop tests_fake_connect
+    Qt6::Widgets Qt6::Test)
+endif()

@@ -1,8 +1,12 @@
 // Takes every registered operation through JSON, plan, lock, audit and undo. README.md describes the cluster.
 #include "app/commands/inputs.h"
 #include "models/workbench/all_operations.h"
+#include "tests/app/operations/prepare_applications.h"
+#include "tests/app/operations/prepare_connect.h"
+#include "tests/app/operations/prepare_mirrors.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
+#include "tests/support/fake_ksql.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/maintenance/raw_clients.h"
 
@@ -97,6 +101,7 @@ Result<operations::Arguments> argumentsOfWords(const Operation& operation, const
 class EveryOperationTest : public QObject {
     Q_OBJECT
     std::unique_ptr<tests::ClusterHome> m_home;
+    std::unique_ptr<tests::FakeKsql> m_ksql;
     QString m_servers;
     QString m_firstDirectory = QDir::currentPath();
     bool m_isPristine = false; ///< Whether the cluster is as README.md describes it.
@@ -169,6 +174,18 @@ class EveryOperationTest : public QObject {
               u"schema add orders-value schema.avsc"_s, u"alert set disk"_s,
               u"connection add staging --servers "_s + m_servers})
             must(line);
+        startServices();
+    }
+    void startServices() {
+        m_ksql = std::make_unique<tests::FakeKsql>();
+        must(u"connection set-services --connect-url %1 --ksql-url %2"_s.arg(tests::prepareConnect(), m_ksql->url()));
+    }
+    /// Prepares the examples of queries and changes about mirrors and applications. Returns whether later examples
+    /// could notice.
+    static bool preparePipelines(const Operation& operation) {
+        if (operation.noun() == u"mirror")
+            tests::prepareMirrors(workbench::Workbench({u"test"_s}).open({u"dev"_s}).value()->info().config);
+        return tests::prepareApplications(operation.id, must);
     }
 
     /// Gives an example the state that it needs beyond the common cluster. Returns false if it needs none.
@@ -211,7 +228,7 @@ class EveryOperationTest : public QObject {
             eventually([&] { return clients.initTransactions(u"checkout"_s); });
             eventually([&] { return clients.addToTransaction(u"payments"_s); });
         } else {
-            return false;
+            return preparePipelines(operation);
         }
         return true;
     }
@@ -300,6 +317,7 @@ private slots:
         if (!std::exchange(m_isPristine, true))
             startCluster();
         const auto& operation = *allOperations().find(id);
+        m_isPristine = !preparePipelines(operation);
         const auto before = newestEntry();
         const auto answer = run(id.split(u' ') + operation.examples.first(), operation.needs.cluster());
         VERIFY_EXIT(answer, answer.json().value(u"ok").toBool(true) ? 0 : 3);
@@ -344,6 +362,8 @@ private slots:
         const bool onCluster = operation.needs.cluster();
         if (!std::exchange(m_isPristine, false))
             startCluster();
+        else if (operation.needs.service)
+            startServices();
         const bool prepared = prepare(operation);
         checkPlan(operation);
         if (QTest::currentTestFailed())
