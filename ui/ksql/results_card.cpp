@@ -68,6 +68,7 @@ widgets::PlainTableView* ResultsCard::addTable(const QString& title, const model
     }
     view->setInitialWidths(widths, last);
     view->setNarrow(widths, {}); // Every column was asked for, so the table scrolls rather than drop one.
+    view->sortByColumn(-1, Qt::AscendingOrder); // The order of rows and of columns in a DESCRIBE has a meaning.
     m_tables->addWidget(view);
     m_choice->addItem(title);
     m_choice->setVisible(m_choice->count() > 1);
@@ -95,11 +96,11 @@ void ResultsCard::showRows(const models::ksql::LiveQuery::Snapshot& snapshot) {
         m_choice->setCurrentIndex(m_choice->count() - 1);
         // The table follows new rows until the user scrolls away from its end.
         auto* bar = m_rows->verticalScrollBar();
-        connect(bar, &QScrollBar::rangeChanged, bar, [bar, end = 0](int, int maximum) mutable {
-            if (end > 0 && bar->value() >= end)
-                bar->setValue(maximum);
-            end = maximum;
-        });
+        if (snapshot.state == State::Running)
+            connect(bar, &QScrollBar::rangeChanged, bar, [bar, end = 0](int, int maximum) mutable {
+                if (bar->value() >= std::exchange(end, maximum))
+                    bar->setValue(maximum);
+            });
     }
     m_rows->setRows(snapshot.table);
     m_rows->setEmptyText(snapshot.state == State::Running    ? tr("No row has arrived yet.")

@@ -79,6 +79,9 @@ private slots:
         QVERIFY(window.trigger(u"select"_s));
         QVERIFY(window.shows(u"2 rows so far"_s));
         QVERIFY(!window.page->workInProgress().isEmpty());
+        for (const auto* table : window.widget.findChildren<ui::widgets::TableView*>())
+            if (table->accessibleName() == u"Rows") // They are in the order of their arrival.
+                QCOMPARE(table->model()->index(1, 0).data().toString(), u"-2"_s);
         window.rig.server.push(R"({"row":{"columns":[3,1.00,[]]}})", 10'050);
         QVERIFY(window.shows(u"052 rows so far; the newest"_s));
         QVERIFY(window.trigger(u"stop"_s));
