@@ -13,6 +13,7 @@ namespace {
 
 /// The feed keeps its answers for this long without a page, so that a look at another page does not empty the map.
 constexpr int kLingerMs = 10'000;
+constexpr qsizetype kTopicRateSamples = 10;
 constexpr qint64 kLongestIntervalMs = 60'000;
 constexpr qint64 kLongestWritesIntervalMs = 10'000; ///< The brokers stop counting unless they are asked in time.
 
@@ -29,6 +30,7 @@ FlowFeed::FlowFeed(session::ClusterSession* session, changes::ChangeService* cha
     , m_changes(changes) {
     m_tick.setInterval(1000);
     connect(&m_tick, &QTimer::timeout, this, [this] {
+        sampleTopicRates();
         poll();
         emit changed();
     });
@@ -75,6 +77,18 @@ Inputs FlowFeed::inputs() const {
 void FlowFeed::takeGroups() {
     if (const auto& groups = m_session->groups(); groups && !m_pages.isEmpty())
         m_inputs.readRates.add(*groups, QDateTime::currentMSecsSinceEpoch());
+}
+
+void FlowFeed::sampleTopicRates() {
+    auto& samples = m_inputs.recentTopicRates;
+    if (!m_session->topics() || m_session->state() != session::SessionState::Connected)
+        return samples.clear();
+    if (samples.size() == kTopicRateSamples)
+        samples.removeFirst();
+    auto& rates = samples.emplace_back();
+    for (const auto& topic : m_session->topics()->topics)
+        if (topic.messagesPerSecond != 0)
+            rates.insert(topic.name, topic.messagesPerSecond);
 }
 
 void FlowFeed::poll() {

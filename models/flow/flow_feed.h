@@ -44,6 +44,7 @@ private:
 
     FlowFeed(session::ClusterSession* session, changes::ChangeService* changes);
     void takeGroups();
+    void sampleTopicRates();
     void poll();
     void start(Source source);
     void stop();

@@ -12,25 +12,25 @@ namespace {
 QString sentenceOf(const Evidence& evidence) {
     switch (evidence.kind) {
     case Evidence::Kind::Assignment:
-        return Text::tr("Its partitions are assigned to the group %1.").arg(evidence.detail);
+        return Text::tr("The group %1 is assigned its partitions.").arg(evidence.detail);
     case Evidence::Kind::Offsets:
-        return Text::tr("The group %1 has offsets in it.").arg(evidence.detail);
+        return Text::tr("The group %1 has offsets in the topic.").arg(evidence.detail);
     case Evidence::Kind::Topology:
-        return Text::tr("The topology of %1 names it.").arg(evidence.detail);
+        return Text::tr("The topology of %1 names the topic.").arg(evidence.detail);
     case Evidence::Kind::Setting:
-        return Text::tr("The connector's setting %1 names it.").arg(evidence.detail);
+        return Text::tr("The connector's setting “%1” names the topic.").arg(evidence.detail);
     case Evidence::Kind::ActiveTopic:
-        return Text::tr("Connect lists it among the connector's active topics.");
+        return Text::tr("Connect lists the topic as one that the connector has used.");
     case Evidence::Kind::Query:
-        return Text::tr("ksqlDB says that the query uses it as %1.").arg(evidence.detail);
+        return Text::tr("ksqlDB says that the query uses the topic as %1.").arg(evidence.detail);
     case Evidence::Kind::Mirror:
         return Text::tr("MirrorMaker's own topics show that it copies %1.").arg(evidence.detail);
     case Evidence::Kind::Transaction:
-        return Text::tr("The transactional producer %1 has written to it.").arg(evidence.detail);
+        return Text::tr("The transactional producer %1 has written to the topic.").arg(evidence.detail);
     case Evidence::Kind::Observed:
-        return Text::tr("A broker saw the client %1 write to it.").arg(evidence.detail);
+        return Text::tr("A broker saw the client %1 write to the topic.").arg(evidence.detail);
     case Evidence::Kind::InternalTopic:
-        return Text::tr("It is one of the application's internal topics.");
+        return Text::tr("The topic is one of the application's internal topics.");
     case Evidence::Kind::Headers:
         return Text::tr("The headers of a recent dead letter say that it came from %1.").arg(evidence.detail);
     case Evidence::Kind::Messages:

@@ -21,6 +21,18 @@ const session::GroupsSnapshot& groupsIn(const Inputs& inputs) {
     return inputs.groups ? *inputs.groups : none;
 }
 
+double meanRate(const session::Topic& topic, const QList<QHash<QString, double>>& samples) {
+    double sum = 0;
+    int count = 0;
+    for (const auto& sample : samples) {
+        if (const double rate = sample.value(topic.name); rate >= 0) {
+            sum += rate;
+            ++count;
+        }
+    }
+    return count == 0 || topic.messagesPerSecond < 0 ? topic.messagesPerSecond : sum / count;
+}
+
 } // namespace
 
 Graph buildGraph(const Inputs& inputs, bool withInternalTopics) {
@@ -96,7 +108,7 @@ Node GraphBuilder::describeTopic(const session::Topic& topic) {
         partitionText = Text::tr("%n partition(s)", nullptr, partitions);
     Node node{.id = u"topic:"_s + topic.name, .name = topic.name, .summary = partitionText};
     if (topic.health.kind != Certainty::Kind::Stale && topic.leaderSilent == 0)
-        node.rate = topic.messagesPerSecond;
+        node.rate = meanRate(topic, m_inputs.recentTopicRates);
     if (topic.offline > 0) {
         node.status = Text::tr("%n offline", nullptr, topic.offline);
         node.problem = Text::tr("%1 has offline partitions").arg(topic.name);

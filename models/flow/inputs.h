@@ -56,6 +56,9 @@ struct Inputs {
     QString clusterId;
     qint64 nowMs = 0;
     ReadRates readRates;
+    /// The topics' rates in each of the last few seconds, except those that were zero. A snapshot's own rate covers
+    /// only one second, so it would disagree with the edges around it.
+    QList<QHash<QString, double>> recentTopicRates;
 
     QMap<Source, SourceState> states; ///< Of the sources that this cluster has.
     connect::ConnectorList connectors;

@@ -67,11 +67,12 @@ PlainCell flowLagCell(const Figure& lag) {
 }
 
 PlainTable nodeTable(const Graph& graph) {
+    const bool hasRates = std::ranges::any_of(graph.nodes, [](const Node& node) { return node.rate >= 0; });
     PlainTable table{{{.id = u"id"_s, .title = Text::tr("ID"), .shownAtFirst = false},
                       {u"name"_s, Text::tr("Name")},
                       {u"kind"_s, Text::tr("Kind")},
                       {u"summary"_s, Text::tr("Summary")},
-                      {u"rate"_s, Text::tr("Rate"), true},
+                      {.id = u"rate"_s, .title = Text::tr("Rate"), .numeric = true, .shownAtFirst = hasRates},
                       {.id = u"lag"_s, .title = Text::tr("Lag"), .numeric = true, .shownAtFirst = false},
                       {.id = u"severity"_s, .title = Text::tr("Severity"), .shownAtFirst = false},
                       {u"status"_s, Text::tr("Status")},

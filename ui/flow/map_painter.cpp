@@ -143,7 +143,7 @@ private:
 
     void paintIcon(const QString& name, const QPointF& corner) {
         const int size = qRound(16 * m_unit);
-        const double ratio = std::ceil(m_painter.deviceTransform().m11() * 4) / 4;
+        const double ratio = std::max(1.0, std::ceil(m_painter.deviceTransform().m11() * 4) / 4);
         const QPixmap icon = theme::iconPixmap(name, size, m_theme.ink2, ratio);
         m_painter.drawPixmap(QRectF(corner, QSizeF(size, size)), icon, icon.rect());
     }

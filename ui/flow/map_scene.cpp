@@ -13,7 +13,7 @@ constexpr double kNodeRoom = 64;
 constexpr double kActorHeight = 48;
 constexpr double kTopicHeight = 44;
 constexpr double kCharacterWidth = 7.4; ///< Fonts cannot be measured on a worker. Longer names are elided.
-constexpr double kNodeWidthMax = 280;
+constexpr double kNodeWidthMax = 240;
 
 double widthOf(const models::flow::Node& node) {
     const double least = node.isTopic() ? 156 : node.isSource ? 176 : 192;
@@ -42,8 +42,8 @@ QStringList headingsOf(const MapScene& scene) {
             return ends[column] == nodes[column] ? Wording::tr("Dead letters") : Wording::tr("Derived topics");
         if (ends[column] == 0)
             return Wording::tr("Groups and applications");
-        return ends[column] == nodes[column] || column == nodes.size() - 1 ? Wording::tr("Destinations")
-                                                                           : Wording::tr("Consumers");
+        return ends[column] == nodes[column] || (column > 2 && column == nodes.size() - 1) ? Wording::tr("Destinations")
+                                                                                           : Wording::tr("Consumers");
     };
     QStringList headings;
     for (int column = 0; column < nodes.size(); ++column)
@@ -64,7 +64,7 @@ MapScene makeScene(const models::flow::Graph& graph, double textScale, const Map
                                   : node.isSource ? 0
                                                   : 2});
     for (const auto& edge : graph.edges) // Only the edge of a reader can have a lag below its rate.
-        scene.input.edges.append({edge.from, edge.to, (graph.nodes[edge.from].isTopic() ? 30 : 17) * textScale});
+        scene.input.edges.append({edge.from, edge.to, (graph.nodes[edge.from].isTopic() ? 36 : 18) * textScale});
     scene.layout =
         previous != nullptr && previous->input == scene.input ? previous->layout : models::flow::layOut(scene.input);
     scene.headings = headingsOf(scene);

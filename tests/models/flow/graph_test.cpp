@@ -208,6 +208,16 @@ private slots:
         QCOMPARE(problemsOf(graph).size(), 2);
     }
 
+    void averagesATopicsRateOverTheKnownSamples() {
+        MadeUpCluster cluster;
+        cluster.addTopic(u"a"_s, 0, 90);
+        cluster.addTopic(u"b"_s, 0, -1);
+        Inputs inputs = cluster.inputs();
+        inputs.recentTopicRates = {{{u"a"_s, -1}}, {{u"b"_s, 5}}, {{u"a"_s, 90}}};
+        QCOMPARE(nodeOf(buildGraph(inputs), u"topic:a"_s).rate, 45.0);
+        QCOMPARE(nodeOf(buildGraph(inputs), u"topic:b"_s).rate, -1.0);
+    }
+
     void measuresReadingFromCommitToCommit() {
         MadeUpCluster cluster;
         auto& partition = cluster.addGroup(u"g"_s, {u"t"_s}, 5).partitions[0];

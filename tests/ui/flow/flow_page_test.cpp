@@ -128,7 +128,7 @@ private slots:
         QVERIFY(map()->accessibleDescription().contains(u"Read by billing, warehouse"));
         const QString table =
             m_page->findChild<ui::widgets::TableView*>()->textOf(ui::widgets::TableView::Format::Tsv, false);
-        QVERIFY2(table.contains(u"assigned to the group billing") && !table.contains(u"/s"), qPrintable(table));
+        QVERIFY2(table.contains(u"group billing is assigned") && !table.contains(u"/s"), qPrintable(table));
         QTest::keyClick(map(), Qt::Key_Return);
         QCOMPARE(m_stage->context.went.toText(), u"samsa:c/messages/shop.orders"_s);
         QTest::keyClick(map(), Qt::Key_Left);
