@@ -126,13 +126,19 @@ void GraphBuilder::markDeadLetters(int topic) {
     if (std::exchange(node.kind, NodeKind::DeadLetters) == NodeKind::DeadLetters || node.severity != Severity::None)
         return;
     const auto* state = m_inputs.topics->find(node.name);
-    if (state->messages <= 0)
+    const bool wasWritten = std::ranges::any_of(state->partitions, [](const auto& each) { return each.end > 0; });
+    if (state->messages == 0 || !wasWritten)
         return;
+    node.severity = Severity::Warning;
+    if (state->messages < 0) { // Its first offsets are not known yet, so they may have expired.
+        node.status = Text::tr("Has received dead letters");
+        node.problem = Text::tr("%1 has received dead letters").arg(node.name);
+        return;
+    }
     const auto plural = static_cast<int>(std::min<qint64>(state->messages, 1'000'000));
     node.status = Text::tr("%1 dead letter(s)", nullptr, plural)
                       .arg(qualifiedShort(format::count(state->messages), state->messageCertainty));
     node.problem = Text::tr("%1 holds dead letters").arg(node.name);
-    node.severity = Severity::Warning;
 }
 
 Edge* GraphBuilder::link(int from, int to, const Evidence& evidence) {

@@ -91,9 +91,12 @@ void GraphBuilder::addGroupEdges(int node, const session::Group& group) {
         else
             edge->rate = m_inputs.readRates.rate(group.id, topic);
     }
-    for (const auto& subtopology : group.topology)
+    for (const auto& subtopology : group.topology) {
         for (const auto& topic : subtopology.reads)
             addRead(topic, node, {Evidence::Kind::Topology, group.id});
+        for (const auto& topic : subtopology.repartitionsTo + subtopology.changelogs)
+            addWrite(node, topic, {Evidence::Kind::Topology, group.id});
+    }
 }
 
 void GraphBuilder::describeLag(Node& node, const session::Group& group) const {

@@ -157,7 +157,7 @@ private slots:
 
         cluster.addGroup(u"audit"_s, {u"shop-a-changelog"_s});
         QCOMPARE(edges(buildGraph(cluster.inputs())).filter(u"changelog"_s),
-                 QStringList({u"application:shop > topic:shop-a-changelog: internal-topic"_s,
+                 QStringList({u"application:shop > topic:shop-a-changelog: topology"_s,
                               u"topic:shop-a-changelog > group:audit: assignment"_s}));
     }
 
