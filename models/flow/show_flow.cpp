@@ -3,6 +3,7 @@
 #include "models/flow/sources.h"
 #include "models/flow/text.h"
 #include "models/session/observer.h"
+#include "models/wire/admin_client.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -32,6 +33,40 @@ void readAll(const QList<Source>& sources, Inputs& inputs, const operations::Con
     }
 }
 
+/// An observer waits only for the offsets that groups need. Those of the other topics say whether they have a producer
+/// and whether they hold dead letters.
+Result<session::TopicsSnapshot> withOffsets(session::TopicsSnapshot topics, const operations::Context& context) {
+    auto* admin = TRY(context.backend<wire::AdminClient>());
+    for (const auto at : {client::OffsetAt::Latest, client::OffsetAt::Earliest}) {
+        QList<client::OffsetQuery> queries;
+        QHash<client::TopicPartition, qint64*> missing;
+        for (auto& topic : topics.topics) {
+            for (auto& partition : topic.partitions) {
+                if (partition.messages() >= 0 || partition.offline() || partition.leaderSilent)
+                    continue;
+                queries.append({{topic.name, partition.id}, at});
+                missing.insert(queries.last().partition,
+                               at == client::OffsetAt::Latest ? &partition.end : &partition.begin);
+            }
+        }
+        if (queries.isEmpty())
+            break;
+        for (const auto& answer : admin->offsetsQuickly(queries).value_or(QList<client::OffsetResult>()))
+            if (qint64* offset = missing.value(answer.partition); offset != nullptr && !answer.error)
+                *offset = answer.offset;
+    }
+    for (auto& topic : topics.topics) {
+        FigureSum sum;
+        for (const auto& partition : std::as_const(topic.partitions))
+            sum.add({partition.messages(), partition.messages() < 0 ? Certainty::unknown({}) : Certainty()});
+        if (!topic.messageCertainty.isUpperBound()) {
+            topic.messages = sum.total().value;
+            topic.messageCertainty = sum.total().certainty;
+        }
+    }
+    return topics;
+}
+
 Result<Inputs> readInputs(operations::Context& context) {
     Inputs inputs;
     auto sources = sourcesOf(context.cluster());
@@ -40,7 +75,7 @@ Result<Inputs> readInputs(operations::Context& context) {
         readAll({Source::Writes}, inputs, context);
     auto* observer = TRY(context.backend<session::Observer>());
     const auto seen = TRY(observer->observeGroups());
-    inputs.topics = seen.topics;
+    inputs.topics = std::make_shared<session::TopicsSnapshot>(TRY(withOffsets(*seen.topics, context)));
     inputs.groups = seen.groups;
     inputs.clusterId = seen.brokers->clusterId;
 

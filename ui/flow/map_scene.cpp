@@ -14,6 +14,9 @@ constexpr double kActorHeight = 48;
 constexpr double kTopicHeight = 44;
 constexpr double kCharacterWidth = 7.4; ///< Fonts cannot be measured on a worker. Longer names are elided.
 constexpr double kNodeWidthMax = 240;
+constexpr double kColumnGapMin = 80;
+constexpr double kColumnGapMax = 160;
+constexpr double kComfortableWidth = 1160;
 
 double widthOf(const models::flow::Node& node) {
     const double least = node.isTopic() ? 156 : node.isSource ? 176 : 192;
@@ -51,11 +54,22 @@ QStringList headingsOf(const MapScene& scene) {
     return headings;
 }
 
+/// A map with few columns spreads them, so that its edges and their labels are easier to tell apart.
+void layOutWithRoom(MapScene& scene) {
+    scene.input.columnGap = kColumnGapMin * scene.textScale;
+    scene.layout = models::flow::layOut(scene.input);
+    const double spare = kComfortableWidth * scene.textScale - scene.layout.size.width();
+    const auto gaps = static_cast<double>(scene.layout.columns.size() - 1);
+    if (spare <= 0 || gaps <= 0)
+        return;
+    scene.input.columnGap = std::min(scene.input.columnGap + std::floor(spare / gaps), kColumnGapMax * scene.textScale);
+    scene.layout = models::flow::layOut(scene.input);
+}
+
 } // namespace
 
 MapScene makeScene(const models::flow::Graph& graph, double textScale, const MapScene* previous) {
     MapScene scene{.graph = graph, .textScale = textScale};
-    scene.input.columnGap = 80 * textScale;
     scene.input.rowGap = 10 * textScale;
     scene.input.portSpan = 24 * textScale;
     for (const auto& node : graph.nodes)
@@ -65,8 +79,13 @@ MapScene makeScene(const models::flow::Graph& graph, double textScale, const Map
                                                   : 2});
     for (const auto& edge : graph.edges) // Only the edge of a reader can have a lag below its rate.
         scene.input.edges.append({edge.from, edge.to, (graph.nodes[edge.from].isTopic() ? 36 : 18) * textScale});
-    scene.layout =
-        previous != nullptr && previous->input == scene.input ? previous->layout : models::flow::layOut(scene.input);
+    if (previous != nullptr && previous->input.nodes == scene.input.nodes &&
+        previous->input.edges == scene.input.edges) {
+        scene.input = previous->input;
+        scene.layout = previous->layout;
+    } else {
+        layOutWithRoom(scene);
+    }
     scene.headings = headingsOf(scene);
     return scene;
 }

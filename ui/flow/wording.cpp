@@ -157,23 +157,21 @@ models::PlainTable listOf(const Graph& graph) {
         before[edge.to].add(graph.nodes[edge.from].name);
         after[edge.from].add(graph.nodes[edge.to].name);
     }
-    for (const Severity severity : {Severity::Error, Severity::Warning, Severity::None}) {
-        const auto state = severity == Severity::None    ? models::CellState::Quiet
-                           : severity == Severity::Error ? models::CellState::Error
-                                                         : models::CellState::Warning;
-        for (int index = 0; index < graph.nodes.size(); ++index) {
-            const Node& node = graph.nodes[index];
-            if (node.severity != severity || node.kind == NodeKind::UnknownProducer)
-                continue;
-            table.rows.append({node.id,
-                               {{node.name},
-                                quietCell(models::flow::titleOf(node.kind)),
-                                models::stateCell(node.status, state),
-                                node.isTopic() ? rateCell(node.rate) : models::PlainCell{{}, -1},
-                                lagCell(node.lag),
-                                {before[index].text()},
-                                {after[index].text()}}});
-        }
+    for (int index = 0; index < graph.nodes.size(); ++index) {
+        const Node& node = graph.nodes[index];
+        if (node.kind == NodeKind::UnknownProducer)
+            continue;
+        const auto state = node.severity == Severity::None    ? models::CellState::Quiet
+                           : node.severity == Severity::Error ? models::CellState::Error
+                                                              : models::CellState::Warning;
+        table.rows.append({node.id,
+                           {{node.name},
+                            quietCell(models::flow::titleOf(node.kind)),
+                            models::stateCell(node.status, state),
+                            node.isTopic() ? rateCell(node.rate) : models::PlainCell{{}, -1},
+                            lagCell(node.lag),
+                            {before[index].text()},
+                            {after[index].text()}}});
     }
     return table;
 }
