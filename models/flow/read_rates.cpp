@@ -4,7 +4,8 @@ namespace models::flow {
 
 namespace {
 
-constexpr qint64 kRateWindowMs = 60'000;
+/// The rates of topics and producers cover the same time. A group that commits rarely needs longer.
+constexpr qint64 kRateWindowMs = 10'000;
 /// Kafka Streams commits every 30 seconds, so a shorter silence proves nothing while messages are waiting.
 constexpr qint64 kSilenceMs = 45'000;
 /// The members of a group commit at different moments, so a shorter span would count some of them and not others.

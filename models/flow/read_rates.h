@@ -1,5 +1,5 @@
 #pragma once
-// How fast each group reads each topic, from the commits of the last minute. A rate is measured from one commit to
+// How fast each group reads each topic, from its most recent commits. A rate is measured from one commit to
 // another, because it would otherwise swing with the commit interval.
 
 #include "models/session/group_snapshot.h"

@@ -17,6 +17,7 @@ constexpr double kNodeWidthMax = 240;
 constexpr double kColumnGapMin = 80;
 constexpr double kColumnGapMax = 160;
 constexpr double kComfortableWidth = 1160;
+constexpr qsizetype kRoomyNodesMax = 24;
 
 double widthOf(const models::flow::Node& node) {
     const double least = node.isTopic() ? 156 : node.isSource ? 176 : 192;
@@ -70,7 +71,7 @@ void layOutWithRoom(MapScene& scene) {
 
 MapScene makeScene(const models::flow::Graph& graph, double textScale, const MapScene* previous) {
     MapScene scene{.graph = graph, .textScale = textScale};
-    scene.input.rowGap = 10 * textScale;
+    scene.input.rowGap = (graph.nodes.size() <= kRoomyNodesMax ? 20 : 10) * textScale;
     scene.input.portSpan = 24 * textScale;
     for (const auto& node : graph.nodes)
         scene.input.nodes.append({widthOf(node) * textScale, kNodeRoom * textScale,
