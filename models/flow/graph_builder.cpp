@@ -21,6 +21,18 @@ const session::GroupsSnapshot& groupsIn(const Inputs& inputs) {
     return inputs.groups ? *inputs.groups : none;
 }
 
+double meanRate(const session::Topic& topic, const QList<QHash<QString, double>>& samples) {
+    double sum = 0;
+    int count = 0;
+    for (const auto& sample : samples) {
+        if (const double rate = sample.value(topic.name); rate >= 0) {
+            sum += rate;
+            ++count;
+        }
+    }
+    return count == 0 || topic.messagesPerSecond < 0 ? topic.messagesPerSecond : sum / count;
+}
+
 } // namespace
 
 Graph buildGraph(const Inputs& inputs, bool withInternalTopics) {
@@ -96,7 +108,7 @@ Node GraphBuilder::describeTopic(const session::Topic& topic) {
         partitionText = Text::tr("%n partition(s)", nullptr, partitions);
     Node node{.id = u"topic:"_s + topic.name, .name = topic.name, .summary = partitionText};
     if (topic.health.kind != Certainty::Kind::Stale && topic.leaderSilent == 0)
-        node.rate = topic.messagesPerSecond;
+        node.rate = meanRate(topic, m_inputs.recentTopicRates);
     if (topic.offline > 0) {
         node.status = Text::tr("%n offline", nullptr, topic.offline);
         node.problem = Text::tr("%1 has offline partitions").arg(topic.name);
@@ -114,13 +126,19 @@ void GraphBuilder::markDeadLetters(int topic) {
     if (std::exchange(node.kind, NodeKind::DeadLetters) == NodeKind::DeadLetters || node.severity != Severity::None)
         return;
     const auto* state = m_inputs.topics->find(node.name);
-    if (state->messages <= 0)
+    const bool wasWritten = std::ranges::any_of(state->partitions, [](const auto& each) { return each.end > 0; });
+    if (state->messages == 0 || !wasWritten)
         return;
+    node.severity = Severity::Warning;
+    if (state->messages < 0) { // Its first offsets are not known yet, so they may have expired.
+        node.status = Text::tr("Has received dead letters");
+        node.problem = Text::tr("%1 has received dead letters").arg(node.name);
+        return;
+    }
     const auto plural = static_cast<int>(std::min<qint64>(state->messages, 1'000'000));
     node.status = Text::tr("%1 dead letter(s)", nullptr, plural)
                       .arg(qualifiedShort(format::count(state->messages), state->messageCertainty));
     node.problem = Text::tr("%1 holds dead letters").arg(node.name);
-    node.severity = Severity::Warning;
 }
 
 Edge* GraphBuilder::link(int from, int to, const Evidence& evidence) {

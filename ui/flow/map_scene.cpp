@@ -13,7 +13,11 @@ constexpr double kNodeRoom = 64;
 constexpr double kActorHeight = 48;
 constexpr double kTopicHeight = 44;
 constexpr double kCharacterWidth = 7.4; ///< Fonts cannot be measured on a worker. Longer names are elided.
-constexpr double kNodeWidthMax = 280;
+constexpr double kNodeWidthMax = 240;
+constexpr double kColumnGapMin = 80;
+constexpr double kColumnGapMax = 160;
+constexpr double kComfortableWidth = 1160;
+constexpr qsizetype kRoomyNodesMax = 24;
 
 double widthOf(const models::flow::Node& node) {
     const double least = node.isTopic() ? 156 : node.isSource ? 176 : 192;
@@ -42,8 +46,8 @@ QStringList headingsOf(const MapScene& scene) {
             return ends[column] == nodes[column] ? Wording::tr("Dead letters") : Wording::tr("Derived topics");
         if (ends[column] == 0)
             return Wording::tr("Groups and applications");
-        return ends[column] == nodes[column] || column == nodes.size() - 1 ? Wording::tr("Destinations")
-                                                                           : Wording::tr("Consumers");
+        return ends[column] == nodes[column] || (column > 2 && column == nodes.size() - 1) ? Wording::tr("Destinations")
+                                                                                           : Wording::tr("Consumers");
     };
     QStringList headings;
     for (int column = 0; column < nodes.size(); ++column)
@@ -51,12 +55,23 @@ QStringList headingsOf(const MapScene& scene) {
     return headings;
 }
 
+/// A map with few columns spreads them, so that its edges and their labels are easier to tell apart.
+void layOutWithRoom(MapScene& scene) {
+    scene.input.columnGap = kColumnGapMin * scene.textScale;
+    scene.layout = models::flow::layOut(scene.input);
+    const double spare = kComfortableWidth * scene.textScale - scene.layout.size.width();
+    const auto gaps = static_cast<double>(scene.layout.columns.size() - 1);
+    if (spare <= 0 || gaps <= 0)
+        return;
+    scene.input.columnGap = std::min(scene.input.columnGap + std::floor(spare / gaps), kColumnGapMax * scene.textScale);
+    scene.layout = models::flow::layOut(scene.input);
+}
+
 } // namespace
 
 MapScene makeScene(const models::flow::Graph& graph, double textScale, const MapScene* previous) {
     MapScene scene{.graph = graph, .textScale = textScale};
-    scene.input.columnGap = 80 * textScale;
-    scene.input.rowGap = 10 * textScale;
+    scene.input.rowGap = (graph.nodes.size() <= kRoomyNodesMax ? 20 : 10) * textScale;
     scene.input.portSpan = 24 * textScale;
     for (const auto& node : graph.nodes)
         scene.input.nodes.append({widthOf(node) * textScale, kNodeRoom * textScale,
@@ -64,9 +79,14 @@ MapScene makeScene(const models::flow::Graph& graph, double textScale, const Map
                                   : node.isSource ? 0
                                                   : 2});
     for (const auto& edge : graph.edges) // Only the edge of a reader can have a lag below its rate.
-        scene.input.edges.append({edge.from, edge.to, (graph.nodes[edge.from].isTopic() ? 30 : 17) * textScale});
-    scene.layout =
-        previous != nullptr && previous->input == scene.input ? previous->layout : models::flow::layOut(scene.input);
+        scene.input.edges.append({edge.from, edge.to, (graph.nodes[edge.from].isTopic() ? 36 : 18) * textScale});
+    if (previous != nullptr && previous->input.nodes == scene.input.nodes &&
+        previous->input.edges == scene.input.edges) {
+        scene.input = previous->input;
+        scene.layout = previous->layout;
+    } else {
+        layOutWithRoom(scene);
+    }
     scene.headings = headingsOf(scene);
     return scene;
 }

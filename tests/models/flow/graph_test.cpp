@@ -157,7 +157,7 @@ private slots:
 
         cluster.addGroup(u"audit"_s, {u"shop-a-changelog"_s});
         QCOMPARE(edges(buildGraph(cluster.inputs())).filter(u"changelog"_s),
-                 QStringList({u"application:shop > topic:shop-a-changelog: internal-topic"_s,
+                 QStringList({u"application:shop > topic:shop-a-changelog: topology"_s,
                               u"topic:shop-a-changelog > group:audit: assignment"_s}));
     }
 
@@ -206,6 +206,16 @@ private slots:
                               u"topic:big > group:mailer: assignment"_s, u"topic:big > mirror:to:west: mirror"_s,
                               u"topic:east.orders > query:Q1: query assignment"_s}));
         QCOMPARE(problemsOf(graph).size(), 2);
+    }
+
+    void averagesATopicsRateOverTheKnownSamples() {
+        MadeUpCluster cluster;
+        cluster.addTopic(u"a"_s, 0, 90);
+        cluster.addTopic(u"b"_s, 0, -1);
+        Inputs inputs = cluster.inputs();
+        inputs.recentTopicRates = {{{u"a"_s, -1}}, {{u"b"_s, 5}}, {{u"a"_s, 90}}};
+        QCOMPARE(nodeOf(buildGraph(inputs), u"topic:a"_s).rate, 45.0);
+        QCOMPARE(nodeOf(buildGraph(inputs), u"topic:b"_s).rate, -1.0);
     }
 
     void measuresReadingFromCommitToCommit() {
