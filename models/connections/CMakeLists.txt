@@ -5,4 +5,4 @@ samsa_qt_library(models_connections
           connection_test_runner.cpp connection_text.cpp services.cpp step_description.cpp stored_connections.cpp
     service_check.cpp service_urls.cpp
   LINKS models_base models_client models_operations models_store models_wire Qt6::Core
-  PRIVATE_LINKS models_alerts models_localcluster models_secrets models_connect models_http models_ksql)
+  PRIVATE_LINKS models_alerts models_localcluster models_secrets models_connect models_http)

@@ -1,9 +1,12 @@
 #include "models/connections/service_check.h"
 
+#include "models/client/endpoint_settings.h"
 #include "models/connect/connect_client.h"
 #include "models/connections/service_urls.h"
 #include "models/connections/text.h"
-#include "models/ksql/ksql_client.h"
+#include "models/http/client.h"
+
+#include <QJsonDocument>
 
 namespace models::connections {
 
@@ -29,6 +32,25 @@ ServiceReport answeredService(const TestedService& service, const QString& versi
             .kafkaClusterId = kafkaClusterId};
 }
 
+/// Asks the server's addresses in turn, until one answers.
+Result<QJsonObject> ksqlServerInfo(const client::ClientConfig& config) {
+    http::Client server(client::endpointOf(config, client::kKsql));
+    const http::Limits limits{std::chrono::steady_clock::now() + std::chrono::seconds(10)};
+    Result<http::Response> response = fail(ErrorCode::Invalid, {}, Text::tr("The address cannot be used."));
+    for (const auto& url : server.endpoint().urls)
+        if (!response)
+            response = server.send({url + u"/info"_s}, limits);
+    if (!response)
+        return std::unexpected(response.error());
+    if (response->status == 401 || response->status == 403)
+        return fail(ErrorCode::AuthenticationFailed, {}, Text::tr("The server refused the login."));
+    const auto info = QJsonDocument::fromJson(response->body).object().value(u"KsqlServerInfo");
+    if (!info.isObject())
+        return fail(ErrorCode::Corrupt, {},
+                    Text::tr("The server does not answer as ksqlDB does (HTTP status %1).").arg(response->status));
+    return info.toObject();
+}
+
 } // namespace
 
 QList<TestedService> testedServicesOf(const client::ClientConfig& config) {
@@ -49,7 +71,7 @@ ServiceReport testService(const client::ClientConfig& config, const TestedServic
             return failedService(service, worker.error());
         return answeredService(service, worker->version, worker->kafkaClusterId);
     }
-    const auto info = ksql::KsqlClient(config).info();
+    const auto info = ksqlServerInfo(config);
     if (!info)
         return failedService(service, info.error());
     return answeredService(service, info->value(u"version").toString(), info->value(u"kafkaClusterId").toString());

@@ -141,7 +141,8 @@ QWidget* ConfigForm::headingFor(const QString& title) {
     if (heading == nullptr) {
         heading =
             (new widgets::PlainLabel(title, widget(), theme::Face::SmallStrong, theme::Ink::Secondary))->shrinkable();
-        heading->setContentsMargins(0, theme::kGap, 0, 0);
+        heading->setAlignment(Qt::AlignBottom);
+        heading->setMinimumHeight(heading->sizeHint().height() + theme::kGap);
     }
     return heading;
 }

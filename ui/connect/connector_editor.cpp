@@ -269,8 +269,9 @@ void ConnectorEditor::commitField(const QString& name) {
 }
 
 void ConnectorEditor::takeJson() {
-    if (m_isFillingJson)
+    if (m_isFillingJson || m_json->text() == m_jsonText)
         return;
+    m_jsonText = m_json->text();
     const auto parsed = m_json->text().trimmed().isEmpty() ? Config() : parseConfig(m_json->text());
     const Config before = m_draft.config;
     m_jsonProblem = parsed ? QString() : tr("The form waits until the JSON is valid: %1").arg(parsed.error().why);
@@ -411,6 +412,7 @@ void ConnectorEditor::showJson() {
     if (text == m_json->text())
         return;
     const QScopedValueRollback filling(m_isFillingJson, true);
+    m_jsonText = text;
     const int scrolled = m_json->verticalScrollBar()->value();
     m_json->setText(text);
     m_json->verticalScrollBar()->setValue(scrolled);

@@ -92,6 +92,7 @@ private:
     QString m_pluginProblem;
     QString m_validationProblem;
     QString m_jsonProblem;
+    QString m_jsonText; ///< The JSON as it was last shown or read. The editor also signals when only its look changes.
     bool m_isValidating = false;
     bool m_showsMissing = false;
     bool m_wantsPlan = false;

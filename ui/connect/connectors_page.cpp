@@ -308,10 +308,13 @@ void ConnectorsPage::showConnectors() {
             table.rows.append(connectorRow(*m_session, connector));
             if (worst == nullptr || connector.state < worst->state)
                 worst = &connector;
-            if (!source.error && ConnectorActions::hasFailure(connector))
-                ++m_failed;
-            else if (!source.error && isTrouble(connector.state))
-                ++m_troubled;
+            if (source.error)
+                continue;
+            if (!ConnectorActions::hasFailure(connector))
+                m_troubled += isTrouble(connector.state) ? 1 : 0;
+            else if (++m_failed == 1)
+                m_firstFailure = {
+                    m_place.cluster, kConnectorsKind, connector.name, {{u"connect"_s, connector.cluster}}};
         }
     }
     m_count = static_cast<int>(table.rows.size());
@@ -429,7 +432,7 @@ shell::PageHeader ConnectorsPage::header() const {
     if (m_feed->sources().isEmpty())
         return header;
     if (m_failed > 0)
-        header.pills.append({tr("%1 failed").arg(m_failed), Tone::Bad});
+        header.pills.append({tr("%1 failed").arg(m_failed), Tone::Bad, tr("Show the first one"), m_firstFailure});
     if (m_troubled > 0)
         header.pills.append({tr("%1 not working").arg(m_troubled), Tone::Warn, tr("Unassigned, or without tasks")});
     header.quiet = {m_loggers, m_plugins};

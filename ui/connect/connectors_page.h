@@ -74,6 +74,7 @@ private:
     int m_count = 0;
     int m_failed = 0;
     int m_troubled = 0;
+    shell::Location m_firstFailure; ///< The table keeps its order while it has the focus, so a pill leads there.
     shell::Pill m_shownBanner;
 
     QStackedWidget* m_views = nullptr;

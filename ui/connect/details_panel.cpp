@@ -240,7 +240,6 @@ void DetailsPanel::showHead() {
     const bool isWide = width() >= kAllButtonsFromWidth;
     m_title->setText(m_name);
     m_tabs->setVisible(m_details.has_value());
-    m_pill->setVisible(m_details.has_value());
     if (m_details) {
         shell::Pill pill = statePill(m_details->connector);
         const qint64 sinceMs = m_describedMs > 0 ? m_describedMs : m_details->connector.staleSinceMs;
@@ -258,6 +257,7 @@ void DetailsPanel::showHead() {
     m_pause->setVisible(hasRoom && m_actions->pause()->isEnabled());
     m_resume->setVisible(hasRoom && m_actions->resume()->isEnabled());
     m_restart->setVisible(hasFailed);
+    m_pill->setVisible(m_details && (hasRoom || m_pill->tone() != Tone::Bad));
 }
 
 void DetailsPanel::showEvent(QShowEvent* event) {

@@ -143,7 +143,7 @@ QWidget* StatusView::makeTasks() {
     auto* layout = new QVBoxLayout(column);
     layout->setContentsMargins({});
     m_tasks = new widgets::PlainTableView(tr("Tasks"), taskTable(),
-                                          {{u"task"_s, 96}, {u"state"_s, 110}, {u"lag"_s, 90}, {u"worker"_s, 130}},
+                                          {{u"task"_s, 90}, {u"state"_s, 96}, {u"lag"_s, 80}, {u"worker"_s, 110}},
                                           u"worker"_s, column);
     m_tasks->setSelectionMode(QAbstractItemView::SingleSelection);
     m_tasks->setRowMenu([this](QMenu* menu, const QString& key) {
@@ -159,7 +159,6 @@ QWidget* StatusView::makeTasks() {
     connect(m_tasks, &widgets::TableView::currentKeyChanged, this, &StatusView::explain);
     auto* axis = new charts::TimeAxis(this);
     m_lag = new charts::TimeChart(tr("Lag"), charts::Unit::Messages, m_session->metrics(), axis, column);
-    m_lag->legend()->hide();
     m_lag->setEmptyText(tr("No lag has been measured yet"));
     m_context.onTick(m_lag, [this, axis] {
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
@@ -170,6 +169,11 @@ QWidget* StatusView::makeTasks() {
     m_lag->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     m_tasks->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     layout->addWidget(m_tasks, 1);
+    auto* legend = new QHBoxLayout;
+    legend->setContentsMargins(theme::kGap, 0, 0, 0);
+    legend->addWidget(m_lag->legend());
+    legend->addStretch(1);
+    layout->addLayout(legend);
     layout->addWidget(m_lag, 1);
     return column;
 }
@@ -234,7 +238,9 @@ void StatusView::resizeEvent(QResizeEvent* event) {
 
 void StatusView::fit() {
     m_settings->setVisible(width() >= kSettingsFromWidth);
-    m_lag->setVisible(height() >= kChartFromHeight && m_details.connector.type == ConnectorType::Sink);
+    const bool showsLag = height() >= kChartFromHeight && m_details.connector.type == ConnectorType::Sink;
+    m_lag->setVisible(showsLag);
+    m_lag->legend()->setVisible(showsLag);
 }
 
 void StatusView::showDetails(const ConnectorDetails& details, bool isDescribed) {

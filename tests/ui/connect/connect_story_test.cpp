@@ -72,7 +72,8 @@ class ConnectStoryTest : public QObject {
 
     /// The bad message is the fourth of `topic`.
     static void diagnoseAndSkip(ConnectWindow& window, const QString& topic) {
-        EVENTUALLY(window.cell(0, 0) == u"story-sink" && window.cell(0, 1) == u"Failed");
+        EVENTUALLY(window.table()->currentKey().endsWith(u"story-sink") &&
+                   window.cell(window.table()->currentIndex().row(), 1) == u"Failed");
         EVENTUALLY(window.readyButton(u"Show the message"_s));
         QVERIFY(window.shows(u"oops"_s));
         window.picture(u"story-failed"_s);

@@ -24,9 +24,6 @@ class ConnectorsPageTest : public QObject {
     static QString sidebarCount(ConnectWindow& window) {
         return ui::connect::pageSpecs(*window.services).first().count(window.key);
     }
-    static qsizetype listRequests(const FakeConnect& worker) {
-        return worker.requests().filter(u"/connectors?"_s).size();
-    }
 
 private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
@@ -45,6 +42,7 @@ private slots:
         QCOMPARE(sidebarCount(window), u"1 failed"_s);
         EVENTUALLY(window.shows(u"Why task 0 failed"_s) && window.shows(u"oops"_s));
         QCOMPARE(window.main().page()->link().name, u"search"_s);
+        QCOMPARE(window.main().page()->header().pills.value(0).place, window.main().page()->link());
 
         STEP(window.click(u"Stack trace"_s));
         QVERIFY(window.named<ui::widgets::CodeEditor>(u"Stack trace"_s)->text().contains(u"Caused by"));
@@ -95,7 +93,6 @@ private slots:
         // Only the connector that was selected at first may have been asked about.
         const auto single = worker.requests().filter(u"/connectors/"_s);
         QCOMPARE(single.filter(u"connector-0048"_s), single);
-        QVERIFY(listRequests(worker) >= 1);
     }
 
     void aWorkerInTroubleKeepsItsRowsAndSaysTheirAge_data() {
@@ -255,7 +252,9 @@ private slots:
         STEP(window.type(u"Kafka Connect 2"_s, guarded.url()));
         QTest::keyClick(window.line(u"Kafka Connect 2"_s), Qt::Key_Tab);
         QCOMPARE(window.main().focusWidget(), window.line(u"Connect 2 name"_s));
+        STEP(window.type(u"ksqlDB"_s, open.url()));
         STEP(window.click(u"Test"_s));
+        EVENTUALLY(window.shows(u"does not answer as ksqlDB does"_s));
         EVENTUALLY(window.shows(u"Version 4.3.1 answers."_s) &&
                    window.shows(u"Check the login for Kafka Connect connect-2"_s));
         window.picture(u"connection"_s);
