@@ -18,16 +18,21 @@ void ShareMembers::flushAndReply(const std::string& groupId, PartitionErrors err
     });
 }
 
-/// What fails here is tried again with the next heartbeat.
+/// What fails here is tried again with the next heartbeat. A topic that is new to the group gets no start offsets, so
+/// share.auto.offset.reset decides. Partitions that were added to a known topic are read from their beginning.
 void ShareMembers::initializeSubscribedTopics(const std::string& groupId) {
     const ShareGroup& group = groupOf(groupId);
     StartOffsets missing;
     for (const auto& name : group.subscribedTopics()) {
         const auto topic = m_seams.cluster.topic(name);
-        for (PartitionIndex index = 0; topic && index < topic->partitions; ++index)
+        if (!topic)
+            continue;
+        const auto first = group.index.initialized.lower_bound({topic->id, 0});
+        const bool known = first != group.index.initialized.end() && first->topicId == topic->id;
+        for (PartitionIndex index = 0; index < topic->partitions; ++index)
             if (const TopicIdPartition partition{topic->id, index};
                 !group.index.initialized.contains(partition) && !m_initializing.contains({groupId, partition}))
-                missing.emplace(partition, kNoOffset);
+                missing.emplace(partition, known ? 0 : kNoOffset);
     }
     if (!missing.empty())
         initializeState(groupId, missing, [](const GroupResult<PartitionErrors>&) {});
@@ -81,9 +86,15 @@ void ShareMembers::markInitialized(const std::string& groupId, const StartOffset
     if (!has(groupId))
         return;
     ShareStateIndex index = groupOf(groupId).index;
+    // A new topic succeeds as a whole, or the retry would take its other partitions for added ones.
+    const auto failed = [&errors](const TopicIdPartition& partition, Offset offset) {
+        const auto first = errors.lower_bound({partition.topicId, 0});
+        return errors.contains(partition) ||
+               (offset == kNoOffset && first != errors.end() && first->first.topicId == partition.topicId);
+    };
     // A partition that has left `initializing` meanwhile is being deleted.
     for (const auto& [partition, offset] : offsets)
-        if (!errors.contains(partition) && index.initializing.erase(partition) > 0)
+        if (!failed(partition, offset) && index.initializing.erase(partition) > 0)
             index.initialized.insert(partition);
     stageIndex(groupId, index);
 }

@@ -7,6 +7,7 @@
 #include "embedded-broker/handlers/group_handlers.h"
 #include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
+#include "embedded-broker/handlers/share_handlers.h"
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/protocol/kafka_error.h"
 #include "embedded-broker/protocol/messages/find_coordinator_request.h"
@@ -49,7 +50,7 @@ Found find(BrokerContext& broker, const RequestContext& request, const std::stri
     }
     std::optional<share::StateKey> shareKey;
     if (keyType == kSharePartitionKey && request.version() >= kFirstVersionWithShareKeys) {
-        if (!access.cluster(Operation::ClusterAction)) {
+        if (!mayUseShareCoordinator(broker, origin)) {
             found.error = KafkaError::ClusterAuthorizationFailed;
             return found;
         }

@@ -19,7 +19,7 @@ void handleShareState(BrokerContext& broker, const Request<Message>& request) {
     // Each partition costs a copy of the group ID and an entry in the response.
     if (refusedAsTooLarge(request, count * (request->groupId.size() + 256)))
         return;
-    const bool allowed = Access(broker, request.origin()).cluster(Operation::ClusterAction);
+    const bool allowed = mayUseShareCoordinator(broker, request.origin());
     const bool hasEmptyTopic =
         kKind != share::StateCall::Kind::Initialize &&
         std::ranges::any_of(request->topics, [](const auto& topic) { return topic.partitions.empty(); });
@@ -71,6 +71,10 @@ void addShareStateHandler(HandlerTable& table) {
 }
 
 } // namespace
+
+bool mayUseShareCoordinator(const BrokerContext& broker, const Origin& origin) {
+    return !broker.authorizer || Access(broker, origin).cluster(Operation::ClusterAction);
+}
 
 void addShareStateHandlers(HandlerTable& table) {
     using namespace protocol;

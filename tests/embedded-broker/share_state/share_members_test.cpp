@@ -111,6 +111,8 @@ private slots:
         rig.reload(); // The answer goes to a coordinator that has resigned.
         QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 4U);
         QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 5U);
+        QCOMPARE(rig.states.begin()->second, kNoOffset);
+        QCOMPARE(rig.states.rbegin()->second, 0); // No record of the added partition is skipped.
     }
 
     void silentMembersAreRemovedAndTheGroupHasALimit() {

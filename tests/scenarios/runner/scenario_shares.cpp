@@ -214,6 +214,8 @@ private:
         fill(partition);
         for (;;) {
             const auto found = findOn(m_scenario.admin(), given);
+            if (found.errorCode != 0)
+                throw ScenarioError("no share coordinator: " + named(found.errorCode));
             const auto response =
                 m_scenario.at(found.host, found.port)
                     .ask<Response>(request, static_cast<std::int16_t>(given.number("v", Request::kMaxVersion)));
