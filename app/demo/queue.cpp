@@ -26,7 +26,7 @@ using models::wire::RequestRouter;
 
 constexpr const char* kQueueGroup = "couriers";
 constexpr int kCouriers = 3;
-constexpr std::string_view kUndeliverableKeySuffix = "050";
+constexpr std::string_view kUndeliverableKeySuffix = "250";
 constexpr std::chrono::seconds kFailingAttempt{3};
 constexpr std::chrono::milliseconds kQueuePause{250};
 constexpr std::int8_t kAcceptRecord = 1;
@@ -34,8 +34,10 @@ constexpr std::int8_t kReleaseRecord = 2;
 
 class Courier {
 public:
-    explicit Courier(const models::client::ClientConfig& config)
+    Courier(const models::client::ClientConfig& config, int number)
         : m_router(config)
+        , m_memberId("courier-" + std::to_string(number) + '-' +
+                     QUuid::createUuid().toString(QUuid::Id128).left(8).toStdString())
         , m_thread([this] { work(); }) {}
     /// Leaves the group, unless the brokers take more than a second to answer.
     ~Courier() {
@@ -226,7 +228,7 @@ private:
     }
 
     RequestRouter m_router;
-    const std::string m_memberId = QUuid::createUuid().toString(QUuid::WithoutBraces).toStdString();
+    const std::string m_memberId;
     std::int32_t m_memberEpoch = 0;
     QueueClock::time_point m_nextHeartbeat;
     broker::Uuid m_topicId;
@@ -255,11 +257,8 @@ struct Couriers {
 std::shared_ptr<void> startQueue(const models::client::ClientConfig& config) {
     const auto couriers = std::make_shared<Couriers>();
     couriers->all.reserve(kCouriers);
-    for (int i = 1; i <= kCouriers; ++i) {
-        auto own = config;
-        own.properties.insert(QStringLiteral("client.id"), QStringLiteral("couriers-%1").arg(i));
-        couriers->all.push_back(std::make_unique<Courier>(own));
-    }
+    for (int number = 1; number <= kCouriers; ++number)
+        couriers->all.push_back(std::make_unique<Courier>(config, number));
     return couriers;
 }
 
