@@ -39,8 +39,8 @@ share_from_start() { # GROUP
     --add-config share.auto.offset.reset=earliest 2>&1)
 }
 share_consume() { # GROUP WHO COUNT: the share group gets exactly these records, and none that it has accepted before
-  seen=$("$kafka/bin/kafka-console-share-consumer.sh" --bootstrap-server "$servers" --topic graduate --group "$1" \
-    --max-messages "$3" --timeout-ms 120000 2>&1) || true
+  seen=$("$kafka/bin/kafka-run-class.sh" org.apache.kafka.tools.consumer.ConsoleShareConsumer \
+    --bootstrap-server "$servers" --topic graduate --group "$1" --max-messages "$3" --timeout-ms 120000 2>&1) || true
   [ "$(grep "^$2 [0-9]*$" <<<"$seen" | sort -u | wc -l)" = "$3" ] || fail "a share group gets the records of $2, and no others" "$seen"
   ok "a share group gets the records of $2, and no others"
 }
