@@ -30,7 +30,7 @@ public:
             for (const auto& [id, claim] : candidate.claims)
                 if (const auto range = ranges.find(id.subtopology);
                     range != ranges.end() && id.partition >= 0 && id.partition < range->second.second)
-                    m_claims.push_back({claim, id.partition,
+                    m_claims.push_back({claim, (id.partition + 0.5) / range->second.second,
                                         range->second.first + static_cast<std::size_t>(id.partition),
                                         m_members.size()});
             const std::size_t position = m_processes[process].members.size();
@@ -125,10 +125,10 @@ private:
         std::size_t tasks = 0;
         std::size_t extras = 0; ///< how many more of its members may exceed the even share
     };
-    /// Ordered by partition before subtopology, so that a member that gives up tasks keeps some of each subtopology.
+    /// Ordered so that a member that gives up tasks keeps the same share of each subtopology.
     struct Claim {
         TaskClaim strength = TaskClaim::HasFiles;
-        PartitionIndex partition = 0;
+        double position = 0; ///< of the task among those of its subtopology, from 0 to 1
         std::size_t task = 0;
         std::size_t member = 0;
         auto operator<=>(const Claim&) const = default;

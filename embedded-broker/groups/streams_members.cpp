@@ -120,6 +120,7 @@ GroupResult<StreamsAnswer> StreamsMembers::serve(const StreamsHeartbeat& request
     runtime.planned = std::move(planned);
     if (const Instant now = m_seams.scheduler.now(); group.members().empty() && now >= runtime.delayedUntil)
         runtime.delayedUntil = now + milliseconds(setting(groupId, "initial.rebalance.delay.ms", 0));
+    const bool replacesOnlyMember = joins && group.members().size() == 1 && group.staticMemberId(request.instanceId);
     if (joins)
         replaceStaticMember(request);
     MemberRuntime& own = runtime.members[memberId];
@@ -145,6 +146,8 @@ GroupResult<StreamsAnswer> StreamsMembers::serve(const StreamsHeartbeat& request
         m_seams.cluster.groupNumber(groupId, "streams.acceptable.recovery.lag").value_or(10'000);
     for (auto& status : statusesOf(request, sender, delay))
         response.status->push_back({static_cast<std::int8_t>(status.code), std::move(status.detail), {}});
+    if (replacesOnlyMember) // As in Kafka, this ends a shutdown, like the departure of the last member.
+        runtime.shutdownRequester.reset();
     // A member on a new connection may have missed a response, and has no way to ask for its tasks again.
     const bool mayHaveMissed =
         std::exchange(own.connection, sender.connection) != sender.connection && !joins && !m_seams.config.likeKafka;

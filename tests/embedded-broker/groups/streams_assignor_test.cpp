@@ -87,6 +87,15 @@ private slots:
                 QVERIFY(candidates[i].claims.contains(task.id));
     }
 
+    void handsOverTheSameShareOfEachSubtopology() {
+        const SubtopologyTasks subtopologies{{"0", {4, false}}, {"1", {2, true}}};
+        std::vector<TaskCandidate> candidates{{"a", {}}};
+        claimTargets(candidates, assignTasks(subtopologies, candidates, 0));
+        candidates.push_back({"b", {}});
+        for (const auto& target : assignTasks(subtopologies, candidates, 0))
+            QCOMPARE(std::ranges::count_if(target, [](const auto& task) { return task.id.subtopology == "1"; }), 1);
+    }
+
     void givesWorkToANewProcessAlthoughThreadsAreIdle() {
         const SubtopologyTasks subtopologies{{"0", {4, false}}};
         std::vector<TaskCandidate> candidates(4, {"old", {}});
