@@ -19,6 +19,8 @@ public:
     explicit GroupFilter(const std::vector<std::string>& wanted) {
         for (const auto& each : wanted)
             m_wanted.insert(lowerCase(each));
+        if (m_wanted.contains("not_ready")) // Kafka's filter knows the state NotReady only by this name.
+            m_wanted.insert("notready");
     }
     [[nodiscard]] bool accepts(std::string_view value) const {
         return m_wanted.empty() || m_wanted.contains(lowerCase(value));

@@ -176,6 +176,8 @@ public final class RandomRequests {
             request.setActiveTasks(Wire.entries(member.reportedActive)).setStandbyTasks(Wire.entries(member.reportedStandby))
                 .setWarmupTasks(List.of());
         if (oneIn(25))
+            request.setActiveTasks(List.of()).setStandbyTasks(List.of()).setWarmupTasks(List.of());
+        if (oneIn(25))
             request.setRackId("rack-" + random.nextInt(2));
         if (oneIn(25))
             request.setRebalanceTimeoutMs(200_000 + random.nextInt(2));
@@ -211,6 +213,13 @@ public final class RandomRequests {
         return "invalid-" + kind + " " + send(member, request);
     }
 
+    /** A slow member reports all tasks that it was given. Reporting only some would depend on which it was given. */
+    private static Set<String> union(Set<String> some, Set<String> others) {
+        Set<String> all = new TreeSet<>(some);
+        all.addAll(others);
+        return all;
+    }
+
     private String send(Member member, StreamsGroupHeartbeatRequestData request) throws IOException {
         StreamsGroupHeartbeatResponseData answer = wire.ask(request, random.nextInt(2));
         String text = member.id + ": " + Errors.forCode(answer.errorCode());
@@ -226,6 +235,8 @@ public final class RandomRequests {
         if (answer.activeTasks() != null) {
             member.active = Wire.tasks(answer.activeTasks());
             member.standby = Wire.tasks(answer.standbyTasks());
+            member.reportedActive = union(member.reportedActive, member.active);
+            member.reportedStandby = union(member.reportedStandby, member.standby);
             text += " active=" + member.active.size() + " standby=" + member.standby.size() + " warmup=" + answer.warmupTasks().size();
         }
         if (answer.partitionsByUserEndpoint() != null)

@@ -253,7 +253,9 @@ def lab(_: argparse.Namespace) -> str:
 
 def random_requests(options: argparse.Namespace) -> str:
     assert tuple(map(int, kafka_version().split(".")[:2])) >= (4, 4), "KAFKA_HOME must be Kafka 4.4 or later"
-    settings = QUICK | {"group.streams.max.size": 2, "group.streams.num.standby.replicas": 1}
+    # Unless warm-up tasks are off, a request that Kafka 4.4.0 refuses can cost a static member its target assignment.
+    settings = QUICK | {"group.streams.max.size": 2, "group.streams.num.standby.replicas": 1,
+                        "group.streams.num.warmup.replicas": 0}
     transcripts = []
     for engine in ("apache", "samsa"):
         with cluster(engine, 1, settings) as servers:
