@@ -49,8 +49,7 @@ StreamsMembers::StreamsMembers(const Seams& seams)
     , m_deadlines(seams.scheduler, std::bind_front(&StreamsMembers::missedDeadline, this)) {}
 
 std::int32_t StreamsMembers::setting(const std::string& groupId, const char* name, std::int32_t fallback) const {
-    return static_cast<std::int32_t>(
-        m_seams.cluster.groupNumber(groupId, std::string("streams.") + name).value_or(fallback));
+    return static_cast<std::int32_t>(m_seams.cluster.groupNumber(groupId, name).value_or(fallback));
 }
 
 void StreamsMembers::adopt(const std::string& groupId) {
@@ -63,7 +62,7 @@ void StreamsMembers::adopt(const std::string& groupId) {
         runtime.shutdownRequester.reset();
     std::erase_if(runtime.members, [group](const auto& each) { return !group->member(each.first); });
     m_deadlines.keepMembers(groupId, [group](const std::string& id) { return group->member(id) != nullptr; });
-    const std::int32_t sessionMs = setting(groupId, "session.timeout.ms", kStreamsSessionMs);
+    const std::int32_t sessionMs = setting(groupId, "streams.session.timeout.ms", kStreamsSessionMs);
     for (const auto& [memberId, member] : group->members()) {
         runtime.members[memberId].connection.reset();
         m_deadlines.ensure(groupId, memberId, Deadline::Session, sessionMs);
@@ -119,7 +118,7 @@ GroupResult<StreamsAnswer> StreamsMembers::serve(const StreamsHeartbeat& request
     Runtime& runtime = m_runtimes[groupId];
     runtime.planned = std::move(planned);
     if (const Instant now = m_seams.scheduler.now(); group.members().empty() && now >= runtime.delayedUntil)
-        runtime.delayedUntil = now + milliseconds(setting(groupId, "initial.rebalance.delay.ms", 0));
+        runtime.delayedUntil = now + milliseconds(setting(groupId, "streams.initial.rebalance.delay.ms", 0));
     const bool replacesOnlyMember = joins && group.members().size() == 1 && group.staticMemberId(request.instanceId);
     if (joins)
         replaceStaticMember(request);
@@ -140,8 +139,8 @@ GroupResult<StreamsAnswer> StreamsMembers::serve(const StreamsHeartbeat& request
     auto& response = answer.response;
     response.memberId = memberId;
     response.memberEpoch = member.current.epoch;
-    response.heartbeatIntervalMs = setting(groupId, "heartbeat.interval.ms", 5000);
-    response.taskOffsetIntervalMs = setting(groupId, "task.offset.interval.ms", 60'000);
+    response.heartbeatIntervalMs = setting(groupId, "streams.heartbeat.interval.ms", 5000);
+    response.taskOffsetIntervalMs = setting(groupId, "streams.task.offset.interval.ms", 60'000);
     response.acceptableRecoveryLag =
         m_seams.cluster.groupNumber(groupId, "streams.acceptable.recovery.lag").value_or(10'000);
     for (auto& status : statusesOf(request, sender, delay))
@@ -257,7 +256,8 @@ void StreamsMembers::missedDeadline(const std::string& groupId, const std::strin
 }
 
 void StreamsMembers::renewSession(const std::string& groupId, const std::string& memberId) {
-    m_deadlines.set(groupId, memberId, Deadline::Session, setting(groupId, "session.timeout.ms", kStreamsSessionMs));
+    m_deadlines.set(groupId, memberId, Deadline::Session,
+                    setting(groupId, "streams.session.timeout.ms", kStreamsSessionMs));
 }
 
 void StreamsMembers::disturb(const std::string& groupId, const std::string& evictedMemberId) {

@@ -70,7 +70,7 @@ private:
     void missedDeadline(const std::string& groupId, const std::string& memberId, Deadline deadline);
     void dropMemberRuntime(const std::string& groupId, const std::string& memberId);
     void dropRuntime(const std::string& groupId);
-    /// A number such as "session.timeout.ms": the group's own "streams." setting, or the broker's.
+    /// A number such as "streams.session.timeout.ms": the group's own, or the broker's.
     [[nodiscard]] std::int32_t setting(const std::string& groupId, const char* name, std::int32_t fallback) const;
 
     // streams_members_assignment.cpp

@@ -68,7 +68,8 @@ void StreamsMembers::updateMember(const StreamsHeartbeat& request, const Streams
         m_seams.store.stage(streamsMemberRecord(groupId, request.memberId, after));
 
     const PlannedTopology& planned = m_runtimes[groupId].planned;
-    const auto standbys = std::min(setting(groupId, kStandbyReplicasKey, 0), m_seams.config.streams.maxStandbyReplicas);
+    const auto standbys =
+        std::min(setting(groupId, "streams.num.standby.replicas", 0), m_seams.config.streams.maxStandbyReplicas);
     EpochBasis basis{planned.metadataHash,
                      planned.plan->obstacle ? -1 : group.topology()->epoch,
                      {{kStandbyReplicasKey, std::to_string(standbys)}}};
@@ -99,7 +100,7 @@ std::optional<StreamsStatus> StreamsMembers::updateTargets(const std::string& gr
     // The last assignment may seem to lie in the future, if another broker's clock dated it.
     const WallMs now = m_seams.scheduler.wallNow();
     if (group.assignedAt != 0 && now >= group.assignedAt &&
-        now < group.assignedAt + setting(groupId, "assignment.interval.ms", 0))
+        now < group.assignedAt + setting(groupId, "streams.assignment.interval.ms", 0))
         return StreamsStatus{StreamsStatusCode::AssignmentDelayed,
                              "The last assignment is too recent (streams.assignment.interval.ms)."};
 

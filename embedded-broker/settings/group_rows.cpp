@@ -47,7 +47,7 @@ constexpr auto kGroup = std::to_array<Setting>({
     {"streams.assignment.interval.ms", Int, "1000", atLeast(0), Milliseconds, Medium, ClusterWide,
      "", "", "group.streams.assignment.interval.ms"},
     {"streams.assignor.name", String, "sticky", oneOf("sticky"), None, Medium, ClusterWide,
-     "The task assignor of a streams group.", "", "group.streams.assignors"},
+     "The task assignor of a streams group.", "sticky is the only assignor", "group.streams.assignors"},
     {"streams.assignor.offload.enable", Boolean, "true", any(), None, Internal, ClusterWide,
      "", "", "group.streams.assignor.offload.enable"},
     {"streams.heartbeat.interval.ms", Int, "5000", atLeast(1), Milliseconds, Medium, ClusterWide,
