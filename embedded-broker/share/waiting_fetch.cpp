@@ -85,16 +85,18 @@ bool WaitingFetch::hasMinBytes(const std::vector<PartitionFetch*>& ready, const 
     if (m_params.minBytes <= 1)
         return true;
     const auto wanted = static_cast<std::uint64_t>(m_params.minBytes);
-    replication::FetchParams params;
-    if (settings.readCommitted)
-        params.isolation = replication::Isolation::ReadCommitted;
     std::uint64_t bytes = 0;
     for (const auto* each : ready) {
-        replication::FetchEntry entry;
-        entry.offset = each->source->fetchOffset(settings).value_or(0);
-        const auto read = each->source->replica().read(params, entry, wanted - bytes, true);
-        bytes += read.bytes;
-        if (bytes >= wanted || read.error != replication::ReplicaError::None)
+        auto& replica = each->source->replica();
+        const Offset from = each->source->fetchOffset(settings).value_or(0);
+        const Offset end = settings.readCommitted ? replica.lastStableOffset() : replica.highWatermark();
+        const FetchedBatches fetched(
+            replica,
+            {.from = from, .offsets = end - from, .maxBytes = wanted - bytes, .readCommitted = settings.readCommitted});
+        bytes += fetched.between(from, end).size();
+        // A read that stops early has met a batch that takes it over the limit.
+        const bool hasMore = !fetched.batches().empty() && fetched.batches().back().last + 1 < end;
+        if (bytes >= wanted || hasMore || fetched.error() != replication::ReplicaError::None)
             return true;
     }
     return false;
