@@ -90,10 +90,12 @@ void applyAcknowledgements(BrokerContext& broker, const RequestContext& request,
         }
     };
     const auto pending = std::make_shared<Pending>(std::move(done));
+    bool applies = false;
     for (const auto& [id, each] : acknowledgements) {
         auto& outcome = pending->outcomes[id] = admitAcknowledgements(broker, request, id, each);
         if (!outcome.ok() || each.ranges().empty())
             continue;
+        applies = true;
         ++pending->missing;
         broker.shares->acknowledge(member, id, each.ranges(),
                                    [pending, request, &outcome,
@@ -103,6 +105,9 @@ void applyAcknowledgements(BrokerContext& broker, const RequestContext& request,
                                        pending->release();
                                    });
     }
+    // Kafka names partitions without acknowledgements only beside one that has some.
+    if (!applies)
+        std::erase_if(pending->outcomes, [](const auto& each) { return each.second.ok(); });
     pending->release();
 }
 

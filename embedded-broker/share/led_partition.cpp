@@ -120,12 +120,7 @@ ShareOutcome LedPartition::failure() const {
 std::optional<Offset> LedPartition::fetchOffset(const GroupSettings& settings) {
     if (!m_state)
         return std::nullopt;
-    const Offset logStart = m_replica->log().logStartOffset();
-    auto offset = m_state->fetchOffset(settings);
-    if (offset && *offset < logStart) {
-        m_state->logStartMoved(logStart);
-        offset = m_state->fetchOffset(settings);
-    }
+    const auto offset = m_state->fetchOffset(settings);
     const Offset end = settings.readCommitted ? m_replica->lastStableOffset() : m_replica->highWatermark();
     return offset && *offset < end ? offset : std::nullopt;
 }

@@ -109,6 +109,12 @@ void WaitingFetch::acquire(PartitionFetch& partition, std::uint64_t maxBytes, co
     const auto from = source.fetchOffset(settings);
     if (!from)
         return;
+    if (const Offset logStart = source.replica().log().logStartOffset(); *from < logStart) {
+        // As in Kafka, the fetch that finds this out gets no records of the partition, and does not wait.
+        state.logStartMoved(logStart);
+        progress.urgent = true;
+        return;
+    }
     auto limits = m_params.limits;
     limits.maxRecords -= static_cast<std::int32_t>(progress.records);
     // What lies between the fetch offset and the end of the records in flight may all be taken.

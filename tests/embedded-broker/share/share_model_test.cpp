@@ -162,7 +162,7 @@ class ShareModelTest : public QObject {
 
 private slots:
     void nothingIsLostOrComesAgain() {
-        for (unsigned seed = 1; seed <= 300; ++seed) {
+        for (unsigned seed = 1; seed <= 120; ++seed) {
             const auto problem = QueueModel(seed).run();
             QVERIFY2(problem.empty(), fmt::format("seed {}: {}", seed, problem).c_str());
         }

@@ -147,7 +147,7 @@ private:
         const auto response = send<ShareAcknowledgeResponse>(session, request, given);
         if (response.errorCode != 0)
             return named(response.errorCode) + " for the request";
-        return named(response.responses.at(0).partitions.at(0).errorCode);
+        return response.responses.empty() ? "NONE" : named(response.responses.at(0).partitions.at(0).errorCode);
     }
 
     std::string fetch(const Options& given, const std::string& expected) {
