@@ -48,8 +48,8 @@ QString foreignClusterWarning(operations::Context& context, const ConnectCluster
 Result<operations::Plan> startPlan(operations::Context& context, ConnectClient& client, const QString& subject) {
     const auto& cluster = client.cluster();
     const auto worker = TRY(workerOf(context, client));
+    auto* clusters = TRY(context.backend<ConnectClusters>());
     if (const auto guard = context.backend<ConnectGuard>()) {
-        auto* clusters = TRY(context.backend<ConnectClusters>());
         const ConnectGuard::Target target{cluster, context.cluster().config.properties.value(client::kRouteSetting),
                                           worker.kafkaClusterId, clusters->kafkaClusterId()};
         TRY(context.once(u"connect-guard:"_s + cluster.name, [&] { return (*guard)->check(target); }));
@@ -57,6 +57,8 @@ Result<operations::Plan> startPlan(operations::Context& context, ConnectClient& 
     operations::Plan plan;
     plan.target = plan.subject = subject;
     plan.linesOmitTarget = true;
+    if (clusters->clusters().size() > 1 || (isAddress(cluster.name) && cluster.name != context.cluster().name))
+        plan.consequences.append(Text::tr("This changes the Connect cluster %1.").arg(cluster.name));
     if (const QString warning = foreignClusterWarning(context, cluster, worker); !warning.isEmpty())
         plan.warnings.append(warning);
     plan.assumptions.append({u"connect-kafka:"_s + cluster.name,

@@ -224,7 +224,10 @@ Result<Verified> RestartConnector::verify(const Plan&, operations::Context& cont
     const auto connector = TRY(findConnector(context, cluster, name)).connector;
     const auto restarted = std::ranges::find(connector.tasks, task, &Task::id);
     const State state = restarted == connector.tasks.end() ? connector.state : restarted->state;
-    return Verified{stateSummary(connector), state == State::Running || state == State::Paused};
+    if (state != State::Running && state != State::Paused)
+        return Verified{stateSummary(connector), false};
+    // A task reports that it runs before it has met the first message.
+    return Verified{Text::tr("%1 so far").arg(stateSummary(connector)), true};
 }
 
 void declareConnectorState(operations::Registry& registry) {

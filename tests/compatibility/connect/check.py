@@ -107,7 +107,7 @@ class Checks:
         provided = self.folder / "provided.properties"
         provided.write_text(f"size={SECRET}\n")
         assert connector("validate", "reader", "--set", f"batch.size=${{file:{provided}:size}}", exit_code=3)["errors"]
-        stored = samsa("search", "-c", "dev", "-t", "connect-configs")
+        stored = samsa("search", "-c", "dev", "-t", "connect-configs", "--regex", ".")
         assert "archive.password" in stored and "session-key" in stored
         assert all("********" in line for line in stored.splitlines() if "session-key" in line)
         samsa("audit", "describe", str(edit["auditId"]))

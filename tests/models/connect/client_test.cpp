@@ -92,6 +92,8 @@ private slots:
         QVERIFY(rig.list().value().certainty.isExact());
         QVERIFY(other.requestCount() > 0 && !other.received().contains("Authorization"));
         QCOMPARE(codeOf(rig.query("connector plugins")), u"Invalid");
+        other.addSink(u"a"_s, u"t"_s);
+        QVERIFY(rig.plan(DeleteConnector{u"other"_s, u"a"_s}).value().consequences.first().contains(u"cluster other"));
         QCOMPARE(codeOf(rig.query("connector plugins", {{"connect", "http://127.0.0.1:1"}})), u"NotFound");
     }
 

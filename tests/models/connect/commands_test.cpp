@@ -1,5 +1,8 @@
 // The commands of Kafka Connect, with a real cluster and a stand-in worker.
+#include "models/connect/connect_changes.h"
 #include "models/localcluster/local_cluster.h"
+#include "models/workbench/connect_locks.h"
+#include "models/workbench/workbench.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
 #include "tests/support/fake_connect.h"
@@ -23,11 +26,11 @@ class ConnectCommandsTest : public QObject {
 
     static tests::Outcome samsa(const QString& line) { return tests::samsa(line.split(u' ')); }
     static void send(const QString& topic, int partition, const QString& key, const QString& value) {
-        VERIFY_EXIT(
-            tests::samsa(u"send -c dev --yes %1 --partition %2 --key %3"_s.arg(topic, QString::number(partition), key)
-                             .split(u' ')
-                         << value),
-            0);
+        VERIFY_EXIT(tests::samsa(u"send -c dev --yes --topic %1 --partition %2 --key %3"_s
+                                     .arg(topic, QString::number(partition), key)
+                                     .split(u' ')
+                                 << value),
+                    0);
     }
     static QJsonObject firstSuspect(const QString& connector) {
         return samsa(u"connector diagnose -c dev --json "_s + connector)
@@ -113,17 +116,17 @@ private slots:
             VERIFY_EXIT(samsa(u"topic create --partitions 1 --replicas 1 -c dev --yes "_s + topic), 0);
         send(u"connect-configs"_s, 0, u"connector-shop"_s, u"{\"properties\":{\"db.password\":\"hunter\"}}"_s);
         for (const auto& line :
-             {u"search -c dev -t connect-configs"_s, u"topic search connect-configs -c dev --json"_s}) {
+             {u"search -c dev --text password -t connect-configs"_s, u"topic search connect-configs -c dev --json"_s}) {
             const auto found = samsa(line);
             QVERIFY2(found.out.contains("********") && !found.out.contains("hunter"),
                      (found.out + found.err).constData());
         }
-        QVERIFY(samsa(u"search -c dev -t connect-configs --show-originals"_s).out.contains("hunter"));
+        QVERIFY(samsa(u"search -c dev --text password -t connect-configs --show-originals"_s).out.contains("hunter"));
         const auto copied = samsa(u"replay -c dev -t connect-configs --to-topic backup --yes"_s);
         VERIFY_EXIT(copied, 0);
         QVERIFY((copied.out + copied.err).contains("secrets of Kafka Connect") &&
                 !(copied.out + copied.err).contains("hunter"));
-        QVERIFY(samsa(u"search -c dev -t backup"_s).out.contains("hunter"));
+        QVERIFY(samsa(u"search -c dev --text password -t backup"_s).out.contains("hunter"));
     }
 
     void aUrlNeedsNoKafkaAndGetsNoSavedLogin() {
@@ -169,7 +172,60 @@ private slots:
             VERIFY_EXIT(samsa(u"undo --yes %1"_s.arg(paused.json().value(u"auditId").toInt())), 3);
             QCOMPARE(worker->state(u"a"_s), u"PAUSED");
         }
+
+        // The window cannot unlock another connection, so its plans refuse.
+        models::workbench::Workbench bench({u"test"_s});
+        const auto profile = bench.open({}).value();
+        auto* database = profile->backend<models::store::Database>().value();
+        models::workbench::Profile shared;
+        shared.database = [database] { return std::shared_ptr<models::store::Database>(database, [](auto*) {}); };
+        FakeConnect unrelated;
+        unrelated.addSink(u"a"_s, u"t"_s);
+        for (const auto* worker : {&named, &unnamed, &unrelated}) {
+            models::client::ClientConfig config;
+            config.set(u"connect.main.url"_s, worker->url());
+            const auto backends = std::make_shared<models::operations::Backends>();
+            models::connect::provideBackends(*backends, config);
+            models::workbench::provideConnectGuard(*backends, shared, u"c-staging"_s);
+            models::operations::Context context({.key = u"c-staging"_s, .name = u"staging"_s, .config = config},
+                                                backends);
+            const auto plan = models::connect::DeleteConnector{{}, u"a"_s}.plan(context);
+            QCOMPARE(!plan && plan.error().why.contains(u"belongs to prod"), worker != &unrelated);
+        }
         VERIFY_EXIT(samsa(u"connection remove prod --confirm prod --yes"_s), 0);
+    }
+
+    void anAssistantReachesOnlySavedWorkersAndFindsNoSecret() {
+        FakeConnect elsewhere;
+        const auto call = [](const QString& tool, const QJsonObject& arguments) {
+            const QJsonObject request{{u"jsonrpc"_s, u"2.0"_s},
+                                      {u"id"_s, 1},
+                                      {u"method"_s, u"tools/call"_s},
+                                      {u"params"_s, QJsonObject{{u"name"_s, tool}, {u"arguments"_s, arguments}}}};
+            QProcess server;
+            server.start(QStringLiteral(SAMSA_TEST_PROGRAM), {u"mcp"_s, u"-c"_s, u"dev"_s});
+            server.write(QJsonDocument(request).toJson(QJsonDocument::Compact) + '\n');
+            while (!server.canReadLine() && server.waitForReadyRead(60'000)) {
+            }
+            server.closeWriteChannel();
+            server.waitForFinished(60'000);
+            return QJsonDocument::fromJson(server.readLine())[u"result"][u"structuredContent"];
+        };
+        const auto list = [&call](const QString& connect) {
+            return call(u"query"_s, {{u"operation"_s, u"connector list"_s},
+                                     {u"arguments"_s, QJsonObject{{u"connect"_s, connect}}}});
+        };
+        QVERIFY(list(u"main"_s)[u"connectors"].isArray());
+        QCOMPARE(list(elsewhere.url())[u"code"].toString(), u"Refused");
+        QCOMPARE(elsewhere.requestCount(), 0);
+        const auto found = [&call](const QString& text) {
+            return call(u"search_messages"_s,
+                        {{u"topic"_s, u"connect-configs"_s}, {u"text"_s, text}})[u"untrustedMessages"]
+                .toArray()
+                .size();
+        };
+        QCOMPARE(found(u"password"_s), 1);
+        QCOMPARE(found(u"hunter"_s), 0);
     }
 
     void connectWorksWhileKafkaIsDown() {
