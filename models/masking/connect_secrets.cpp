@@ -45,4 +45,14 @@ QStringList maskConnectSecrets(client::Record& record) {
     return fields;
 }
 
+bool lacksConnectSecrets(const client::Record& record) {
+    const QByteArray mask(connect::kMask.data(), connect::kMask.size());
+    if (!record.value || !record.value->contains(mask) || record.key.value_or(QByteArray()).startsWith("status-"))
+        return false;
+    // Asterisks stand for a secret wherever other text would be masked.
+    client::Record probe = record;
+    probe.value->replace(mask, "x");
+    return !maskConnectSecrets(probe).isEmpty();
+}
+
 } // namespace models::masking

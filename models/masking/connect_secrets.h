@@ -10,5 +10,7 @@ namespace models::masking {
 bool mayHoldConnectSecrets(const QString& topic);
 /// Masks the settings of a connector or a task, the session key, or a trace. Returns the masked fields.
 QStringList maskConnectSecrets(client::Record& record);
+/// Whether the message has a mask where Connect expects a secret, as in an export of masked messages.
+bool lacksConnectSecrets(const client::Record& record);
 
 } // namespace models::masking

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/client/bulk_producer.h"
 #include "models/client/registry_settings.h"
+#include "models/masking/connect_secrets.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/message_selection.h"
@@ -108,16 +109,23 @@ Result<QList<Finding>> checkFileConsumers(Prepared& prepared) {
                       .schemaIds = schemaIdsOf(prepared)};
     const auto source = TRY(FileSource::open(order.file, file));
     TRY(source->assign({{0, 1}}));
+    bool lacksSecrets = false;
     for (bool more = true; more && transfer.messages.count < kFileSampleMessages;) {
         const auto batch = TRY(source->poll(1000, 4 << 20, 0ms));
         for (const auto& record : batch.records)
             transfer.messages.add(record);
+        lacksSecrets = lacksSecrets || std::ranges::any_of(batch.records, masking::lacksConnectSecrets);
         more = batch.endReached.isEmpty();
     }
     transfer.isSample = transfer.messages.count < file.messages;
     prepared.hasSchemaIds =
         transfer.messages.keys.mostlyNamesSchemas() || transfer.messages.values.mostlyNamesSchemas();
-    return checkConsumers(transfer, newest);
+    auto findings = checkConsumers(transfer, newest);
+    if (lacksSecrets)
+        findings.append(
+            {Level::Warning, Text::tr("The file has masks in place of Kafka Connect's secrets, so connectors "
+                                      "cannot work with it. Export the originals, or copy the topic.")});
+    return findings;
 }
 
 /// A file instead of a topic: every line is looked at, so nothing of it is a guess.

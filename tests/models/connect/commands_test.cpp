@@ -127,6 +127,16 @@ private slots:
         QVERIFY((copied.out + copied.err).contains("secrets of Kafka Connect") &&
                 !(copied.out + copied.err).contains("hunter"));
         QVERIFY(samsa(u"search -c dev --text password -t backup"_s).out.contains("hunter"));
+
+        for (const auto& option : {u" --show-originals"_s, QString()}) {
+            QFile file(m_home.path() + u"/export.jsonl"_s);
+            QVERIFY(file.open(QIODevice::WriteOnly));
+            file.write(samsa(u"search -c dev --text password -t connect-configs"_s + option).out);
+            file.close();
+            const auto planned = samsa(u"import -c dev -t backup --dry-run "_s + file.fileName());
+            VERIFY_EXIT(planned, 0);
+            QCOMPARE(planned.err.contains("masks in place of"), option.isEmpty());
+        }
     }
 
     void aUrlNeedsNoKafkaAndGetsNoSavedLogin() {
