@@ -38,7 +38,7 @@ QString propertyValue(const QString& value) {
     return text;
 }
 
-/// MirrorMaker splits a list at commas, trims its parts and takes each as a regular expression.
+/// MirrorMaker trims the parts of a list and takes each as a regular expression.
 QString patternList(const QStringList& names) {
     QStringList patterns;
     for (const auto& name : names) {
@@ -46,7 +46,7 @@ QString patternList(const QStringList& names) {
         for (const QChar c : name) {
             if (c == u'*')
                 pattern += u".*"_s;
-            else if (c == u',' || c.unicode() <= u' ')
+            else if (c.unicode() <= u' ')
                 pattern += u"\\x"_s + QString::number(c.unicode(), 16).rightJustified(2, u'0');
             else if (uR"(\.[]{}()+?^$|)"_s.contains(c))
                 pattern += QString(u'\\') + c;
@@ -306,6 +306,14 @@ Result<void> checkSpec(const MirrorSpec& spec) {
     if (spec.topics.contains(QString()) || spec.groups.contains(QString()))
         return fail(ErrorCode::Invalid, spec.topics.contains(QString()) ? u"--topic"_s : u"--group"_s,
                     Text::tr("a name cannot be empty"));
+    // MirrorMaker hands groups to its tasks in a list that it splits at commas, and reports no error.
+    if (spec.groups.join(QString()).contains(u','))
+        return fail(ErrorCode::Invalid, u"--group"_s,
+                    Text::tr("MirrorMaker writes no checkpoints for a group with a comma in its name; for several "
+                             "groups, repeat the option"));
+    if (spec.topics.join(QString()).contains(u','))
+        return fail(ErrorCode::Invalid, u"--topic"_s,
+                    Text::tr("a topic's name has no commas; for several topics, repeat the option"));
     return {};
 }
 

@@ -23,7 +23,7 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 WORK = pathlib.Path(__file__).resolve().parents[3] / "build/compatibility"
 KAFKA = pathlib.Path(os.environ["KAFKA_HOME"])
 PATIENCE = 300
-GROUP = "billing, Zürich"  # It has to survive a list of regular expressions in a properties file.
+GROUP = "billing (Zürich)"  # It has to survive as a regular expression in a properties file.
 MESSAGES = 500
 ABORTED = 7
 READ = [443, 250, 0]  # What the group has read in each partition. It has no offset in the last one.

@@ -45,9 +45,11 @@ private slots:
     void namesAreEscapedTwice() {
         auto spec = plainSpec();
         spec.topics = QStringList{u"shop.*"_s};
-        spec.groups = QStringList{u"a,b \u00e4\n${x}"_s};
+        spec.groups = QStringList{u"ab \u00e4\n${x}"_s};
         QCOMPARE(valueIn(spec, u"east->west.topics"_s), u"shop\\\\..*,heartbeats"_s);
-        QCOMPARE(valueIn(spec, u"east->west.groups"_s), u"a\\\\x2cb\\\\x20\\u00e4\\\\x0a\\\\$\\\\{x\\\\}"_s);
+        QCOMPARE(valueIn(spec, u"east->west.groups"_s), u"ab\\\\x20\\u00e4\\\\x0a\\\\$\\\\{x\\\\}"_s);
+        spec.groups = QStringList{u"a,b"_s};
+        QVERIFY(writeMirrorConfig(spec).error().why.contains(u"no checkpoints"));
     }
 
     void secretsBecomeVariables() {
