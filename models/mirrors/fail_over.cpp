@@ -244,7 +244,7 @@ void declareFailOver(operations::Registry& registry) {
         .id = u"mirror fail-over"_s,
         .title = Text::tr("Fail over a group"),
         .description = Text::tr("Gives a group offsets in the copies on this cluster, from MirrorMaker's checkpoints. "
-                                "The group may read messages again, but skips none. The source can be down."),
+                                "In doubt, the group reads messages again. The source can be down."),
         .parameters = {{.name = u"group"_s,
                         .help = Text::tr("The group. It must have no members on this cluster."),
                         .positional = true,

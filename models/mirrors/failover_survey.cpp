@@ -91,6 +91,11 @@ Result<void> choosePartitions(const FailoverRequest& request, const GroupCheckpo
         survey.warnings.append(Text::tr("The group has no checkpoint in %1. If it reads such a topic, add that topic, "
                                         "or auto.offset.reset decides where the group starts in it.")
                                    .arg(changes::someOf(others)));
+    if (!source && !flow.topicsCertainty.isExact())
+        survey.warnings.append(
+            Text::tr(
+                "Samsa may not know all copies from %1. Check that the plan covers every topic that the group reads.")
+                .arg(flow.source));
     return {};
 }
 

@@ -9,6 +9,7 @@
 #include "ui/shell/error_text.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
 
 #include <QHeaderView>
@@ -139,11 +140,14 @@ void MirrorsPage::addCards() {
     m_other->setToolTip(tr("The connection to the flow's other cluster"));
     m_other->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_other->setMinimumContentsLength(20);
+    m_topicsCard->head()->addWidget(
+        new widgets::PlainLabel(tr("Other cluster"), m_topicsCard, theme::Face::Small, theme::Ink::Secondary));
     m_topicsCard->head()->addWidget(m_other);
     m_topicsCard->keepNoteInHead();
     m_topics = new widgets::PlainTableView(tr("Topics"), models::mirrors::copiedTopicTable({}),
                                            {{u"source"_s, 240}, {u"state"_s, 160}, {u"target"_s, 240}}, u"target"_s,
                                            m_topicsCard);
+    m_topics->sortByColumn(1, Qt::DescendingOrder); // Missing topics come before copied ones.
     m_topicsCard->body()->addWidget(m_topics, 1);
     column->addWidget(m_topicsCard, 1);
 
@@ -200,7 +204,8 @@ void MirrorsPage::showAnswer(const Answer& answer) {
     if (m_flows->currentKey() != selected)
         m_flows->selectKey(selected);
     const int rows = std::clamp(static_cast<int>(flows.size()), 1, kFlowRowsMax);
-    m_flows->setFixedHeight(m_flows->horizontalHeader()->sizeHint().height() +
+    const auto* heading = m_flows->horizontalHeader();
+    m_flows->setFixedHeight(std::max(heading->sizeHint().height(), heading->minimumHeight()) +
                             rows * m_flows->verticalHeader()->defaultSectionSize() + 2 * m_flows->frameWidth());
     if (!flows.isEmpty()) {
         m_states->showContent();
@@ -254,8 +259,7 @@ void MirrorsPage::showSelectedFlow() {
                                                            : tr("incomplete: %1").arg(content.certainty.reason));
     {
         const QSignalBlocker quiet(m_other);
-        m_other->setChoices(QStringList{mirror->isInbound() ? tr("Source: not chosen") : tr("Target: not chosen")} +
-                            m_content.otherClusters);
+        m_other->setChoices(QStringList{tr("not chosen")} + m_content.otherClusters);
         m_other->setCurrentIndex(static_cast<int>(m_content.otherClusters.indexOf(other)) + 1);
     }
     if (other.isEmpty()) {

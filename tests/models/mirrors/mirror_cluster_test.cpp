@@ -206,6 +206,7 @@ private slots:
         VERIFY_HAS(planText({{u"g"_s, u"us-1"_s}}), u"us-1__stock-0=7");
         VERIFY_HAS(planText({{u"g"_s, u"north"_s}}), u"prices-0=4");
         VERIFY_HAS(planText({{u"g"_s, u"north"_s}}), u"read again is unknown");
+        VERIFY_HAS(planText({{u"g"_s, u"north"_s}}), u"may not know all copies");
     }
 #undef VERIFY_HAS
 };

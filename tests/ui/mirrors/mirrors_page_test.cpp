@@ -28,11 +28,6 @@ class MirrorsPageTest : public QObject {
             return label->isVisible() && label->text().contains(text);
         });
     }
-    /// SAMSA_TEST_PICTURES names a folder for screenshots.
-    void picture(const QString& name) const {
-        if (const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !folder.isEmpty())
-            m_rig->window->grab().save(u"%1/mirrors-%2.png"_s.arg(folder, name));
-    }
 
 private slots:
     void initTestCase() {
@@ -47,6 +42,7 @@ private slots:
     void itShowsTheFlowItsMissingTopicsAndItsCheckpoints() {
         EVENTUALLY(m_rig->row("Flows", u"^east\\|west\\|"_s) == 0);
         EVENTUALLY(m_rig->row("Topics", u"^refunds\\|missing"_s) >= 0);
+        QCOMPARE(m_rig->row("Topics", u"missing"_s), 0);
         QVERIFY(pageSays(u"1 missing on the target"_s));
         QCOMPARE(m_rig->row("Checkpoints", u"^billing\\|east.orders\\|0\\|450\\|405"_s), 0);
 
@@ -68,9 +64,7 @@ private slots:
         QVERIFY(m_rig->select("Checkpoints", u"^billing"_s));
         QVERIFY(m_rig->trigger("fail-over"));
         QCOMPARE(m_rig->named<QComboBox>("Group")->currentText(), u"billing"_s);
-        picture(u"fail-over"_s);
         QVERIFY(m_rig->showPlan());
-        picture(u"plan"_s);
         QVERIFY2(m_rig->dialogText().contains(u"up to 42"), qPrintable(m_rig->dialogText()));
         m_rig->submit();
         EVENTUALLY(m_rig->applied.size() == 1 && m_rig->dialog() == nullptr);
@@ -81,7 +75,6 @@ private slots:
         QVERIFY(m_rig->trigger("compare"));
         m_rig->submit();
         EVENTUALLY(m_rig->named<ui::widgets::TableView>("Differences")->model()->index(0, 1).data() == u"refunds"_s);
-        picture(u"compare"_s);
         m_rig->dialog()->dismiss();
     }
 
@@ -90,7 +83,6 @@ private slots:
         m_rig->named<QLineEdit>("Topics")->setText(u"orders"_s);
         EVENTUALLY(
             m_rig->named<ui::widgets::CodeEditor>("Configuration")->text().contains(u"topics=orders,heartbeats"));
-        picture(u"generate"_s);
         m_rig->submit();
         QVERIFY(m_rig->copied.contains(u"east->west.enabled=true"));
         m_rig->dialog()->dismiss();
