@@ -87,7 +87,7 @@ public:
 
         m_notes.prepend(Text::tr("Needs %1.").arg(m_jars.join(u", ")));
         if (!m_variables.isEmpty())
-            m_notes.append(Text::tr("Replace %1 before you run this.").arg(m_variables.join(u", ")));
+            m_notes.append(Text::tr("Replace these placeholders before you run this: %1.").arg(m_variables.join(u", ")));
         if (m_options.join(u' ').contains(u".shaded."))
             m_notes.append(Text::tr("With flink-connector-kafka instead, remove org.apache.flink.kafka.shaded. from "
                                     "the class names."));
@@ -109,8 +109,8 @@ private:
         for (const auto& setting : settings) {
             QString secret;
             if (!setting.variable.isEmpty()) {
-                m_variables.append(u"${%1}"_s.arg(setting.variable));
-                secret = setting.quotesSecret ? u'"' + m_variables.last() + u'"' : m_variables.last();
+                m_variables.append(setting.variable); // The comment names it bare, so that no secret lands there.
+                secret = (setting.quotesSecret ? u"\"${%1}\""_s : u"${%1}"_s).arg(setting.variable);
             }
             addOption(prefix + setting.name, setting.value + secret + setting.valueEnd);
         }

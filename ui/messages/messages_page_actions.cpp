@@ -258,7 +258,7 @@ void MessagesPage::refreshActions() {
                                                                           .arg(kept->record.partition)
                                                                           .arg(format::count(kept->record.offset)));
 
-    const bool isMasked = !masks().rulesFor(m_place.name).isEmpty();
+    const bool isMasked = !masks().rulesFor(m_place.name).isEmpty() || masks().hidesConnectSecretsIn(m_place.name);
     refuse("originals"_L1, unless(isMasked, tr("No field of this topic is masked")));
     m_actions.value("originals"_L1)->setText(m_showsOriginals ? tr("Hide originals") : tr("Show originals"));
     m_originalsButton->setVisible(isMasked);

@@ -12,7 +12,7 @@ EXPECTED = {
                ["+I[1, null, PAID, 12.50, 1970-01-02T00:00, Oslo, null, [1]]",
                 "+I[2, new, PAID, 12.50, 1970-01-02T00:00, Oslo, null, [1]]"]),
     "payments": ("id, `day`, `to`.city", ["+I[1, 1970-01-02, Oslo]"]),
-    "events": ("hash, `at`", ["+I[[97, 98], 2000000]"]),
+    "events": ("`hash`, `at`", ["+I[[97, 98], 2000000]"]),
     "users": ("id", ["+I[1]"]),
     "customers": ("id, `o'name`, tags, kafka_key", ['+I[1, é, ["a"], k]']),
     "stock": ("id, name", ["+I[1, null]"]),
@@ -24,6 +24,7 @@ EXPECTED = {
 
 def source(dev, topic, more):
     text = samples.source(dev, topic, "flink").replace("${KAFKA_PASSWORD}", dev.login["sasl.password"])
+    text = text.replace("${SCHEMA_REGISTRY_USER_INFO}", samples.user_info(dev))
     return text.replace("'connector' = 'kafka',", f"'connector' = 'kafka', {more},")
 
 

@@ -74,7 +74,7 @@ class Cluster:
     def run(self, *words, code=0):
         done = subprocess.run([os.environ["SAMSA"], *map(str, words)], capture_output=True, text=True,
                               env=self.environment, timeout=PATIENCE)
-        assert code in (None, done.returncode), f"samsa {words} ended with {done.returncode}: {done.stdout}{done.stderr}"
+        assert code in (None, done.returncode), f"samsa {words}: {done.returncode}: {done.stdout}{done.stderr}"
         return done
 
     def json(self, *words):

@@ -29,9 +29,10 @@ PAYMENT = {"type": "record", "name": "Payment", "fields": [
 HASH = {"type": "fixed", "name": "Hash", "size": 2}
 EVENT = {"type": "record", "name": "Event", "fields": [
     {"name": "hash", "type": HASH}, {"name": "at", "type": {"type": "long", "logicalType": "timestamp-micros"}}]}
+USER = {"type": "record", "name": "Value", "fields": [{"name": "id", "type": "int"}]}
 ENVELOPE = {"type": "record", "name": "Envelope", "namespace": "db.users", "fields": [
-    {"name": "before", "type": ["null", {"type": "record", "name": "Value", "fields": [{"name": "id", "type": "int"}]}]},
-    {"name": "after", "type": ["null", "Value"]}, {"name": "source", "type": ADDRESS}, {"name": "op", "type": "string"}]}
+    {"name": "before", "type": ["null", USER]}, {"name": "after", "type": ["null", "Value"]},
+    {"name": "source", "type": ADDRESS}, {"name": "op", "type": "string"}]}
 CUSTOMER = {"type": "object", "properties": {"id": {"type": "integer"}, "o'name": {"type": "string"},
                                              "tags": {"type": "array", "items": {"type": "string"}}}}
 ROW = [{"field": "id", "type": "int32"}, {"field": "name", "type": "string", "optional": True}]
@@ -60,9 +61,14 @@ def descriptors():
     return files.SerializeToString()
 
 
+def user_info(dev):
+    return f"{dev.login['sasl.username']}:{dev.login['sasl.password']}"
+
+
 def fill(dev):
     """Creates the topics. The first value of each is aborted."""
-    registry = SchemaRegistryClient({"url": dev.registry})
+    registry = SchemaRegistryClient({"url": dev.registry, "ssl.ca.location": dev.login["ssl.ca.location"],
+                                     "basic.auth.user.info": user_info(dev)})
 
     def frame(topic, text, kind):
         return struct.pack(">bI", 0, registry.register_schema(f"{topic}-value", Schema(text, kind)))
@@ -86,9 +92,10 @@ def fill(dev):
                    avro("orders", SECOND_ORDER, order(2, note="new"))],
         "payments": [avro("payments", PAYMENT, {"id": number, "day": 1, "to": {"city": "Oslo"}}) for number in (99, 1)],
         "events": [avro("events", EVENT, {"hash": b"ab", "at": micros}) for micros in (99, 2_000_000)],
-        "users": [avro("users", ENVELOPE, {"before": None, "after": {"id": number}, "source": {"city": "Oslo"}, "op": "c"})
-                  for number in (99, 1)],
-        "customers": [customer + compact({"id": 99}), customer + compact({"id": 1, "o'name": "é", "tags": ["a"]}), None],
+        "users": [avro("users", ENVELOPE, {"before": None, "after": {"id": number}, "source": {"city": "Oslo"},
+                                          "op": "c"}) for number in (99, 1)],
+        "customers": [customer + compact({"id": 99}), customer + compact({"id": 1, "o'name": "é", "tags": ["a"]}),
+                      None],
         "stock": [enveloped(ROW, {"id": number, "name": None}) for number in (99, 1)],
         "changes": [change("c", None, {"id": 99}), change("c", None, {"id": 1, "name": "a"}),
                     change("u", {"id": 1, "name": "a"}, {"id": 1, "name": "b"}), None],

@@ -1,4 +1,4 @@
-"""Samsa shows which offsets of a tiered topic are remote, and warns before it reads them. Only Apache Kafka has tiers."""
+"""Samsa shows which offsets of a tiered topic are remote, and warns before it reads them."""
 import tempfile
 
 from rig import cluster, equal, jars, wait
@@ -12,7 +12,7 @@ def check(dev):
     dev.create("plain")
     dev.send("archive", [(None, f"{number:04} {'x' * 1000}") for number in range(MESSAGES)])
     dev.send("plain", [(None, "0000")])
-    wait("old segments are only remote", lambda: dev.json("topic", "describe", "archive")["tiers"][0]["firstLocalOffset"])
+    wait("old segments are remote", lambda: dev.json("topic", "describe", "archive")["tiers"][0]["firstLocalOffset"])
     tier, = dev.json("topic", "describe", "archive")["tiers"]
     equal("the remote offsets", tier["remoteOnly"], tier["firstLocalOffset"])
     assert tier["lastUploadedOffset"] >= tier["firstLocalOffset"] - 1, tier
@@ -22,7 +22,8 @@ def check(dev):
     held = dev.json("topic", "search", "archive", "--text", "0000 ")
     equal("the matches without --remote", held["messages"], [])
     assert "--remote" in held["certainty"]["messages"]["reason"], held
-    equal("the matches with --remote", len(dev.json("topic", "search", "archive", "--text", "0000 ", "--remote")["messages"]), 1)
+    found = dev.json("topic", "search", "archive", "--text", "0000 ", "--remote")
+    equal("the matches with --remote", len(found["messages"]), 1)
     counted = dev.run("search", "archive", "--text", "x", "--count", "-c", "dev")
     equal("all matches", int(counted.stdout), MESSAGES)
     assert "remote storage" in counted.stderr, counted.stderr
@@ -49,7 +50,8 @@ def run(engine):
     jar, = jars("tiered").glob("*.jar")
     with tempfile.TemporaryDirectory(prefix="samsa-remote-") as remote:
         settings = {"remote.log.storage.system.enable": "true",
-                    "remote.log.storage.manager.class.name": "org.apache.kafka.server.log.remote.storage.LocalTieredStorage",
+                    "remote.log.storage.manager.class.name":
+                        "org.apache.kafka.server.log.remote.storage.LocalTieredStorage",
                     "remote.log.storage.manager.class.path": jar,
                     "remote.log.metadata.manager.listener.name": "PLAINTEXT",
                     "rlmm.config.remote.log.metadata.topic.replication.factor": 1,
@@ -59,5 +61,6 @@ def run(engine):
                     "log.retention.check.interval.ms": 1000,
                     "log.initial.task.delay.ms": 1000,
                     "remote.log.manager.task.interval.ms": 1000}
-        with cluster(engine, *(word for name, value in settings.items() for word in ("--set", f"{name}={value}"))) as dev:
+        options = [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]
+        with cluster(engine, *options) as dev:
             check(dev)

@@ -53,12 +53,13 @@ private slots:
         m_rig->provide(std::make_shared<session::Observer>(config));
         applications::registerOperations(m_rig->registry);
         create(u"orders"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(admin().committed(u"any"_s), 60'000); // The coordinator is ready.
     }
     void cleanupTestCase() { m_rig.reset(); }
 
     void itDeletesOnlyWhatIsCertainlyItsOwn() {
         create(u"shop-counts-changelog shop-by-user-repartition shop-eu-counts-changelog shop-top-ten-changelog"_s);
-        QTRY_VERIFY(commit(u"shop"_s, u"orders"_s, 7, u"AgAAAZAAAAAA"_s));
+        QVERIFY(commit(u"shop"_s, u"orders"_s, 7, u"AgAAAZAAAAAA"_s));
         QVERIFY(commit(u"shop"_s, u"shop-by-user-repartition"_s, 0));
         const auto described =
             operations::toJson(m_rig->query("application describe", {{"application", "shop"}}).value());
@@ -85,7 +86,7 @@ private slots:
     }
 
     void anOrdinaryGroupIsNoApplication() {
-        QTRY_VERIFY(commit(u"billing"_s, u"orders"_s, 3));
+        QVERIFY(commit(u"billing"_s, u"orders"_s, 3));
         QVERIFY(m_rig->plan(ResetApplication{u"billing"_s}).error().code == ErrorCode::NotFound);
     }
 
@@ -95,7 +96,7 @@ private slots:
         };
         const groups::ResetOffsets reset{u"copier"_s};
         qint64 offset = 1;
-        QTRY_VERIFY(commit(u"copier"_s, u"orders"_s, ++offset));
+        QVERIFY(commit(u"copier"_s, u"orders"_s, ++offset));
         QVERIFY(!warns(reset));
         QTRY_VERIFY_WITH_TIMEOUT(commit(u"copier"_s, u"orders"_s, ++offset) && warns(reset), 60'000);
         QVERIFY(warns(groups::DeleteGroup{u"copier"_s}));
