@@ -173,10 +173,10 @@ private:
         if (m_proven.contains(candidate.name))
             return {};
         if (owners.size() > 1)
-            return Text::tr("it could also belong to the application %1").arg(owners[1]);
+            return Text::tr("it could also belong to %1").arg(owners[1]);
         // A store's name may contain hyphens, and so may the ID of an application whose group is gone or hidden.
         if (const auto dash = candidate.stem.indexOf(u'-', owners.first().size() + 1); dash > 0)
-            return Text::tr("it could also belong to an application named %1").arg(candidate.stem.left(dash));
+            return Text::tr("it could also belong to %1").arg(candidate.stem.left(dash));
         if (owners.first() == m_assumed)
             return Text::tr("nothing shows that %1 is a Kafka Streams application").arg(m_assumed);
         return {};

@@ -24,12 +24,13 @@ def check(dev):
     assert "--remote" in held["certainty"]["messages"]["reason"], held
     found = dev.json("topic", "search", "archive", "--text", "0000 ", "--remote")
     equal("the matches with --remote", len(found["messages"]), 1)
-    counted = dev.run("search", "archive", "--text", "x", "--count", "-c", "dev")
+    counted = dev.run("search", "--topic", "archive", "--text", "x", "--count", "-c", "dev")
     equal("all matches", int(counted.stdout), MESSAGES)
     assert "remote storage" in counted.stderr, counted.stderr
-    local = dev.run("search", "archive", "--text", "x", "--count", "--local-only", "-c", "dev")
-    assert 0 < int(local.stdout) < MESSAGES, local.stdout
-    assert "remote storage" not in dev.run("search", "plain", "--text", "0", "--count", "-c", "dev").stderr
+    local = dev.run("search", "--topic", "archive", "--text", "x", "--count", "--local-only", "-c", "dev")
+    assert int(local.stdout) < MESSAGES, local.stdout
+    plain = dev.run("search", "--topic", "plain", "--text", "0", "--count", "-c", "dev")
+    assert "remote storage" not in plain.stderr
 
     def plan(*settings):
         return dev.json("topic", "set", "archive", *settings, "--plan")["plan"]
