@@ -28,9 +28,9 @@ struct InternalTopic {
 struct Application {
     QString id; ///< The application.id of Streams, or the transactional ID prefix of Flink.
     Kind kind = Kind::Streams;
-    QString group = {};        ///< Empty if no group is visible.
-    bool streamsGroup = false; ///< The group uses the streams protocol instead of the classic one.
-    QStringList inputs = {};   ///< The topics that its group reads, without the internal ones.
+    QString group = {};                       ///< Empty if no group is visible.
+    bool streamsGroup = false;                ///< The group uses the streams protocol instead of the classic one.
+    QStringList inputs = {};                  ///< The topics that its group reads, without the internal ones.
     QList<InternalTopic> internalTopics = {}; ///< No topic is listed under two applications.
     QStringList transactionalIds = {};
     /// The topics that its transactional producers wrote to, without the internal ones. Other producers are anonymous,

@@ -87,7 +87,8 @@ public:
 
         m_notes.prepend(Text::tr("Needs %1.").arg(m_jars.join(u", ")));
         if (!m_variables.isEmpty())
-            m_notes.append(Text::tr("Replace these placeholders before you run this: %1.").arg(m_variables.join(u", ")));
+            m_notes.append(
+                Text::tr("Replace these placeholders before you run this: %1.").arg(m_variables.join(u", ")));
         if (m_options.join(u' ').contains(u".shaded."))
             m_notes.append(Text::tr("With flink-connector-kafka instead, remove org.apache.flink.kafka.shaded. from "
                                     "the class names."));

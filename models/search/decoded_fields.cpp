@@ -263,7 +263,8 @@ bool DecodedFields::isBinary(const wire::RawRecord& record, bool ofKey) const {
         return false;
     const auto isControl = [](unsigned char c) { return c < ' ' && c != '\t' && c != '\n' && c != '\r'; };
     return static_cast<unsigned char>(start[0]) >= 0x80 || start[0] == '\n' || std::ranges::any_of(start, isControl) ||
-           (ofKey && m_decoders.key->isWindowKey({record.key, true})) || (start.size() <= 16 && !serdes::isUtf8(start)) ||
+           (ofKey && m_decoders.key->isWindowKey({record.key, true})) ||
+           (start.size() <= 16 && !serdes::isUtf8(start)) ||
            !(ofKey ? m_decoders.key : m_decoders.value)->choice().schemaFile.isEmpty();
 }
 

@@ -76,7 +76,7 @@ private:
         bool hasStreamsCommits = false;
         bool hadMembers = false;    ///< When the offsets were last read.
         QList<qint64> memberlessMs; ///< The last few times at which the offsets advanced without members.
-        bool hasWholeLag = true; ///< Otherwise the chart has a gap and there is no trend.
+        bool hasWholeLag = true;    ///< Otherwise the chart has a gap and there is no trend.
         std::optional<Error> error;
         std::deque<LagPoint> history;
         QHash<client::TopicPartition, Progress> progress;

@@ -178,7 +178,8 @@ class EveryOperationTest : public QObject {
     }
     void startServices() {
         m_ksql = std::make_unique<tests::FakeKsql>();
-        must(u"connection set-services -c dev --connect-url %1 --ksql-url %2"_s.arg(tests::prepareConnect(), m_ksql->url()));
+        must(u"connection set-services -c dev --connect-url %1 --ksql-url %2"_s.arg(tests::prepareConnect(),
+                                                                                    m_ksql->url()));
     }
     /// Prepares the examples of queries and changes about mirrors and applications. Returns whether later examples
     /// could notice.
