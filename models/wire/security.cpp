@@ -14,6 +14,10 @@
 namespace models::wire {
 namespace {
 
+/// Nobody joins a client's threads, so one may be in a handshake when the program exits. OpenSSL must not free its
+/// globals then, and only its first call can tell it so.
+[[maybe_unused]] const int kKeepsOpenSslAtExit = ::OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
+
 QString lastTlsError() {
     char text[256] = "unknown";
     if (const auto code = ::ERR_get_error(); code != 0)
