@@ -38,6 +38,14 @@ bool isForAnotherTopic(const PartitionEvidence& partition, SyncRun current) {
     return std::ssize(current) < partition.syncs.size() && point.downstream > translateOffset(current, point.upstream);
 }
 
+/// Whether a sync shows an unread message before the checkpoint. Old versions of MirrorMaker write such checkpoints,
+/// because they assume that the source's offsets have no gaps.
+bool passesUnreadMessage(const Checkpoint& point, SyncRun syncs) {
+    return std::ranges::any_of(syncs, [&point](const OffsetSync& sync) {
+        return sync.upstream >= point.upstream && sync.downstream < point.downstream;
+    });
+}
+
 Figure countReadAgain(const PartitionEvidence& partition, const StartingPoint& start, SyncRun current) {
     const qint64 available = partition.end - start.offset;
     const bool asked = partition.sourceCommitted >= 0;
@@ -80,6 +88,8 @@ StartingPoint chooseStart(const PartitionEvidence& partition, bool rewind) {
         } else if (offset < partition.begin) {
             start.basis = Basis::Expired;
         }
+        if (const SyncRun latest = sinceLastDrop(current, &OffsetSync::upstream); passesUnreadMessage(*point, latest))
+            offset = std::min(offset, translateOffset(latest, point->upstream));
         start.translated = std::max(offset, partition.begin);
     }
     // MirrorMaker can commit its checkpoints itself. Such an offset is as wrong as the checkpoint.

@@ -171,6 +171,13 @@ private slots:
         QCOMPARE(chooseStart(evidence, false).offset, 0);
     }
 
+    void aCheckpointThatTheSyncsContradictIsLowered() {
+        auto evidence = usualEvidence();
+        evidence.checkpoint->downstream = 442; // As if the source had no gaps after its offset 412.
+        evidence.syncs.append({460, 410});
+        QCOMPARE(chooseStart(evidence, false).offset, 405);
+    }
+
     void aProducerWhoseClockIsAheadCostsOnlyItsLatestMessages() {
         auto evidence = usualEvidence();
         evidence.firstNewer = 400;
