@@ -17,6 +17,10 @@ struct SourceView {
     QHash<TopicPartition, qint64> committed = {};
     qsizetype members = 0;
     QString syncsTopic = {};
+    QSet<QString> topics = {}; ///< Those that the login may see. Kafka silently leaves out the offsets in the others.
+
+    /// Whether the lack of an offset shows that the group does not read this topic.
+    [[nodiscard]] bool rulesOut(const QString& topic) const { return !committed.isEmpty() && topics.contains(topic); }
 };
 
 Result<QHash<TopicPartition, qint64>> committedOffsets(operations::Context& context, const QString& group) {
@@ -44,6 +48,9 @@ Result<SourceView> askSource(operations::Context& target, const FailoverRequest&
             if (!each.isInbound() && (each.target == flow.target || (flow.target.isEmpty() && outbound == 1)))
                 source.syncsTopic = each.offsetSyncsTopic;
     source.committed = TRY(committedOffsets(source.context, request.group));
+    const auto metadata = TRY(changes::metadataOf(source.context));
+    for (const auto& topic : metadata.topics)
+        source.topics.insert(topic.name);
     auto* admin = TRY(source.context.backend<wire::AdminClient>());
     if (const auto described = admin->group(request.group))
         source.members = described->members.size();
@@ -85,13 +92,13 @@ Result<void> choosePartitions(const FailoverRequest& request, const GroupCheckpo
                                         "messages are only on the source.")
                                    .arg(changes::someOf(missing)));
     for (const auto& topic : flow.topics)
-        if (!names.contains(topic.target))
+        if (!names.contains(topic.target) && (!source || !source->rulesOut(topic.source)))
             others.append(topic.target);
-    if (!source && !others.isEmpty())
+    if (!others.isEmpty())
         survey.warnings.append(Text::tr("The group has no checkpoint in %1. If it reads such a topic, add that topic, "
                                         "or auto.offset.reset decides where the group starts in it.")
                                    .arg(changes::someOf(others)));
-    if (!source && !flow.topicsCertainty.isExact())
+    if ((!source || source->committed.isEmpty()) && !flow.topicsCertainty.isExact())
         survey.warnings.append(
             Text::tr(
                 "Samsa may not know all copies from %1. Check that the plan covers every topic that the group reads.")
@@ -174,16 +181,26 @@ Result<FailoverSurvey> surveyFailover(operations::Context& target, const Failove
 
     const auto committed = TRY(committedOffsets(target, request.group));
     const auto syncs = syncsOf(target, source, survey);
+    QStringList unconfirmed;
     for (auto it = survey.partitions.begin(); it != survey.partitions.end(); ++it) {
         const TopicPartition original{survey.flow.originalName(it.key().topic), it.key().partition};
         auto& evidence = it->evidence;
         if (checkpoints.contains(it.key()))
             evidence.checkpoint = checkpoints.value(it.key());
         evidence.committed = committed.value(it.key(), -1);
-        // A group without an offset and without a checkpoint has read nothing in this partition.
-        evidence.sourceCommitted = source ? source->committed.value(original, evidence.checkpoint ? -1 : 0) : -1;
+        if (source) {
+            const bool hasReadNothing = !evidence.checkpoint && source->rulesOut(original.topic);
+            evidence.sourceCommitted = source->committed.value(original, hasReadNothing ? 0 : -1);
+            if (evidence.checkpoint && evidence.sourceCommitted < 0)
+                unconfirmed.append(client::partitionName(original));
+        }
         evidence.syncs = syncs.value(original);
     }
+    if (!unconfirmed.isEmpty())
+        survey.warnings.append(
+            Text::tr("%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets "
+                     "were deleted, or this login may not see them, or it is not the source.")
+                .arg(request.source, changes::someOf(unconfirmed)));
     using At = client::OffsetAt;
     auto* admin = TRY(target.backend<wire::AdminClient>());
     TRY(listOffsets(*admin, survey, &PartitionEvidence::begin, At::Earliest));

@@ -140,6 +140,13 @@ private slots:
         VERIFY_HAS(planText({{u"audit"_s, {}, u"east"_s}}), u"east.orders-0=102 (150 on the source, 40 read again)");
     }
 
+    void aSourceThatDoesNotKnowTheGroupConfirmsNothing() {
+        m_clusters->checkpoint(u"deleted"_s);
+        const QString text = planText({{u"deleted"_s, {}, u"east"_s}});
+        VERIFY_HAS(text, u"east shows no offset of the group in orders-0");
+        VERIFY_HAS(text, u"This leaves out 1 partition");
+    }
+
     void laterOffsetsOnTheTargetAreKeptAndExplained() {
         m_clusters->checkpoint(u"search"_s);
         Clusters::commit(*m_clusters->west, u"search"_s, u"east.orders"_s, 0, 480);
