@@ -92,10 +92,17 @@ private:
             return;
         for (const auto& candidate : std::as_const(m_candidates))
             m_readers.insert(candidate.name, {});
-        for (const auto* group : std::as_const(m_groups))
-            for (const auto& partition : group->partitions)
-                if (const auto readers = m_readers.find(partition.partition.topic); readers != m_readers.end())
+        for (const auto* group : std::as_const(m_groups)) {
+            const auto addReader = [&](const QString& topic) {
+                if (const auto readers = m_readers.find(topic); readers != m_readers.end())
                     readers->insert(group->id);
+            };
+            for (const auto& partition : group->partitions)
+                addReader(partition.partition.topic);
+            for (const auto& part : group->topology) // It names an input even before the first commit.
+                for (const auto& topic : part.reads)
+                    addReader(topic);
+        }
     }
 
     void proveByTopologies() {

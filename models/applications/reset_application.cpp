@@ -175,6 +175,10 @@ Result<Plan> ResetApplication::plan(operations::Context& context) const {
             plan.consequences.append(Text::tr("The topics of the application %1 are not touched.").arg(other.id));
     if (!doomed.isEmpty())
         describeDeletions(doomed, context, plan);
+    if (!doomed.isEmpty() && !seen.groups->completeness.isExact())
+        plan.warnings.append(Text::tr("Samsa could not check whether another group reads the topics that it deletes, "
+                                      "because %1. Make sure that each of them belongs to %2.")
+                                 .arg(seen.groups->completeness.reason, id));
     describeSurroundings(application, seen, plan);
 
     plan.title = Text::tr("Reset application %1").arg(id);

@@ -89,6 +89,15 @@ private slots:
         QCOMPARE(scene.owners(), u"shop: shop-by-user-changelog"_s);
     }
 
+    void anInputWithoutCommitsIsNoChangelog() {
+        ApplicationScene scene;
+        scene.addTopics(u"shop-prices-changelog"_s);
+        auto& group = scene.addGroup(u"shop"_s, {}, false);
+        group.type = u"streams"_s;
+        group.topology = {{u"0"_s, {u"shop-prices-changelog"_s}, {}, {u"shop-prices-changelog"_s}}};
+        QCOMPARE(scene.owners(), u"shop:"_s);
+    }
+
     void anOrdinaryTopicWithSuchANameIsNotInternal() {
         ApplicationScene scene;
         scene.addTopics(u"audit-users-changelog shop-prices-changelog shop-stock-changelog"_s);
