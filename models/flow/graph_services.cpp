@@ -109,6 +109,7 @@ Node describeMirror(const mirrors::MirrorFlow& flow) {
         node.problem = Text::tr("the mirror from %1 is silent").arg(flow.remote());
         node.severity = Severity::Error;
     } else {
+        node.summary = Text::tr("MirrorMaker 2, delay unknown");
         node.details = Text::tr("No copied heartbeat can be read on this cluster, so the delay is unknown.");
     }
     if (!flow.topicsCertainty.isExact())

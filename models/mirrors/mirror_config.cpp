@@ -159,7 +159,7 @@ void noteReplicas(const MirrorEnd& end, bool isTarget, QStringList& notes) {
     if (end.brokers < 0)
         notes.append(Text::tr("%1 did not answer, so this assumes that it has at least 3 brokers.").arg(end.alias));
     else if (end.minInSync < 0)
-        notes.append(Text::tr("min.insync.replicas of %1 could not be read. Check that it is below %2.")
+        notes.append(Text::tr("min.insync.replicas of %1 could not be read. Check that it is at most %2.")
                          .arg(end.alias, replicasFor(end)));
     else if (end.minInSync >= end.brokers && end.brokers > 1)
         notes.append(Text::tr("%1 has %2 brokers and min.insync.replicas=%3, so MirrorMaker cannot write while one of "
