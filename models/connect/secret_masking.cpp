@@ -27,7 +27,7 @@ QList<SecretSpan> embeddedSecrets(const QString& text) {
         uR"re(|jdbc:oracle:\w{1,8}:[^/@:\s]{1,256}/([^@\s]{1,1024})@)re"
         uR"re(|authorization["']?\s?[=:]\s?["']?(?:bearer|basic|token)\s([^\s,;|"']+))re"
         uR"re(|(?:password|passwd|pwd|passphrase|secret|token|(?:api|access|account|private|secret)[-_.]?key|\bsig))re"
-        uR"re((?:["']\s?:|\s?=|(?<=-key):)\s?(?|"((?:[^"\\]|\\.)++)"|'([^']+)'|\{([^}]+)\}|([^&;\s"']+))))re"_s,
+        uR"re((?:["']\s?:|\s?=|(?<=-key|-token):)\s?(?|"((?:[^"\\]|\\.)++)"|'([^']+)'|\{([^}]+)\}|([^&;\s"']+))))re"_s,
         QRegularExpression::CaseInsensitiveOption);
     QList<SecretSpan> spans;
     if (!text.contains(u'=') && !text.contains(u':'))

@@ -1,5 +1,6 @@
 #include "models/ksql/entity_tables.h"
 
+#include "models/connect/secret_masking.h"
 #include "models/ksql/statement.h"
 #include "models/ksql/text.h"
 
@@ -29,6 +30,8 @@ QString typeOf(const QJsonValue& schema) {
 PlainCell valueCell(const QString& name, const QJsonValue& value) {
     if (value.isNull() || value.isUndefined())
         return operations::nullCell();
+    if (value.isString() && name.endsWith(u"trace")) // DESCRIBE CONNECTOR passes on the traces of Kafka Connect.
+        return {connect::maskedText(value.toString())};
     if (value.isString())
         return {isSecretProperty(name) ? unquoted(kHidden) : value.toString()};
     if (name == u"schema" && value[u"type"].isString())

@@ -1,5 +1,6 @@
 #include "models/ksql/statement.h"
 
+#include "models/connect/secret_masking.h"
 #include "models/ksql/text.h"
 
 #include <QRegularExpression>
@@ -56,7 +57,11 @@ bool isSpaceOrComment(const QString& token) {
 bool isSecretValue(const QString& name, const QString& token) {
     static const QRegularExpression loginInUrl(u"://[^/@\\s:]*:[^/@\\s]+@|password=|pwd="_s,
                                                QRegularExpression::CaseInsensitiveOption);
-    return token.startsWith(u'\'') && token.size() > 2 && (isSecretProperty(name) || token.contains(loginInUrl));
+    if (!token.startsWith(u'\'') || token.size() <= 2)
+        return false;
+    // CREATE CONNECTOR carries a connector's settings, so what is a secret there is one here.
+    const QString value = unquoted(token);
+    return isSecretProperty(name) || token.contains(loginInUrl) || connect::maskedValue(unquoted(name), value) != value;
 }
 
 std::unexpected<Error> invalidAt(const QString& text, qsizetype at, const QString& why) {

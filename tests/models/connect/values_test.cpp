@@ -55,6 +55,7 @@ private slots:
         row("oracle.url", "jdbc:oracle:thin:app/s3@db:1521", "jdbc:oracle:thin:app/#@db:1521");
         row("azure.connection", "AccountName=a;AccountKey=s3==;Suffix=b", "AccountName=a;AccountKey=#;Suffix=b");
         row("headers", "Accept: a|Authorization: Bearer s3", "Accept: a|Authorization: Bearer #");
+        row("http.headers", "X-Auth-Token: s3", "X-Auth-Token: #");
         row("body", "{\"client_secret\": \"s 3\"}", "{\"client_secret\": \"#\"}");
         row("connection.password", "${file:/run/secrets.properties:db}");
         row("other.url", "jdbc:mysql://db/shop?password=${env:PASSWORD}");

@@ -167,6 +167,12 @@ private slots:
         QVERIFY(!plan.undo && plan.consequences.join(u' ').contains(u"CTAS_TOTALS_1"));
     }
 
+    void theSecretsOfAConnectorAreSecretsHereToo() {
+        for (const char* text : {"'url' = 'jdbc:oracle:thin:app/horse@db'", "'headers' = 'Authorization: Bearer horse'",
+                                 "\"keyfile\" = 'horse'", "'azure' = 'AccountKey=horse;'", "DEFINE pwd = 'horse'"})
+            QVERIFY2(!models::ksql::withoutSecrets(QString::fromLatin1(text)).contains(u"horse"), text);
+    }
+
     void secretsAndValuesStayOutOfTheAuditLog() {
         const KsqlRig rig;
         QVERIFY(rig.run("ksql run", {{"sql", "INSERT INTO orders (note) VALUES ('horse')"}}));
