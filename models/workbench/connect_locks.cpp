@@ -36,6 +36,14 @@ QString askedClusterId(const client::ClientConfig& config) {
 
 } // namespace
 
+connect::ConnectCluster ksqlServersOf(const client::ClientConfig& config) {
+    connect::ConnectCluster servers{QStringLiteral("ksqlDB")};
+    for (const auto& url : config.properties.value(QStringLiteral("ksql.url")).split(u','))
+        if (!url.trimmed().isEmpty())
+            servers.urls.append(connect::plainUrl(url));
+    return servers;
+}
+
 QList<connections::ConnectionProfile> locksOnConnect(const QList<connections::ConnectionProfile>& saved,
                                                      const connect::ConnectCluster& cluster, const QString& route,
                                                      const QString& kafkaClusterId) {
@@ -53,7 +61,7 @@ QList<connections::ConnectionProfile> locksOnConnect(const QList<connections::Co
     // Workers take the place of brokers, so that locksOn() compares their addresses.
     for (qsizetype i = 0; i < candidates.size(); ++i) {
         auto& profile = candidates[i];
-        QStringList workers;
+        QStringList workers = workersUnder(ksqlServersOf(profile.config).urls, path);
         for (const auto& each : connect::connectClustersOf(profile.config))
             workers += workersUnder(each.urls, path);
         profile.config.bootstrapServers = workers.join(u',');
@@ -81,7 +89,7 @@ void provideConnectGuard(operations::Backends& backends, const Profile& profile,
         if (locks.isEmpty())
             return {};
         return fail(ErrorCode::Refused, {},
-                    Text::tr("This Connect cluster belongs to %1, which is locked. Open that connection and unlock it "
+                    Text::tr("This server belongs to %1, which is locked. Open that connection and unlock it "
                              "to make the change there.")
                         .arg(locks.first().name));
     };

@@ -14,6 +14,9 @@ QList<connections::ConnectionProfile> locksOnConnect(const QList<connections::Co
                                                      const connect::ConnectCluster& cluster, const QString& route,
                                                      const QString& kafkaClusterId);
 
+/// The connection's ksqlDB servers in the form that locksOnConnect() takes, which compares their addresses too.
+connect::ConnectCluster ksqlServersOf(const client::ClientConfig& config);
+
 /// For the window, which unlocks one connection at a time: plans fail if a connection other than `key` locks their
 /// Connect cluster.
 void provideConnectGuard(operations::Backends& backends, const Profile& profile, const QString& key);

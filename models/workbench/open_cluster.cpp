@@ -269,6 +269,10 @@ private:
         auto locks = connections::locksOn(*saved, identity);
         if (worker != nullptr && hasStrongerThan(locks.isEmpty() ? Access::Writable : locks.first().access()))
             TRY(addWorkerLocks(locks, *saved, *worker, identity.route));
+        if (const auto servers = ksqlServersOf(config); m_resolved.connect && !servers.urls.isEmpty()) {
+            locks += locksOnConnect(*saved, servers, identity.route, {});
+            std::ranges::stable_sort(locks, std::greater(), &ConnectionProfile::access);
+        }
         const auto access = locks.isEmpty() ? Access::Writable : locks.first().access();
         locks.removeIf([access](const ConnectionProfile& profile) { return profile.access() < access; });
 

@@ -205,6 +205,19 @@ private slots:
         VERIFY_EXIT(samsa(u"connection remove prod --confirm prod --yes"_s), 0);
     }
 
+    void productionLocksItsKsqlServer() {
+        models::connections::ConnectionProfile prod;
+        prod.id = u"c-prod"_s;
+        prod.production = true;
+        prod.config.set(u"ksql.url"_s, u"http://127.0.0.1:8088/"_s);
+        for (const auto& url : {u"http://127.0.0.1:8088"_s, u"http://127.0.0.1:8089"_s}) {
+            models::client::ClientConfig other;
+            other.set(u"ksql.url"_s, url);
+            const auto servers = models::workbench::ksqlServersOf(other);
+            QCOMPARE(models::workbench::locksOnConnect({prod}, servers, {}, {}).isEmpty(), url.endsWith(u'9'));
+        }
+    }
+
     void anAssistantReachesOnlySavedWorkersAndFindsNoSecret() {
         FakeConnect elsewhere;
         const auto call = [](const QString& tool, const QJsonObject& arguments) {
