@@ -290,6 +290,10 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
             takeOldestBacklog(group, partition);
             partition.judgement =
                 assess(partition, progress, !partition.memberId.isEmpty() || group.commitsWithoutMembers, nowMs);
+            // A share group's start offset trails its acknowledgements. Only a lag beyond the log shows a loss.
+            if (auto& lost = partition.judgement.deletedUnread;
+                lost > 0 && group.type.compare(u"share", Qt::CaseInsensitive) == 0)
+                lost = std::clamp<qint64>(partition.lag - (partition.end - partition.begin), 0, lost);
             assessments.append(partition.judgement);
             if (partition.judgement.isPastEnd())
                 beyondEnd = partition.judgement;
