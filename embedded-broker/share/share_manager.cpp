@@ -83,8 +83,11 @@ std::shared_ptr<LedPartition> ShareManager::lead(const std::string& groupId, con
         return nullptr;
     StateKey key{groupId, topicId, tp.partition};
     auto& partition = m_partitions[key];
-    if (partition && partition->failure().ok())
+    if (partition && partition->failure().ok()) {
+        if (const auto& state = partition->state())
+            state->noticeReset();
         return partition;
+    }
     if (partition)
         partition->close();
     partition = std::make_shared<LedPartition>(m_seams, m_pool, std::move(key), std::move(replica),

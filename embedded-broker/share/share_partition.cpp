@@ -18,6 +18,7 @@ namespace {
 /// Locks that end this close together are released together.
 constexpr Duration kLockGranularity = milliseconds(10);
 constexpr Duration kLimitReportInterval = seconds(1);
+constexpr Duration kResetCheckInterval = seconds(2);
 
 ShareOutcome fencedOutcome() {
     return {KafkaError::NotLeaderOrFollower, "This broker no longer has the share group's state for the partition."};
@@ -68,6 +69,7 @@ std::shared_ptr<SharePartition> SharePartition::open(Seams seams, StateKey key, 
     const std::shared_ptr<SharePartition> self(
         new SharePartition(seams, std::move(key), std::move(topic), stored, resetOffset));
     self->m_changed = std::move(changed);
+    self->m_nextResetCheck = seams.scheduler.now() + kResetCheckInterval;
     const auto settings = seams.settings.of(self->m_key.groupId);
     auto& records = self->m_records;
     for (const auto& batch : stored.batches) {
@@ -278,11 +280,34 @@ void SharePartition::confirm(Done done, bool mayRepeat) {
         return done(fencedOutcome());
     if (m_provenAt && m_seams.scheduler.now() - *m_provenAt <= kProofLasts)
         return done({});
+    if (m_afterResetCheck) // A write would pass this start offset on to a new group of the same name.
+        return m_afterResetCheck->push_back(std::move(done));
     write({}, [this, mayRepeat, done = std::move(done)](ShareOutcome outcome) mutable {
         // The process may have been paused while this write was under way. A second slow one is just slow.
         if (m_fenced || (outcome.ok() && mayRepeat))
             return confirm(std::move(done), false);
         done(std::move(outcome));
+    });
+}
+
+void SharePartition::noticeReset() {
+    const Instant now = m_seams.scheduler.now();
+    if (m_fenced || !isIdle() || m_afterResetCheck || now < m_nextResetCheck ||
+        (m_provenAt && now - *m_provenAt < kResetCheckInterval))
+        return;
+    m_afterResetCheck.emplace();
+    // A group that was deleted and created again may have the same state epoch, but it has no start offset yet.
+    const bool storedStart = m_provenAt && m_written.startOffset >= 0;
+    m_seams.persister.summary(m_key, [self = shared_from_this(), storedStart](const StateResult& result) {
+        self->m_nextResetCheck = self->m_seams.scheduler.now() + kResetCheckInterval;
+        if (result.ok() &&
+            (result.state.stateEpoch != self->m_written.stateEpoch || (storedStart && result.state.startOffset < 0))) {
+            self->notify();
+            self->fence();
+        }
+        auto waiting = std::exchange(self->m_afterResetCheck, std::nullopt).value_or(std::vector<Done>());
+        for (auto& done : waiting)
+            self->confirmLeadership(std::move(done));
     });
 }
 

@@ -115,6 +115,9 @@ public:
     /// state is still this leader's. A leader that was paused would otherwise deliver what was acknowledged at its
     /// successor. `done` may run inside the call.
     void confirmLeadership(Done done) { confirm(std::move(done), true); }
+    /// Fences this object if the group's state was reset or deleted. It asks the coordinator at most every few
+    /// seconds, and only if nothing was written for that long.
+    void noticeReset();
     /// Undoes an acquisition whose records were never sent.
     void takeBack(const std::string& member, std::span<const AcquiredRange> ranges);
 
@@ -162,6 +165,8 @@ private:
     InFlightRecords m_records;
     StoredState m_written;             ///< the epochs, and the progress that the next write without batches repeats
     std::optional<Instant> m_provenAt; ///< when the latest committed write began
+    Instant m_nextResetCheck;
+    std::optional<std::vector<Done>> m_afterResetCheck; ///< the confirmations that wait, while a check is under way
     std::function<void()> m_changed;
     TimerId m_lockTimer = 0;
     Instant m_lockTimerAt;

@@ -115,7 +115,7 @@ public:
     }
     void initialize(const StateKey&, std::int32_t, Offset, Done) override { std::abort(); }
     void read(const StateKey&, broker::LeaderEpoch, Done) override { std::abort(); }
-    void summary(const StateKey&, Done) override { std::abort(); }
+    void summary(const StateKey&, Done done) override { summaries.push_back(std::move(done)); }
     void remove(const StateKey&, Done) override { std::abort(); }
     [[nodiscard]] broker::share::GroupSettings of(const std::string&) const override { return settings; }
     void add(const StateKey&, broker::LeaderEpoch, broker::share::DeadLetterRange range, broker::Task done) override {
@@ -129,6 +129,7 @@ public:
     broker::share::StoredState stored;
     std::map<Offset, std::pair<std::int16_t, std::int8_t>> offsets; ///< the stored delivery counts and states
     std::deque<Write> writes;
+    std::deque<Done> summaries;
     std::deque<Letters> letters;
     std::string answer;
     int wakes = 0;

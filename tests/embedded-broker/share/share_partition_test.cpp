@@ -37,6 +37,38 @@ private slots:
         QVERIFY(rig.writes.empty());
     }
 
+    void noticesAResetWithoutWriting() {
+        for (const bool deleted : {false, true}) {
+            QueueRig rig;
+            start(rig, {5});
+            rig.fetch("a");
+            QCOMPARE(rig.acknowledge("a", {{0, 4, kAccept}}), "NONE");
+            rig.partition->noticeReset();
+            QVERIFY(rig.summaries.empty());
+
+            rig.scheduler.advance(seconds(3));
+            rig.partition->noticeReset();
+            rig.partition->noticeReset();
+            QCOMPARE(std::ssize(rig.summaries), 1);
+            rig.summaries.back()({.state = rig.stored});
+            QVERIFY(!rig.partition->isFenced());
+
+            if (deleted)
+                rig.stored.startOffset = kNoOffset;
+            else
+                ++rig.stored.stateEpoch;
+            rig.scheduler.advance(seconds(3));
+            rig.partition->noticeReset();
+            QCOMPARE(std::ssize(rig.summaries), 2);
+            rig.partition->confirmLeadership(rig.answerHere());
+            QCOMPARE(rig.answer, "waiting");
+            rig.summaries.back()({.state = rig.stored});
+            QCOMPARE(rig.answer, "NOT_LEADER_OR_FOLLOWER");
+            QVERIFY(rig.partition->isFenced());
+            QVERIFY(rig.writes.empty());
+        }
+    }
+
     void answersOnlyWhenTheWriteIsCommitted() {
         QueueRig rig;
         start(rig, {10});
