@@ -55,7 +55,8 @@ QString flinkJsonField(const FieldType& field) {
     using Kind = FieldType::Kind;
     const QString name = QString(field.name).replace(u'\\', u"\\\\"_s).replace(u'"', u"\\\""_s);
     const QString arguments = u"(`json`, %1)"_s.arg(sqlText(u"$[\"%1\"]"_s.arg(name)));
-    const QString scalar = u"JSON_VALUE"_s + arguments, group = u"JSON_QUERY"_s + arguments;
+    const QString scalar = u"JSON_VALUE"_s + arguments;
+    QString group = u"JSON_QUERY"_s + arguments;
     if (field.kind == Kind::Any || field.kind == Kind::Unknown)
         return u"COALESCE(%1, %2)"_s.arg(scalar, group);
     if (field.kind >= Kind::Record)

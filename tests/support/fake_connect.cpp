@@ -144,7 +144,7 @@ private:
     }
 
     static std::optional<Reply> refusal(const Config& config) {
-        const Reply validation = validate(config);
+        Reply validation = validate(config);
         if (validation.status != 200)
             return validation;
         if (validation.body[u"error_count"].toInt() > 0)

@@ -12,6 +12,7 @@
 #include "ui/query/query_bar.h"
 #include "ui/query/topic_picker.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/dialog.h"
 #include "ui/widgets/state_view.h"
 
 #include <QHideEvent>
