@@ -139,6 +139,58 @@
                 <numerusform>it has %n silenced rules</numerusform>
             </translation>
         </message>
+        <message numerus="yes">
+            <source>%Ln failed task(s) in %1</source>
+            <translation>
+                <numerusform>%Ln failed task in %1</numerusform>
+                <numerusform>%Ln failed tasks in %1</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>Applications</name>
+        <message numerus="yes">
+            <source>%Ln producer(s)</source>
+            <translation>
+                <numerusform>%Ln producer</numerusform>
+                <numerusform>%Ln producers</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>its group has %n member(s): stop all instances, and wait until their sessions expire</source>
+            <translation>
+                <numerusform>its group has %n member: stop all instances, and wait until their sessions expire</numerusform>
+                <numerusform>its group has %n members: stop all instances, and wait until their sessions expire</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Deletes %n internal topic(s), and with them the application's state.</source>
+            <translation>
+                <numerusform>Deletes %n internal topic, and with them the application's state.</numerusform>
+                <numerusform>Deletes %n internal topics, and with them the application's state.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n internal topic(s) deleted</source>
+            <translation>
+                <numerusform>%n internal topic deleted</numerusform>
+                <numerusform>%n internal topics deleted</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>The fields come from the newest %Ln message(s). Older ones may have others.</source>
+            <translation>
+                <numerusform>The fields come from the newest %Ln message. Older ones may have others.</numerusform>
+                <numerusform>The fields come from the newest %Ln messages. Older ones may have others.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln recent message(s) in another format will fail to decode.</source>
+            <translation>
+                <numerusform>%Ln recent message in another format will fail to decode.</numerusform>
+                <numerusform>%Ln recent messages in another format will fail to decode.</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>Changes</name>
@@ -223,6 +275,16 @@
         </message>
     </context>
     <context>
+        <name>CompareDialog</name>
+        <message numerus="yes">
+            <source>%n difference(s).</source>
+            <translation>
+                <numerusform>%n difference.</numerusform>
+                <numerusform>%n differences.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>Comparison</name>
         <message numerus="yes">
             <source>%n field(s) changed.</source>
@@ -264,6 +326,107 @@
             <translation>
                 <numerusform>%1 … %n line</numerusform>
                 <numerusform>%1 … %n lines</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>Connect</name>
+        <message numerus="yes">
+            <source>%n more partition(s) change as well.</source>
+            <translation>
+                <numerusform>%n more partition change as well.</numerusform>
+                <numerusform>%n more partitions change as well.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n more error(s)</source>
+            <translation>
+                <numerusform>%n more error</numerusform>
+                <numerusform>%n more errors</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1, %2 of %n task(s) running</source>
+            <translation>
+                <numerusform>%1, %2 of %n task running</numerusform>
+                <numerusform>%1, %2 of %n tasks running</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Pause %n connector(s)</source>
+            <translation>
+                <numerusform>Pause %n connector</numerusform>
+                <numerusform>Pause %n connectors</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Stop %n connector(s)</source>
+            <translation>
+                <numerusform>Stop %n connector</numerusform>
+                <numerusform>Stop %n connectors</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Resume %n connector(s)</source>
+            <translation>
+                <numerusform>Resume %n connector</numerusform>
+                <numerusform>Resume %n connectors</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Restart %n connector(s)</source>
+            <translation>
+                <numerusform>Restart %n connector</numerusform>
+                <numerusform>Restart %n connectors</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Delete %n connector(s)</source>
+            <translation>
+                <numerusform>Delete %n connector</numerusform>
+                <numerusform>Delete %n connectors</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>All %Ln examined message(s) have this fault, so skipping will not help. Check %1 and its settings.</source>
+            <translation>
+                <numerusform>All %Ln examined message have this fault, so skipping will not help. Check %1 and its settings.</numerusform>
+                <numerusform>All %Ln examined messages have this fault, so skipping will not help. Check %1 and its settings.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>The sink has not committed the %Ln message(s) before it, so a skip would drop them too.</source>
+            <translation>
+                <numerusform>The sink has not committed the %Ln message before it, so a skip would drop them too.</numerusform>
+                <numerusform>The sink has not committed the %Ln messages before it, so a skip would drop them too.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n more partition(s) have such a message.</source>
+            <translation>
+                <numerusform>%n more partition have such a message.</numerusform>
+                <numerusform>%n more partitions have such a message.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Undo sets %1 again, also for the %n logger(s) below it that had another level.</source>
+            <translation>
+                <numerusform>Undo sets %1 again, also for the %n logger below it that had another level.</numerusform>
+                <numerusform>Undo sets %1 again, also for the %n loggers below it that had another level.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%Ln earlier message(s), from offset %1 on, would be skipped too.</source>
+            <translation>
+                <numerusform>%Ln earlier message, from offset %1 on, would be skipped too.</numerusform>
+                <numerusform>%Ln earlier messages, from offset %1 on, would be skipped too.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Up to %Ln earlier message(s), from offset %1 on, would be skipped too.</source>
+            <translation>
+                <numerusform>Up to %Ln earlier message, from offset %1 on, would be skipped too.</numerusform>
+                <numerusform>Up to %Ln earlier messages, from offset %1 on, would be skipped too.</numerusform>
             </translation>
         </message>
     </context>
@@ -464,6 +627,82 @@
         </message>
     </context>
     <context>
+        <name>Flow</name>
+        <message numerus="yes">
+            <source>%n partition(s)</source>
+            <translation>
+                <numerusform>%n partition</numerusform>
+                <numerusform>%n partitions</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n offline</source>
+            <translation>
+                <numerusform>%n offline</numerusform>
+                <numerusform>%n offline</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n below min ISR</source>
+            <translation>
+                <numerusform>%n below min ISR</numerusform>
+                <numerusform>%n below min ISR</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 dead letter(s)</source>
+            <translation>
+                <numerusform>%1 dead letter</numerusform>
+                <numerusform>%1 dead letters</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1, %n member(s)</source>
+            <translation>
+                <numerusform>%1, %n member</numerusform>
+                <numerusform>%1, %n members</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1, %n task(s)</source>
+            <translation>
+                <numerusform>%1, %n task</numerusform>
+                <numerusform>%1, %n tasks</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n task(s) failed</source>
+            <translation>
+                <numerusform>%n task failed</numerusform>
+                <numerusform>%n tasks failed</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 topic(s)</source>
+            <translation>
+                <numerusform>%1 topic</numerusform>
+                <numerusform>%1 topics</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 reader(s) and writer(s)</source>
+            <translation>
+                <numerusform>%1 reader and writer</numerusform>
+                <numerusform>%1 readers and writers</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>FlowWording</name>
+        <message numerus="yes">
+            <source>%1 and %n more</source>
+            <translation>
+                <numerusform>%1 and %n more</numerusform>
+                <numerusform>%1 and %n more</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>FormText</name>
         <message numerus="yes">
             <source>%Ln topic(s)</source>
@@ -560,6 +799,37 @@
             <translation>
                 <numerusform>object, %n field</numerusform>
                 <numerusform>object, %n fields</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>Ksql</name>
+        <message numerus="yes">
+            <source>Samsa ended the query after %n row(s)</source>
+            <translation>
+                <numerusform>Samsa ended the query after %n row</numerusform>
+                <numerusform>Samsa ended the query after %n rows</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Samsa ended the query after %n second(s)</source>
+            <translation>
+                <numerusform>Samsa ended the query after %n second</numerusform>
+                <numerusform>Samsa ended the query after %n seconds</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Run %n ksqlDB statement(s)</source>
+            <translation>
+                <numerusform>Run %n ksqlDB statement</numerusform>
+                <numerusform>Run %n ksqlDB statements</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>Ran %n ksqlDB statement(s)</source>
+            <translation>
+                <numerusform>Ran %n ksqlDB statement</numerusform>
+                <numerusform>Ran %n ksqlDB statements</numerusform>
             </translation>
         </message>
     </context>
@@ -684,6 +954,37 @@
             <translation>
                 <numerusform>%n message could not be decoded</numerusform>
                 <numerusform>%n messages could not be decoded</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>Mirrors</name>
+        <message numerus="yes">
+            <source>it already has %n member(s) on %1: stop them before failing over</source>
+            <translation>
+                <numerusform>it already has %n member on %1: stop them before failing over</numerusform>
+                <numerusform>it already has %n members on %1: stop them before failing over</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>This leaves out %n partition(s), because %1.</source>
+            <translation>
+                <numerusform>This leaves out %n partition, because %1.</numerusform>
+                <numerusform>This leaves out %n partitions, because %1.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>No change for %n partition(s).</source>
+            <translation>
+                <numerusform>No change for %n partition.</numerusform>
+                <numerusform>No change for %n partitions.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>The group still has %n member(s) on %1. Stop them, or both clusters' consumers will process the same messages.</source>
+            <translation>
+                <numerusform>The group still has %n member on %1. Stop them, or both clusters' consumers will process the same messages.</numerusform>
+                <numerusform>The group still has %n members on %1. Stop them, or both clusters' consumers will process the same messages.</numerusform>
             </translation>
         </message>
     </context>
@@ -884,6 +1185,16 @@
         </message>
     </context>
     <context>
+        <name>Text</name>
+        <message numerus="yes">
+            <source>(%Ln internal topic(s))</source>
+            <translation>
+                <numerusform>(%Ln internal topic)</numerusform>
+                <numerusform>(%Ln internal topics)</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>TopicStatus</name>
         <message numerus="yes">
             <source>%Ln partition(s) without a leader</source>
@@ -1068,6 +1379,16 @@
         </message>
     </context>
     <context>
+        <name>ui::applications::ApplicationsPage</name>
+        <message numerus="yes">
+            <source>%Ln application(s)</source>
+            <translation>
+                <numerusform>%Ln application</numerusform>
+                <numerusform>%Ln applications</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>ui::audit::AuditPage</name>
         <message numerus="yes">
             <source>Exported %n change(s) to %1</source>
@@ -1132,6 +1453,60 @@
         </message>
     </context>
     <context>
+        <name>ui::connect::ConnectorEditor</name>
+        <message numerus="yes">
+            <source>%n error(s)</source>
+            <translation>
+                <numerusform>%n error</numerusform>
+                <numerusform>%n errors</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n unknown setting(s)</source>
+            <translation>
+                <numerusform>%n unknown setting</numerusform>
+                <numerusform>%n unknown settings</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::connect::ConnectorsPage</name>
+        <message numerus="yes">
+            <source>%1 of %n connector(s)</source>
+            <translation>
+                <numerusform>%1 of %n connector</numerusform>
+                <numerusform>%1 of %n connectors</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n connector(s)</source>
+            <translation>
+                <numerusform>%n connector</numerusform>
+                <numerusform>%n connectors</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::connect::DetailsPanel</name>
+        <message numerus="yes">
+            <source>%n connector(s) selected</source>
+            <translation>
+                <numerusform>%n connector selected</numerusform>
+                <numerusform>%n connectors selected</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::connect::StatusView</name>
+        <message numerus="yes">
+            <source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
+            <translation>
+                <numerusform>The sink has not committed %n message before this one. A skip would pass over them too, and they may not have been delivered.</numerusform>
+                <numerusform>The sink has not committed %n messages before this one. A skip would pass over them too, and they may not have been delivered.</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>ui::connections::TestPanel</name>
         <message numerus="yes">
             <source>Connected: %n broker(s).</source>
@@ -1165,6 +1540,33 @@
             <translation>
                 <numerusform>%n attempt</numerusform>
                 <numerusform>%n attempts</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::flow::FlowPage</name>
+        <message numerus="yes">
+            <source>There are %n more note(s).</source>
+            <translation>
+                <numerusform>There are %n more note.</numerusform>
+                <numerusform>There are %n more notes.</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n more problem(s)</source>
+            <translation>
+                <numerusform>%n more problem</numerusform>
+                <numerusform>%n more problems</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::flow::MapView</name>
+        <message numerus="yes">
+            <source>%n node(s). The arrow keys select one, and Enter opens it.</source>
+            <translation>
+                <numerusform>%n node. The arrow keys select one, and Enter opens it.</numerusform>
+                <numerusform>%n nodes. The arrow keys select one, and Enter opens it.</numerusform>
             </translation>
         </message>
     </context>
@@ -1490,6 +1892,16 @@
             <translation>
                 <numerusform>Copied %1 character</numerusform>
                 <numerusform>Copied %1 characters</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>ui::mirrors::MirrorsPage</name>
+        <message numerus="yes">
+            <source>%n missing on the target</source>
+            <translation>
+                <numerusform>%n missing on the target</numerusform>
+                <numerusform>%n missing on the target</numerusform>
             </translation>
         </message>
     </context>

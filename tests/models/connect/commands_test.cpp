@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 using tests::FakeConnect;
 
 #define VERIFY_EXIT(outcome, expected)                                                                                 \
-    if (const tests::Outcome ended = (outcome); true)                                                                  \
+    if (const tests::Outcome& ended = (outcome); true)                                                                 \
     QVERIFY2(ended.code == (expected), (ended.out + ended.err).constData())
 
 class ConnectCommandsTest : public QObject {

@@ -163,7 +163,8 @@ private slots:
         m_clusters->checkpoint(u"busy"_s);
         tests::RawClients clients(m_clusters->west->info().config);
         bool joined = false;
-        QTRY_VERIFY_WITH_TIMEOUT(joined = joined || clients.joinConsumerGroup(u"busy"_s, u"east.orders"_s), 60'000);
+        const auto join = [&] { return joined = joined || clients.joinConsumerGroup(u"busy"_s, u"east.orders"_s); };
+        QVERIFY(QTest::qWaitFor(join, 60'000));
         VERIFY_HAS(planText({{u"busy"_s}}), u"stop them before failing over");
     }
 
