@@ -166,7 +166,7 @@
         <message numerus="yes">
             <source>Deletes %n internal topic(s), and with them the application's state.</source>
             <translation>
-                <numerusform>Deletes %n internal topic, and with them the application's state.</numerusform>
+                <numerusform>Deletes %n internal topic, and with it the application's state.</numerusform>
                 <numerusform>Deletes %n internal topics, and with them the application's state.</numerusform>
             </translation>
         </message>
@@ -334,7 +334,7 @@
         <message numerus="yes">
             <source>%n more partition(s) change as well.</source>
             <translation>
-                <numerusform>%n more partition change as well.</numerusform>
+                <numerusform>%n more partition changes as well.</numerusform>
                 <numerusform>%n more partitions change as well.</numerusform>
             </translation>
         </message>
@@ -390,21 +390,21 @@
         <message numerus="yes">
             <source>All %Ln examined message(s) have this fault, so skipping will not help. Check %1 and its settings.</source>
             <translation>
-                <numerusform>All %Ln examined message have this fault, so skipping will not help. Check %1 and its settings.</numerusform>
+                <numerusform>The %Ln examined message has this fault, so skipping will not help. Check %1 and its settings.</numerusform>
                 <numerusform>All %Ln examined messages have this fault, so skipping will not help. Check %1 and its settings.</numerusform>
             </translation>
         </message>
         <message numerus="yes">
             <source>The sink has not committed the %Ln message(s) before it, so a skip would drop them too.</source>
             <translation>
-                <numerusform>The sink has not committed the %Ln message before it, so a skip would drop them too.</numerusform>
+                <numerusform>The sink has not committed the %Ln message before it, so a skip would drop that one too.</numerusform>
                 <numerusform>The sink has not committed the %Ln messages before it, so a skip would drop them too.</numerusform>
             </translation>
         </message>
         <message numerus="yes">
             <source>%n more partition(s) have such a message.</source>
             <translation>
-                <numerusform>%n more partition have such a message.</numerusform>
+                <numerusform>%n more partition has such a message.</numerusform>
                 <numerusform>%n more partitions have such a message.</numerusform>
             </translation>
         </message>
@@ -962,7 +962,7 @@
         <message numerus="yes">
             <source>it already has %n member(s) on %1: stop them before failing over</source>
             <translation>
-                <numerusform>it already has %n member on %1: stop them before failing over</numerusform>
+                <numerusform>it already has %n member on %1: stop it before failing over</numerusform>
                 <numerusform>it already has %n members on %1: stop them before failing over</numerusform>
             </translation>
         </message>
@@ -983,7 +983,7 @@
         <message numerus="yes">
             <source>The group still has %n member(s) on %1. Stop them, or both clusters' consumers will process the same messages.</source>
             <translation>
-                <numerusform>The group still has %n member on %1. Stop them, or both clusters' consumers will process the same messages.</numerusform>
+                <numerusform>The group still has %n member on %1. Stop it, or both clusters' consumers will process the same messages.</numerusform>
                 <numerusform>The group still has %n members on %1. Stop them, or both clusters' consumers will process the same messages.</numerusform>
             </translation>
         </message>
@@ -1501,7 +1501,7 @@
         <message numerus="yes">
             <source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
             <translation>
-                <numerusform>The sink has not committed %n message before this one. A skip would pass over them too, and they may not have been delivered.</numerusform>
+                <numerusform>The sink has not committed %n message before this one. A skip would pass over it too, and it may not have been delivered.</numerusform>
                 <numerusform>The sink has not committed %n messages before this one. A skip would pass over them too, and they may not have been delivered.</numerusform>
             </translation>
         </message>
@@ -1548,7 +1548,7 @@
         <message numerus="yes">
             <source>There are %n more note(s).</source>
             <translation>
-                <numerusform>There are %n more note.</numerusform>
+                <numerusform>There is %n more note.</numerusform>
                 <numerusform>There are %n more notes.</numerusform>
             </translation>
         </message>
