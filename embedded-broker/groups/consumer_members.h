@@ -43,8 +43,8 @@ public:
 private:
     /// What is not stored about a group.
     struct Runtime {
-        std::map<std::string, std::uint64_t> connections;          ///< of each member's last heartbeat
-        std::optional<Offset> hashVersion;                         ///< ClusterView::version() when last checked
+        std::map<std::string, std::uint64_t> connections; ///< of each member's last heartbeat
+        std::optional<Offset> hashVersion;                ///< ClusterView::version() when last checked
         std::optional<Offset> regexVersion;
         Instant regexResolvedAt{};
         std::int32_t stableEpoch = 0; ///< The last one that the timeline was told of.

@@ -114,20 +114,20 @@ private:
         std::vector<std::pair<handlers::ClientConnection, TappedPeerPtr>> open;
         for (const auto& connection : trackOpenConnections())
             open.emplace_back(connection, m_connections.at(connection.origin->connection).peer);
-        m_outbox.flush([reply, open = std::move(open), writes = withWrites ? m_writes : nullptr,
-                        &clock = m_broker.scheduler] {
-            Json connections = Json::array();
-            for (const auto& [connection, peer] : open)
-                connections.push_back({{"client", toJson(peer->describe())},
-                                       {"address", peer->address},
-                                       {"user", connection.origin->principal},
-                                       {"sinceMs", connection.sinceMs},
-                                       {"requests", connection.requests}});
-            Json answer{{"connections", std::move(connections)}};
-            if (writes)
-                answer["writes"] = writes->report(clock.wallNow());
-            reply(std::move(answer));
-        });
+        m_outbox.flush(
+            [reply, open = std::move(open), writes = withWrites ? m_writes : nullptr, &clock = m_broker.scheduler] {
+                Json connections = Json::array();
+                for (const auto& [connection, peer] : open)
+                    connections.push_back({{"client", toJson(peer->describe())},
+                                           {"address", peer->address},
+                                           {"user", connection.origin->principal},
+                                           {"sinceMs", connection.sinceMs},
+                                           {"requests", connection.requests}});
+                Json answer{{"connections", std::move(connections)}};
+                if (writes)
+                    answer["writes"] = writes->report(clock.wallNow());
+                reply(std::move(answer));
+            });
     }
 
     /// The advertised port, which is the real one for clients on this machine.

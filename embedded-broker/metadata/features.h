@@ -42,7 +42,7 @@ inline constexpr std::array<SupportedFeature, 7> kSupportedFeatures{{
 [[nodiscard]] FeatureRange supportedRange(std::string_view feature);
 
 inline constexpr std::int16_t kDeadLetterLevel = 2; ///< share.version from which share groups have dead-letter queues
-inline constexpr std::int16_t kCidrAclLevel = 32; ///< metadata.version from which an ACL's host may be a network
+inline constexpr std::int16_t kCidrAclLevel = 32;   ///< metadata.version from which an ACL's host may be a network
 inline constexpr std::int16_t kUnregisterControllerLevel = 33; ///< ... and from which controllers can be unregistered
 
 /// The level that new clusters start at and `samsa cluster upgrade` raises to. Of metadata.version it is that of

@@ -38,6 +38,7 @@ struct Gate final : ControllerGate {
     std::vector<std::string> created;
     void forward(RequestContext request) override { request.refuse("not in this test"); }
     void createTopics(const std::vector<std::string>& names) override { created.insert(created.end(), names.begin(), names.end()); }
+    void createConfiguredTopics(std::vector<NewTopic>, std::function<void(std::vector<TopicCreation>)>) override {}
     void allocateProducerIds(std::function<void(Result<std::pair<ProducerId, std::int32_t>>)>) override {}
 };
 

@@ -89,6 +89,7 @@ private:
     void alterPartition(const broker::protocol::AlterPartitionRequest&, OnAltered) override {}
     void forward(broker::handlers::RequestContext request) override { request.refuse("no controller here"); }
     void createTopics(const std::vector<std::string>&) override {}
+    void createConfiguredTopics(std::vector<NewTopic>, std::function<void(std::vector<TopicCreation>)>) override {}
     void allocateProducerIds(std::function<void(broker::Result<std::pair<broker::ProducerId, std::int32_t>>)> done) override {
         done(std::pair<broker::ProducerId, std::int32_t>(m_nextProducerId, 10));
         m_nextProducerId += 10;
