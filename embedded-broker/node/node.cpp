@@ -219,7 +219,8 @@ void Node::Impl::brokerFact(NodeId node, PeerChannel::Fact fact) {
 }
 
 void Node::Impl::connectionClosed(std::uint64_t connection) {
-    if (m_sharePartitions)
+    // The replicas outlive the share partitions, and close the connections of their waiting requests as they go.
+    if (*m_alive && m_sharePartitions)
         m_sharePartitions->connectionClosed(connection);
     const auto peer = m_peerOf.find(connection);
     if (peer == m_peerOf.end())
