@@ -18,7 +18,7 @@ using namespace models::maintenance;
 TransactionsPage::TransactionsPage(shell::PageContext& context, models::session::ClusterSession* session,
                                    models::changes::ChangeService* changes, QWidget* parent)
     : PolledPage(u"transactions"_s, listTransactions, {}, context, session, changes, parent)
-    , m_search(new widgets::SearchField(tr("Filter by ID or topic"), this)) {
+    , m_search(new widgets::SearchField(tr("ID or topic"), this)) {
     m_abort = addChange(u"abort"_s, tr("Abort transaction"),
                         tr("Discard its messages, so that read_committed consumers can continue"),
                         shell::Safety::Destructive, [this] {
@@ -40,6 +40,7 @@ TransactionsPage::TransactionsPage(shell::PageContext& context, models::session:
         add(tr("Producers"), tr("idempotent and transactional ones, until their IDs expire"), m_content.producers);
     m_transactions->sortByColumn(2, Qt::DescendingOrder); // oldest first
     watch(m_transactions, {m_abort});
+    m_search->setAccessibleName(tr("Filter by ID or topic"));
     m_search->hide(); // the header shows it
     m_listState.attach(this, m_transactions, m_search);
     connect(m_search, &widgets::SearchField::searched, this, &TransactionsPage::filterProducers);

@@ -396,10 +396,11 @@ private slots:
             QStringList warnings;
             m_rig->changes.plan(change, this, [&](const auto& plan) { warnings = plan.value().warnings; });
             EVENTUALLY(!warnings.isEmpty());
-            QVERIFY(warnings.first().endsWith(u"read it: "_s + name));
+            QCOMPARE(warnings.first(), u"1 group reads it: "_s + name);
         }
         QVERIFY(m_rig->apply(DeleteGroup{name}));
-        QCOMPARE(m_rig->applied.last().undoText, u"Undo restores these offsets."_s);
+        QCOMPARE(m_rig->applied.last().undoText,
+                 u"Undo restores the start offsets, but not the acknowledgements after them."_s);
         QCOMPARE(m_admin->group(name).value().state, u"Dead"_s);
         QVERIFY(undo(m_rig->applied.last()));
         QCOMPARE(m_admin->group(name).value().type, u"share"_s);
