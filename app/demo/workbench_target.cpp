@@ -5,6 +5,7 @@
 #include "app/common/terminal.h"
 #include "app/demo/queue.h"
 #include "app/demo/target.h"
+#include "models/client/platform_settings.h"
 #include "models/client/properties_file.h"
 #include "models/client/route_settings.h"
 #include "models/client/routed_sockets.h"
@@ -47,7 +48,8 @@ Result<common::Properties> prepareClients(const client::ClientConfig& config) {
             if (!client::ClientConfig::isSafeForKinit(it.key(), it.value()))
                 return fail(ErrorCode::Invalid, {},
                             it.key() + u" can contain only letters, digits and . _ / @ : + -"_s);
-            if (!client::isServiceSetting(it.key()) && !client::isRouteSetting(it.key()))
+            if (!client::isServiceSetting(it.key()) && !client::isRouteSetting(it.key()) &&
+                !client::isPlatformSetting(it.key()))
                 all.emplace_back(it.key().toStdString(), it.value().toStdString());
         }
     }

@@ -1,6 +1,7 @@
 #include "models/client/client_config.h"
 
 #include "models/client/native.h"
+#include "models/client/platform_settings.h"
 #include "models/client/route_settings.h"
 #include "models/client/service_settings.h"
 
@@ -16,6 +17,11 @@ bool ClientConfig::isSecretName(const QString& name) {
     // The name of a Connect cluster says nothing about its settings.
     if (lower.startsWith(kConnect.prefix) && lower.count(u'.') > 1 && !exact.contains(lower.section(u'.', 1)))
         lower = kConnect.prefix + lower.section(u'.', 2);
+    if (lower == QLatin1String("provider.consumer.key"))
+        return true;
+    for (const auto prefix : {kProviderPrefix, kKubernetesPrefix, kPrometheus.prefix})
+        if (lower.startsWith(prefix) && exact.contains(lower.mid(prefix.size())))
+            return true;
     if (lower.endsWith(QLatin1String("auth.user.info"))) // user and password of a schema registry
         return true;
     if (lower.endsWith(QLatin1String("credentials.source"))) // where they come from
@@ -42,7 +48,8 @@ void ClientConfig::set(const QString& name, const QString& value) {
         if (const QString password = network::takePassword(route); !password.isEmpty())
             secrets.insert(kRoutePassword, password);
         properties.insert(name, route);
-    } else if (name.startsWith(kConnect.prefix) && name.section(u'.', 2) == u"url" && value.contains(u'@')) {
+    } else if (((name.startsWith(kConnect.prefix) && name.section(u'.', 2) == u"url") || name == u"prometheus.url") &&
+               value.contains(u'@')) {
         QStringList urls;
         for (const auto& text : value.split(u',', Qt::SkipEmptyParts)) {
             const QUrl url(text.trimmed());

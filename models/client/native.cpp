@@ -2,6 +2,7 @@
 
 #include "models/base/task.h"
 #include "models/client/cluster_handle.h"
+#include "models/client/platform_settings.h"
 #include "models/client/registry_settings.h"
 #include "models/client/route_settings.h"
 #include "models/client/token_settings.h"
@@ -244,7 +245,8 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
     TRY(set(QStringLiteral("bootstrap.servers"), config.servers().join(u',')));
     for (const auto* properties : {&config.properties, &config.secrets, &extra})
         for (auto it = properties->cbegin(); it != properties->cend(); ++it) {
-            if ((ownTokens && isTokenSetting(it.key())) || isRouteSetting(it.key()) || isServiceSetting(it.key()))
+            if ((ownTokens && isTokenSetting(it.key())) || isRouteSetting(it.key()) || isServiceSetting(it.key()) ||
+                isPlatformSetting(it.key()))
                 continue;
             // Older librdkafka does not know these, but the registry's token endpoint may need them.
             if (isTokenTrustSetting(it.key()) && judge(it.key(), it.value()) == PropertyValidity::Unknown)

@@ -4,6 +4,7 @@
 #include "embedded-broker/base/java_properties.h"
 #include "models/client/key_store.h"
 #include "models/client/native.h"
+#include "models/client/platform_settings.h"
 #include "models/client/registry_settings.h"
 #include "models/client/route_settings.h"
 #include "models/client/token_settings.h"
@@ -118,7 +119,7 @@ private:
     }
 
     static bool isKnown(const QString& name) {
-        return name == QLatin1String("bootstrap.servers") || isServiceSetting(name) ||
+        return name == QLatin1String("bootstrap.servers") || isServiceSetting(name) || isPlatformSetting(name) ||
                native::judge(name, {}) != native::PropertyValidity::Unknown;
     }
 
@@ -298,8 +299,8 @@ private:
             set(to, take(from));
         for (auto it = m_java.cbegin(); it != m_java.cend(); ++it) {
             const bool ours = it.key() == QLatin1String("bootstrap.servers") || isServiceSetting(it.key()) ||
-                              isRouteSetting(it.key()) || isTokenTrustSetting(it.key()) ||
-                              it.key().startsWith(QLatin1String("aws."));
+                              isPlatformSetting(it.key()) || isRouteSetting(it.key()) ||
+                              isTokenTrustSetting(it.key()) || it.key().startsWith(QLatin1String("aws."));
             if (ours || isKept(it.key(), it.value()))
                 m_read.config.set(it.key(), it.value());
             else
