@@ -1,6 +1,7 @@
 #include "models/applications/java_settings.h"
 
 #include "models/applications/text.h"
+#include "models/client/google_settings.h"
 #include "models/client/registry_settings.h"
 #include "models/client/route_settings.h"
 #include "models/client/token_settings.h"
@@ -42,7 +43,7 @@ void addJavaLogin(const client::ClientConfig& config, const QString& packagePref
     const QString classes = packagePrefix + u"org.apache.kafka.common.security."_s;
     const QString jaas = u"sasl.jaas.config"_s;
     auto& all = settings.kafka;
-    all.append({u"sasl.mechanism"_s, mechanism});
+    all.append({u"sasl.mechanism"_s, mechanism == client::kGoogleIam ? u"OAUTHBEARER"_s : mechanism});
     if (mechanism == u"PLAIN" || mechanism.startsWith(u"SCRAM-")) {
         const QString module = mechanism == u"PLAIN" ? u"plain.PlainLoginModule"_s : u"scram.ScramLoginModule"_s;
         all.append(
@@ -55,6 +56,11 @@ void addJavaLogin(const client::ClientConfig& config, const QString& packagePref
         all.append(
             {u"sasl.client.callback.handler.class"_s, u"software.amazon.msk.auth.iam.IAMClientCallbackHandler"_s});
         settings.notes.append(Text::tr("This login needs the library aws-msk-iam-auth."));
+    } else if (mechanism == client::kGoogleIam) {
+        all.append({jaas, classes + u"oauthbearer.OAuthBearerLoginModule required;"_s});
+        all.append(
+            {u"sasl.login.callback.handler.class"_s, u"com.google.cloud.hosted.kafka.auth.GcpLoginCallbackHandler"_s});
+        settings.notes.append(Text::tr("This login needs the library managed-kafka-auth-login-handler."));
     } else if (mechanism == u"GSSAPI") {
         const QString keytab = property("sasl.kerberos.keytab");
         const QString service = property("sasl.kerberos.service.name");

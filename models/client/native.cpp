@@ -1,5 +1,6 @@
 #include "models/client/native.h"
 
+#include "embedded-broker/base/host_paths.h"
 #include "models/base/task.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/platform_settings.h"
@@ -258,6 +259,14 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
                         "it can contain only letters, digits and . _ / @ : + - because it is passed to a shell"));
             TRY(set(it.key(), it.value()));
         }
+    const auto isSet = [&config](const char* name) {
+        return !config.properties.value(QLatin1String(name)).isEmpty() ||
+               !config.secrets.value(QLatin1String(name)).isEmpty();
+    };
+    if (const auto file = broker::host::authorityFileForOpenSsl();
+        !file.empty() && !isSet("ssl.ca.location") && !isSet("ssl.ca.pem"))
+        TRY(set(QStringLiteral("ssl.ca.location"), QString::fromStdString(file)));
+    broker::host::useSaslModules();
     if (ownTokens) {
         TRY(set(QStringLiteral("sasl.mechanisms"), QStringLiteral("OAUTHBEARER")));
         rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf.get(), &giveToken);

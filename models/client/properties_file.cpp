@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/jaas.h"
 #include "embedded-broker/base/java_properties.h"
+#include "models/client/google_settings.h"
 #include "models/client/key_store.h"
 #include "models/client/native.h"
 #include "models/client/platform_settings.h"
@@ -92,7 +93,8 @@ public:
     PropertiesRead run() {
         fillIn();
         login();
-        mskOverOAuth();
+        cloudLoginOverOAuth(QLatin1String(".IAMOAuthBearerLoginCallbackHandler"), kMskIam);
+        cloudLoginOverOAuth(QLatin1String(".GcpLoginCallbackHandler"), kGoogleIam);
         store(QStringLiteral("ssl.truststore."));
         store(QStringLiteral("ssl.keystore."));
         certificates();
@@ -203,17 +205,17 @@ private:
         }
     }
 
-    /// Amazon's library offers IAM as OAUTHBEARER, too. Only the callback handler tells that form from other tokens.
-    void mskOverOAuth() {
+    /// The libraries of Amazon and Google log in with OAUTHBEARER. Only the callback handler tells them apart.
+    void cloudLoginOverOAuth(QLatin1String handler, QLatin1String mechanism) {
         bool iam = false;
         for (const char* name : {"sasl.login.callback.handler.class", "sasl.client.callback.handler.class"})
-            if (m_java.value(QLatin1String(name)).endsWith(QLatin1String(".IAMOAuthBearerLoginCallbackHandler"))) {
+            if (m_java.value(QLatin1String(name)).endsWith(handler)) {
                 take(name);
                 iam = true;
             }
         for (const auto& name : {QStringLiteral("sasl.mechanism"), QStringLiteral("sasl.mechanisms")})
             if (iam && m_java.value(name).compare(QLatin1String("OAUTHBEARER"), Qt::CaseInsensitive) == 0)
-                m_java[name] = kMskIam;
+                m_java[name] = mechanism;
     }
 
     /// Where certificates are kept, whatever the file is.
@@ -300,7 +302,8 @@ private:
         for (auto it = m_java.cbegin(); it != m_java.cend(); ++it) {
             const bool ours = it.key() == QLatin1String("bootstrap.servers") || isServiceSetting(it.key()) ||
                               isPlatformSetting(it.key()) || isRouteSetting(it.key()) ||
-                              isTokenTrustSetting(it.key()) || it.key().startsWith(QLatin1String("aws."));
+                              isTokenTrustSetting(it.key()) || it.key().startsWith(QLatin1String("aws.")) ||
+                              it.key().startsWith(kGooglePrefix);
             if (ours || isKept(it.key(), it.value()))
                 m_read.config.set(it.key(), it.value());
             else

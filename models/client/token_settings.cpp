@@ -1,13 +1,16 @@
 #include "models/client/token_settings.h"
 
+#include "models/client/google_settings.h"
 #include "models/client/key_store.h"
 #include "models/client/route_settings.h"
 #include "models/tokens/aws_signature.h"
+#include "models/tokens/google_token.h"
 #include "models/tokens/oidc.h"
 
 #include <QCryptographicHash>
 #include <QFile>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QSet>
 #include <map>
 #include <mutex>
@@ -40,8 +43,8 @@ std::shared_ptr<tokens::TokenSource> shared(const ClientConfig& config, const QS
     identity.addData(mechanismOf(config).toUtf8() + '\n' + region.toUtf8() + '\n');
     for (const auto* map : {&config.properties, &config.secrets})
         for (auto it = map->begin(); it != map->end(); ++it)
-            if (it.key().startsWith(kOAuthPrefix) || it.key().startsWith(kAwsPrefix) || isRouteSetting(it.key()) ||
-                isTokenTrustSetting(it.key()))
+            if (it.key().startsWith(kOAuthPrefix) || it.key().startsWith(kAwsPrefix) ||
+                it.key().startsWith(kGooglePrefix) || isRouteSetting(it.key()) || isTokenTrustSetting(it.key()))
                 identity.addData(it.key().toUtf8() + '=' + it.value().toUtf8() + '\n');
     const std::lock_guard lock(mutex);
     std::erase_if(*all, [](const auto& each) { return each.second.expired(); });
@@ -70,6 +73,38 @@ Result<std::shared_ptr<tokens::TokenSource>> ofMsk(const ClientConfig& config, c
                                           : given);
             return tokens::mskToken(credentials, region, QDateTime::currentDateTimeUtc());
         });
+}
+
+/// Google's access token opens the user's whole cloud account. So settings from someone else must not be able to send
+/// it anywhere but to Google's own brokers, or to this computer.
+bool mayReceiveGoogleToken(const ClientConfig& config, const Settings& setting) {
+    const auto is = [&setting](const char* name, const char* value) {
+        return setting(name).compare(QLatin1String(value), Qt::CaseInsensitive) == 0;
+    };
+    const bool verified =
+        is("security.protocol", "SASL_SSL") && setting("ssl.ca.pem").isEmpty() &&
+        !is("ssl.endpoint.identification.algorithm", "none") &&
+        (is("enable.ssl.certificate.verification", "") || is("enable.ssl.certificate.verification", "true"));
+    static const QRegularExpression google(
+        QStringLiteral(R"(\A[a-z0-9.-]+\.managedkafka\.[a-z0-9.-]+\.cloud\.goog(:\d+)?\z)"));
+    static const QRegularExpression local(QStringLiteral(R"(\A(localhost|127\.0\.0\.1|\[::1\])(:\d+)?\z)"));
+    const bool direct = config.properties.value(kRouteSetting).isEmpty();
+    return std::ranges::all_of(config.servers(), [&](const QString& server) {
+        return (verified && google.match(server.toLower()).hasMatch()) || (direct && local.match(server).hasMatch());
+    });
+}
+
+std::shared_ptr<tokens::TokenSource> ofGoogle(const ClientConfig& config, const Settings& setting) {
+    if (!mayReceiveGoogleToken(config, setting))
+        return std::make_shared<tokens::TokenSource>([](const tokens::WaitLimit&) -> Result<tokens::Token> {
+            return fail(ErrorCode::Invalid, kGoogleIam,
+                        QStringLiteral("a Google login is sent only to *.managedkafka.*.cloud.goog, over SASL_SSL with "
+                                       "verified certificates and without ssl.ca.pem"));
+        });
+    const tokens::GoogleLogin login{config.properties.value(kGoogleKeyFile).trimmed(),
+                                    config.properties.value(kGooglePrincipal).trimmed()};
+    return shared(config, {},
+                  [login](const tokens::WaitLimit& patience) { return tokens::googleKafkaToken(login, patience); });
 }
 
 /// Adds the PEM file or the directory at `location`. Returns false if it is neither.
@@ -152,14 +187,16 @@ Result<std::shared_ptr<tokens::TokenSource>> tokenSourceOf(const ClientConfig& c
     const QString mechanism = mechanismOf(config);
     if (mechanism == kMskIam)
         return ofMsk(config, {config});
+    if (mechanism == kGoogleIam)
+        return ofGoogle(config, {config});
     if (mechanism == QLatin1String("OAUTHBEARER"))
         return ofOidc(config, {config});
     return std::shared_ptr<tokens::TokenSource>();
 }
 
 bool isTokenSetting(const QString& property) {
-    return property.startsWith(kAwsPrefix) || property.startsWith(QLatin1String("https.ca.")) ||
-           knownOAuth().contains(property);
+    return property.startsWith(kAwsPrefix) || property.startsWith(kGooglePrefix) ||
+           property.startsWith(QLatin1String("https.ca.")) || knownOAuth().contains(property);
 }
 
 bool isTokenTrustSetting(const QString& property) {

@@ -3,6 +3,7 @@
 #include "models/client/properties_file.h"
 #include "models/connections/services.h"
 #include "models/connections/text.h"
+#include "models/http/endpoint.h"
 
 #include <QRegularExpression>
 #include <QUrl>
@@ -142,6 +143,8 @@ QString refusedSetting(const QString& name, const QString& value) {
     const QString clean = name.trimmed().toLower();
     if (runsCode.contains(clean))
         return Text::tr("%1 would run code on this computer and is not accepted").arg(clean);
+    if (clean == QLatin1String("provider.url") && !value.isEmpty() && !http::isSafeUrl(value.trimmed()))
+        return Text::tr("the provider's URL must start with https://");
     if (clean == QLatin1String("enable.sasl.oauthbearer.unsecure.jwt"))
         return Text::tr("unsigned tokens are not supported");
     if (!client::ClientConfig::isSafeForKinit(clean, value.trimmed()))

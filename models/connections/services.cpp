@@ -1,5 +1,6 @@
 #include "models/connections/services.h"
 
+#include "models/client/google_settings.h"
 #include "models/connections/text.h"
 
 #include <QRegularExpression>
@@ -53,11 +54,11 @@ QList<Service> makeServices() {
         {QStringLiteral("google"),
          QStringLiteral("Google Managed Kafka"),
          saslTls,
-         plain,
+         client::kGoogleIam,
          Text::tr("Service account"),
          Text::tr("Key, base64"),
-         Text::tr("Enter the service account's email address and its key file in base64. The cluster is reachable only "
-                  "from its VPC. Samsa cannot log in with gcloud credentials yet."),
+         Text::tr("Run `gcloud auth application-default login`, or choose a service account's key file. The cluster is "
+                  "reachable only from its VPC."),
          {}},
         {QStringLiteral("heroku"),
          QStringLiteral("Heroku"),
@@ -130,6 +131,23 @@ QString serviceOf(const QString& servers) {
     if (lower.contains(QLatin1String(".amazonaws.com")) &&
         (lower.contains(QLatin1String(".kafka.")) || lower.contains(QLatin1String(".kafka-serverless."))))
         return QStringLiteral("msk");
+    return {};
+}
+
+QString timeoutAdvice(const client::ClientConfig& config) {
+    const QString provider = config.properties.value(QStringLiteral("provider.name"));
+    const QString id = provider.isEmpty() ? serviceOf(config.bootstrapServers) : provider;
+    if (id == u"ovh")
+        return Text::tr("OVHcloud ignores addresses that are not on the cluster's IP allowlist. Add this computer's "
+                        "public address to the service's authorized IPs.");
+    if (id == u"aiven")
+        return Text::tr("Aiven ignores addresses that are not on the service's IP allowlist. Add this computer's "
+                        "public address to its IP filter, and check that the service is powered on.");
+    if (id == u"msk")
+        return Text::tr("Amazon MSK is reachable only from its VPC unless public access is on, and its security group "
+                        "must allow this computer's address.");
+    if (id == u"google")
+        return Text::tr("Google's managed Kafka is reachable only from its VPC. Connect through a VPN or an SSH host.");
     return {};
 }
 

@@ -24,6 +24,9 @@ const QList<Service>& services();
 const Service& service(const QString& id);
 /// By the names of the servers: "pkc-1.eu.aws.confluent.cloud:9092" -> "confluent". Empty = any Kafka.
 QString serviceOf(const QString& servers);
+/// Translated sentences that name the usual reason why this service's brokers do not respond, such as an IP allowlist.
+/// Empty if the service has none.
+QString timeoutAdvice(const client::ClientConfig& config);
 /// Sets protocol, mechanism and the further properties of the service; what is set and the service has no opinion on stays.
 void applyService(const QString& id, client::ClientConfig& config);
 

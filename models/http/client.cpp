@@ -12,6 +12,7 @@ namespace {
 
 constexpr curl_off_t kRetryAfterSecondsMax = 86'400;
 constexpr qint64 kPollMsMax = 60'000;
+constexpr qsizetype kHeadersMax = 100;
 
 template <auto Free>
 struct Deleter {
@@ -44,6 +45,16 @@ std::size_t appendToBody(char* data, std::size_t, std::size_t count, void* to) {
     if (body.bytes.size() + static_cast<qsizetype>(count) > body.bytesMax)
         return 0; // libcurl then fails with CURLE_WRITE_ERROR.
     body.bytes.append(data, static_cast<qsizetype>(count));
+    return count;
+}
+
+std::size_t collectHeader(char* data, std::size_t, std::size_t count, void* to) {
+    auto& headers = *static_cast<QMap<QByteArray, QByteArray>*>(to);
+    const QByteArray line(data, static_cast<qsizetype>(count));
+    if (line.startsWith("HTTP/")) // A proxy's response, or a 100 Continue, may have come before.
+        headers.clear();
+    else if (const qsizetype colon = line.indexOf(':'); colon > 0 && headers.size() < kHeadersMax)
+        headers.insert(line.left(colon).toLower(), line.mid(colon + 1).trimmed());
     return count;
 }
 
@@ -160,13 +171,13 @@ Result<CURLcode> runTransfer(CURLM* multi, const Limits& limits) {
     }
 }
 
-Response responseOf(CURL* easy, const QByteArray& body) {
+Response responseOf(CURL* easy, const QByteArray& body, const QMap<QByteArray, QByteArray>& headers) {
     curl_off_t retryAfter = 0;
     ::curl_easy_getinfo(easy, CURLINFO_RETRY_AFTER, &retryAfter);
     char* redirect = nullptr;
     ::curl_easy_getinfo(easy, CURLINFO_REDIRECT_URL, &redirect);
     return {statusOf(easy), body, std::chrono::seconds(std::clamp<curl_off_t>(retryAfter, 0, kRetryAfterSecondsMax)),
-            QString::fromUtf8(redirect)};
+            QString::fromUtf8(redirect), headers};
 }
 
 } // namespace
@@ -196,12 +207,7 @@ Client::Client(Endpoint endpoint)
     ::curl_easy_setopt(easy, CURLOPT_USERAGENT, "samsa");
     ::curl_easy_setopt(easy, CURLOPT_ACCEPT_ENCODING, "");
     ::curl_easy_setopt(easy, CURLOPT_WRITEFUNCTION, &appendToBody);
-    curl_slist* headers = nullptr;
-    for (const auto& line : m_endpoint.headers)
-        if (auto* longer = ::curl_slist_append(headers, line.constData()))
-            headers = longer;
-    m_curl->headers.reset(headers);
-    ::curl_easy_setopt(easy, CURLOPT_HTTPHEADER, headers);
+    ::curl_easy_setopt(easy, CURLOPT_HEADERFUNCTION, &collectHeader);
     setLogin(easy, m_endpoint);
     setTls(easy, m_endpoint.tls);
 }
@@ -238,6 +244,14 @@ Result<Response> Client::sendOnce(const Request& request, const Limits& limits) 
     if (const auto routed = setRoute(easy, m_endpoint, url, limits); !routed)
         return fail(routed.error().code, url.host(), routed.error().toString());
     setRequest(easy, request);
+    curl_slist* lines = nullptr;
+    for (const auto& line : m_endpoint.headers + request.headers)
+        if (auto* longer = ::curl_slist_append(lines, line.constData()))
+            lines = longer;
+    ::curl_easy_setopt(easy, CURLOPT_HTTPHEADER, lines);
+    m_curl->headers.reset(lines);
+    QMap<QByteArray, QByteArray> headers;
+    ::curl_easy_setopt(easy, CURLOPT_HEADERDATA, &headers);
     BoundedBody body{{}, limits.responseBytesMax, easy, &request};
     char reason[CURL_ERROR_SIZE] = "";
     ::curl_easy_setopt(easy, CURLOPT_WRITEDATA, &body);
@@ -247,7 +261,7 @@ Result<Response> Client::sendOnce(const Request& request, const Limits& limits) 
         if (const auto code = TRY(runTransfer(multi, limits)); code != CURLE_OK)
             return body.wasStopped ? fail(ErrorCode::Cancelled, {}, QStringLiteral("cancelled"))
                                    : transferError(code, reason);
-        return responseOf(easy, body.bytes);
+        return responseOf(easy, body.bytes, headers);
     }();
     ::curl_multi_remove_handle(multi, easy);
     ::curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, nullptr);

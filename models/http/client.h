@@ -3,6 +3,7 @@
 
 #include "models/http/endpoint.h"
 
+#include <QMap>
 #include <memory>
 
 namespace models::http {
@@ -14,6 +15,7 @@ struct Request {
     /// Takes the body of a response with status 200 as it arrives, whatever its size. If it returns false, the request
     /// ends as Cancelled.
     std::function<bool(QByteArrayView)> onBody = {};
+    QByteArrayList headers = {}; ///< Valid "Name: value" lines, in addition to the endpoint's.
 };
 
 struct Response {
@@ -21,6 +23,7 @@ struct Response {
     QByteArray body;
     std::chrono::seconds retryAfter{0}; ///< Zero if the header is missing.
     QString redirect;                   ///< The address in the Location header.
+    QMap<QByteArray, QByteArray> headers = {}; ///< By their names in lower case.
 };
 
 class Client {

@@ -12,6 +12,22 @@ namespace {
 QByteArray hmac(const QByteArray& key, const QByteArray& text) { return QMessageAuthenticationCode::hash(text, key, QCryptographicHash::Sha256); }
 QByteArray sha256(const QByteArray& text) { return QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex(); }
 
+QByteArray awsTime(const QDateTime& now) {
+    return now.toString(QStringLiteral("yyyyMMdd'T'HHmmss'Z'")).toLatin1();
+}
+
+QByteArray awsScope(const QByteArray& time, const QString& region, const QByteArray& service) {
+    return time.left(8) + '/' + region.toLatin1() + '/' + service + "/aws4_request";
+}
+
+QByteArray awsSignature(const AwsCredentials& credentials, const QByteArray& time, const QByteArray& scope,
+                        const QByteArray& canonicalRequest) {
+    QByteArray key = "AWS4" + credentials.secret.toUtf8();
+    for (const auto& part : scope.split('/'))
+        key = hmac(key, part);
+    return hmac(key, "AWS4-HMAC-SHA256\n" + time + '\n' + scope + '\n' + sha256(canonicalRequest)).toHex();
+}
+
 } // namespace
 
 QString awsRegionOf(const QString& servers) {
@@ -20,8 +36,9 @@ QString awsRegionOf(const QString& servers) {
 }
 
 Token mskToken(const AwsCredentials& credentials, const QString& region, const QDateTime& now) {
-    const QByteArray day = now.toString(QStringLiteral("yyyyMMdd")).toLatin1(), time = now.toString(QStringLiteral("yyyyMMdd'T'HHmmss'Z'")).toLatin1();
-    const QByteArray host = "kafka." + region.toLatin1() + ".amazonaws.com", scope = day + '/' + region.toLatin1() + "/kafka-cluster/aws4_request";
+    const QByteArray time = awsTime(now);
+    const QByteArray host = "kafka." + region.toLatin1() + ".amazonaws.com";
+    const QByteArray scope = awsScope(time, region, "kafka-cluster");
     const auto encoded = [](const QByteArray& text) { return QUrl::toPercentEncoding(QString::fromUtf8(text)); };
     // In the order of their names, as they are signed.
     QByteArray query = "Action=kafka-cluster%3AConnect&X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=" + encoded(credentials.keyId.toUtf8() + '/' + scope) + "&X-Amz-Date=" + time
@@ -30,9 +47,8 @@ Token mskToken(const AwsCredentials& credentials, const QString& region, const Q
         query += "&X-Amz-Security-Token=" + encoded(credentials.sessionToken.toUtf8());
     query += "&X-Amz-SignedHeaders=host";
     const QByteArray request = "GET\n/\n" + query + "\nhost:" + host + "\n\nhost\n" + sha256({});
-    const QByteArray signedText = "AWS4-HMAC-SHA256\n" + time + '\n' + scope + '\n' + sha256(request);
-    const QByteArray key = hmac(hmac(hmac(hmac("AWS4" + credentials.secret.toUtf8(), day), region.toLatin1()), "kafka-cluster"), "aws4_request");
-    const QByteArray url = "https://" + host + "/?" + query + "&X-Amz-Signature=" + hmac(key, signedText).toHex() + "&User-Agent=samsa";
+    const QByteArray url = "https://" + host + "/?" + query +
+                           "&X-Amz-Signature=" + awsSignature(credentials, time, scope, request) + "&User-Agent=samsa";
     Token token;
     token.text = url.toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals);
     token.principal = credentials.keyId;
@@ -40,6 +56,30 @@ Token mskToken(const AwsCredentials& credentials, const QString& region, const Q
     if (credentials.until.isValid())
         token.until = std::min(token.until, credentials.until);
     return token;
+}
+
+QByteArrayList awsSignedHeaders(const AwsCredentials& credentials, const QString& region, const QByteArray& service,
+                                const QString& url, const QDateTime& now) {
+    const QByteArray rest = url.section(QLatin1String("://"), 1).toUtf8();
+    const qsizetype slash = rest.indexOf('/');
+    const QByteArray host = rest.left(slash);
+    const auto target = rest.mid(slash).split('?');
+    auto query = target.value(1).split('&');
+    std::ranges::sort(query, {}, [](const QByteArray& pair) { return pair.split('='); });
+    const QByteArray time = awsTime(now);
+    const QByteArray scope = awsScope(time, region, service);
+    QByteArrayList lines{"host:" + host, "x-amz-date:" + time};
+    QByteArray names = "host;x-amz-date";
+    if (!credentials.sessionToken.isEmpty()) {
+        lines.append("x-amz-security-token:" + credentials.sessionToken.toUtf8());
+        names += ";x-amz-security-token";
+    }
+    // All services but S3 sign the path encoded a second time.
+    const QByteArray request = "GET\n" + target.first().toPercentEncoding("/") + '\n' + query.join('&') + '\n' +
+                               lines.join('\n') + "\n\n" + names + '\n' + sha256({});
+    lines.append("Authorization: AWS4-HMAC-SHA256 Credential=" + credentials.keyId.toUtf8() + '/' + scope +
+                 ", SignedHeaders=" + names + ", Signature=" + awsSignature(credentials, time, scope, request));
+    return lines;
 }
 
 } // namespace models::tokens

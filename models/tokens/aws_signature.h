@@ -14,4 +14,8 @@ QString awsRegionOf(const QString& servers);
 inline constexpr int kMskTokenSeconds = 900;
 Token mskToken(const AwsCredentials& credentials, const QString& region, const QDateTime& now);
 
+/// The header lines that sign a GET request to an AWS API. The path and the query of `url` are percent-encoded.
+QByteArrayList awsSignedHeaders(const AwsCredentials& credentials, const QString& region, const QByteArray& service,
+                                const QString& url, const QDateTime& now);
+
 } // namespace models::tokens

@@ -37,17 +37,22 @@ Claims claimsOf(const QByteArray& token) {
     if (decoded.decodingStatus != QByteArray::Base64DecodingStatus::Ok)
         return {};
     const auto claims = QJsonDocument::fromJson(decoded.decoded).object();
-    Claims found{claims[QLatin1String("sub")].toString(), {}};
+    Claims found{claims[QLatin1String("sub")].toString(), {}, claims[QLatin1String("email")].toString()};
     if (const double end = claims[QLatin1String("exp")].toDouble(-1); end > 0 && end < 1e11)
         found.until = QDateTime::fromSecsSinceEpoch(static_cast<qint64>(end), Qt::UTC);
     return found;
 }
 
 Result<Token> fetchToken(const OidcClient& client, const WaitLimit& patience) {
-    const QString what = QStringLiteral("a token from %1").arg(QUrl(client.url).host());
     QByteArray form = "grant_type=client_credentials";
     if (!client.scope.isEmpty())
         form += "&scope=" + QUrl::toPercentEncoding(client.scope);
+    return exchangeGrant(client, form, patience);
+}
+
+Result<Token> exchangeGrant(const OidcClient& client, const QByteArray& form, const WaitLimit& patience,
+                            QByteArray* idToken) {
+    const QString what = QStringLiteral("a token from %1").arg(QUrl(client.url).host());
     const auto asked = QDateTime::currentDateTimeUtc();
     if (!http::isSafeUrl(client.url))
         return fail(ErrorCode::Invalid, what, QStringLiteral("the token endpoint URL must start with https://"));
@@ -80,6 +85,8 @@ Result<Token> fetchToken(const OidcClient& client, const WaitLimit& patience) {
     else
         return fail(ErrorCode::Corrupt, what, QStringLiteral("the token has no expiry time"));
     token.extensions = client.extensions;
+    if (idToken != nullptr)
+        *idToken = body[QLatin1String("id_token")].toString().toUtf8();
     return token;
 }
 

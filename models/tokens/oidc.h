@@ -18,10 +18,15 @@ struct OidcClient {
 /// Blocks. AuthenticationFailed with the provider's words where it refuses; Corrupt where what comes is no token, or does not say how long it lives.
 Result<Token> fetchToken(const OidcClient& client, const WaitLimit& patience);
 
+/// Posts any grant as a form. The client's ID may be empty. `idToken` receives the response's id_token, if it has one.
+Result<Token> exchangeGrant(const OidcClient& client, const QByteArray& form, const WaitLimit& patience,
+                            QByteArray* idToken = nullptr);
+
 /// The claims of a JSON Web Token, not verified: that is the broker's work. Empty when it is none.
 struct Claims {
     QString subject;
     QDateTime until; ///< UTC; invalid = it does not say
+    QString email = {};
 };
 Claims claimsOf(const QByteArray& token);
 
