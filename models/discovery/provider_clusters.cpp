@@ -166,9 +166,7 @@ QStringList providerConnectWords(const operations::Arguments& arguments) {
         if (!arguments.has(parameter.name) || (parameter.type == Type::Flag && !arguments.flag(parameter.name)))
             continue;
         if (!parameter.positional)
-            words.append(
-                parameter.spelling() +
-                (parameter.type == Type::Secret && !parameter.spelling().endsWith(u"-file") ? u"-file"_s : QString()));
+            words.append(parameter.spelling() + (parameter.type == Type::Secret ? u"-file"_s : QString()));
         if (parameter.type != Type::Flag)
             words.append(parameter.type == Type::Text ? arguments.text(parameter.name) : u"FILE"_s);
     }

@@ -27,7 +27,7 @@ bool receiveMore(int fd, QByteArray& buffer) {
 /// Takes one request out of the buffer. Returns nothing when the client has left.
 std::optional<FakeRequest> receiveRequest(int fd, QByteArray& buffer) {
     while (!buffer.contains("\r\n\r\n"))
-        if (!receiveMore(fd, buffer))
+        if (!receiveMore(fd, buffer) || buffer.front() < 'A') // It is TLS or Kafka's protocol.
             return std::nullopt;
     const qsizetype headSize = buffer.indexOf("\r\n\r\n") + 4;
     const auto lines = buffer.left(headSize - 4).split('\n');
@@ -100,7 +100,7 @@ struct FakeProvider::Private {
     QList<Route> routes;
     QList<Failure> failures;
     QList<FakeRequest> requests;
-    QString servers = u"127.0.0.1:9"_s;
+    QString servers = u"127.0.0.1:%1"_s.arg(listener.port);
     QString prefix;
     std::optional<Certificates> certificates;
     bool expired = false;

@@ -64,7 +64,8 @@ public:
     [[nodiscard]] QString project() const;
     [[nodiscard]] QString cluster() const;
 
-    /// The bootstrap server that the listings report, such as that of a test's broker. The default is "127.0.0.1:9".
+    /// The bootstrap server that the listings report, such as that of a test's broker. By default it is this
+    /// server, which closes connections that do not speak HTTP. So are the registry and Connect.
     void setServers(const QString& hostAndPort);
     [[nodiscard]] QString servers() const;
     /// Heroku's KAFKA_PREFIX, which is empty by default.

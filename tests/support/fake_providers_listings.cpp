@@ -4,6 +4,7 @@
 #include "tests/support/fake_providers_listings.h"
 
 #include <QDateTime>
+#include <QUrl>
 
 namespace tests {
 
@@ -18,6 +19,10 @@ QJsonObject withMember(QJsonObject object, const QString& name, const QJsonValue
 
 QJsonObject objectNamed(const QString& name) {
     return {{u"name"_s, name}};
+}
+
+int ownPort(const FakeProvider& fake) {
+    return QUrl(fake.url()).port();
 }
 
 QString listedHost(const FakeProvider& fake) {
@@ -101,7 +106,7 @@ QJsonObject aivenSummary(const QString& name, const QString& type, const QString
 void addAivenListings(FakeProvider& fake) {
     const auto staging = aivenSummary(u"staging"_s, u"kafka"_s, u"REBUILDING"_s);
     auto workers = aivenSummary(u"workers"_s, u"kafka_connect"_s, u"RUNNING"_s);
-    workers.insert(u"components"_s, QJsonArray{aivenComponent(u"kafka_connect"_s, u"127.0.0.1"_s, 7)});
+    workers.insert(u"components"_s, QJsonArray{aivenComponent(u"kafka_connect"_s, u"127.0.0.1"_s, ownPort(fake))});
     workers.insert(u"service_uri_params"_s,
                    QJsonObject{{u"user"_s, u"avnadmin"_s}, {u"password"_s, u"fake-worker-password"_s}});
     fake.route("GET", "/v1/project", [](const FakeRequest&) {
@@ -140,7 +145,7 @@ QJsonObject ovhCluster(const FakeProvider& fake, bool isMain) {
             {u"ipRestrictions"_s, QJsonArray{QJsonObject{{u"ip"_s, u"203.0.113.0/24"_s}}}},
             {u"endpoints"_s,
              isMain ? QJsonArray{endpoint(u"kafka"_s, listedPort(fake)), endpoint(u"kafkaSASL"_s, listedPort(fake)),
-                                 endpoint(u"kafkaSchemaRegistry"_s, 7)}
+                                 endpoint(u"kafkaSchemaRegistry"_s, ownPort(fake))}
                     : QJsonArray()}};
 }
 
@@ -209,8 +214,9 @@ void addConfluentListings(FakeProvider& fake) {
     fake.route("GET", "/cmk/v2/clusters/{cluster}",
                [isMain, cluster](const FakeRequest& request) { return FakeReply{200, cluster(isMain(request))}; });
     fake.route("GET", "/srcm/v3/clusters", [&fake, isMain](const FakeRequest& request) {
-        const QJsonObject registry{{u"id"_s, u"lsrc-shop1"_s},
-                                   {u"spec"_s, QJsonObject{{u"http_endpoint"_s, u"https://127.0.0.1:7"_s}}}};
+        const QJsonObject registry{
+            {u"id"_s, u"lsrc-shop1"_s},
+            {u"spec"_s, QJsonObject{{u"http_endpoint"_s, u"https://127.0.0.1:%1"_s.arg(ownPort(fake))}}}};
         return confluentPage(fake, request, isMain(request) ? QJsonArray{registry} : QJsonArray());
     });
     fake.route("GET", "/iam/v2/api-keys/{key}", [](const FakeRequest& request) {
@@ -267,7 +273,7 @@ QJsonObject FakeProvider::aivenService(bool withSecrets) const {
     auto service = aivenSummary(cluster(), u"kafka"_s, u"RUNNING"_s);
     service.insert(u"components"_s, QJsonArray{withMember(kafka, u"kafka_authentication_method"_s, u"certificate"_s),
                                                withMember(kafka, u"kafka_authentication_method"_s, u"sasl"_s),
-                                               aivenComponent(u"schema_registry"_s, u"127.0.0.1"_s, 7)});
+                                               aivenComponent(u"schema_registry"_s, u"127.0.0.1"_s, ownPort(*this))});
     service.insert(u"users"_s, QJsonArray{QJsonObject{{u"username"_s, u"avnadmin"_s},
                                                       {u"type"_s, u"primary"_s},
                                                       {u"password"_s, secret(listings::kUserPassword)},

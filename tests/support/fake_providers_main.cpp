@@ -1,12 +1,13 @@
 // Serves the stand-ins of all five providers on loopback until its standard input ends. It first prints one line of
 // JSON with their addresses, logins and certificates.
 //
-//     fake_providers [BOOTSTRAP_SERVERS]
+//     fake_providers [BOOTSTRAP_SERVERS CA_FILE]
 
 #include "tests/support/fake_aiven.h"
 #include "tests/support/fake_heroku.h"
 #include "tests/support/fake_ovh.h"
 
+#include <QFile>
 #include <QJsonDocument>
 #include <cstdio>
 
@@ -25,8 +26,13 @@ int main(int argc, char** argv) {
                     {u"certificate"_s, msk.certificates().certificate},
                     {u"privateKey"_s, msk.certificates().key}};
     for (FakeProvider* fake : std::initializer_list<FakeProvider*>{&heroku, &aiven, &ovh, &confluent, &msk}) {
-        if (argc > 1)
+        if (QFile authority(argc == 3 ? QFile::decodeName(argv[2]) : QString());
+            argc == 3 && authority.open(QIODevice::ReadOnly)) {
+            auto certificates = fake->certificates();
+            certificates.authority = QString::fromLatin1(authority.readAll());
+            fake->setCertificates(certificates);
             fake->setServers(QString::fromLocal8Bit(argv[1]));
+        }
         all.insert(
             providerId(fake->provider()),
             QJsonObject{{u"url"_s, fake->url()}, {u"project"_s, fake->project()}, {u"cluster"_s, fake->cluster()}});

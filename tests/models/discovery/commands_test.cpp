@@ -6,7 +6,9 @@
 #include "tests/support/fake_keychain.h"
 #include "tests/support/operation_rig.h"
 
+#include <QDir>
 #include <QJsonDocument>
+#include <QStringEncoder>
 
 using namespace models;
 using namespace Qt::StringLiterals;
