@@ -1,7 +1,9 @@
 #include "models/client/native.h"
 
+#include "embedded-broker/base/host_paths.h"
 #include "models/base/task.h"
 #include "models/client/cluster_handle.h"
+#include "models/client/platform_settings.h"
 #include "models/client/registry_settings.h"
 #include "models/client/route_settings.h"
 #include "models/client/token_settings.h"
@@ -244,7 +246,8 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
     TRY(set(QStringLiteral("bootstrap.servers"), config.servers().join(u',')));
     for (const auto* properties : {&config.properties, &config.secrets, &extra})
         for (auto it = properties->cbegin(); it != properties->cend(); ++it) {
-            if ((ownTokens && isTokenSetting(it.key())) || isRouteSetting(it.key()) || isServiceSetting(it.key()))
+            if ((ownTokens && isTokenSetting(it.key())) || isRouteSetting(it.key()) || isServiceSetting(it.key()) ||
+                isPlatformSetting(it.key()))
                 continue;
             // Older librdkafka does not know these, but the registry's token endpoint may need them.
             if (isTokenTrustSetting(it.key()) && judge(it.key(), it.value()) == PropertyValidity::Unknown)
@@ -256,6 +259,14 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
                         "it can contain only letters, digits and . _ / @ : + - because it is passed to a shell"));
             TRY(set(it.key(), it.value()));
         }
+    const auto isSet = [&config](const char* name) {
+        return !config.properties.value(QLatin1String(name)).isEmpty() ||
+               !config.secrets.value(QLatin1String(name)).isEmpty();
+    };
+    if (const auto file = broker::host::authorityFileForOpenSsl();
+        !file.empty() && !isSet("ssl.ca.location") && !isSet("ssl.ca.pem"))
+        TRY(set(QStringLiteral("ssl.ca.location"), QString::fromStdString(file)));
+    broker::host::useSaslModules();
     if (ownTokens) {
         TRY(set(QStringLiteral("sasl.mechanisms"), QStringLiteral("OAUTHBEARER")));
         rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf.get(), &giveToken);
