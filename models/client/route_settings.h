@@ -1,8 +1,9 @@
 #pragma once
 // The way to the cluster among a client's properties. librdkafka never sees them.
 //
-//   samsa.proxy=socks5://me@proxy.example.org:1080    through a SOCKS5 proxy; its password is the secret
-//   samsa.proxy.password samsa.proxy=ssh://me@bastion                      through ssh, as ~/.ssh/config says
+//   samsa.proxy=socks5://me@proxy.example.org:1080   through a SOCKS5 proxy, with the secret samsa.proxy.password
+//   samsa.proxy=ssh://me@bastion                     through ssh, as ~/.ssh/config says
+//   samsa.proxy=kubernetes://CONTEXT/NAMESPACE       through port-forwards of kubectl
 
 #include "models/client/client_config.h"
 #include "models/network/route.h"

@@ -105,8 +105,33 @@ void setLogin(CURL* easy, const Endpoint& endpoint) {
     }
 }
 
-/// It runs for each request, because an ssh tunnel may have been restarted on another port.
-Result<void> setRoute(CURL* easy, const Endpoint& endpoint, const QUrl& url, const Limits& limits) {
+using CurlList = std::unique_ptr<curl_slist, Deleter<curl_slist_free_all>>;
+
+int portOf(const QUrl& url) {
+    return url.port(url.scheme() == u"https" ? 443 : 80);
+}
+
+/// Only the socket goes to the forwarded port. The Host header and the certificate's check still use the URL's host.
+Result<void> setForward(CURL* easy, const Endpoint& endpoint, const QUrl& url, const Limits& limits,
+                        CurlList& connectTo) {
+    const int port =
+        TRY(network::forwardedPort(endpoint.route, url.host(), portOf(url), limits.deadline, limits.cancelFd));
+    if (port != 0) {
+        connectTo.reset(
+            ::curl_slist_append(nullptr, QByteArray("::127.0.0.1:" + QByteArray::number(port)).constData()));
+        if (!connectTo)
+            return fail(ErrorCode::Internal, {}, QStringLiteral("out of memory"));
+    }
+    ::curl_easy_setopt(easy, CURLOPT_CONNECT_TO, connectTo.get());
+    ::curl_easy_setopt(easy, CURLOPT_NOPROXY, port != 0 ? "*" : nullptr);
+    return {};
+}
+
+/// It runs for each request, because ssh or kubectl may have been restarted on another port.
+Result<void> setRoute(CURL* easy, const Endpoint& endpoint, const QUrl& url, const Limits& limits,
+                      CurlList& connectTo) {
+    ::curl_easy_setopt(easy, CURLOPT_CONNECT_TO, nullptr);
+    connectTo.reset();
     if (endpoint.confidential && url.scheme() == u"http") {
         ::curl_easy_setopt(easy, CURLOPT_NOPROXY, "*");
         return {};
@@ -115,6 +140,8 @@ Result<void> setRoute(CURL* easy, const Endpoint& endpoint, const QUrl& url, con
         ::curl_easy_setopt(easy, CURLOPT_NOPROXY, nullptr);
         return {};
     }
+    if (endpoint.route.kind == network::Route::Kind::Kubernetes)
+        return setForward(easy, endpoint, url, limits, connectTo);
     const auto proxy = TRY(network::httpProxy(endpoint.route, limits.deadline, limits.cancelFd));
     ::curl_easy_setopt(easy, CURLOPT_PROXY, proxy.url.constData());
     ::curl_easy_setopt(easy, CURLOPT_NOPROXY, ""); // The environment must not exempt a host from the route.
@@ -175,6 +202,7 @@ struct Client::Curl {
     // The easy handle is destroyed first, because it refers to the others.
     std::unique_ptr<curl_slist, Deleter<curl_slist_free_all>> headers;
     std::unique_ptr<CURLM, Deleter<curl_multi_cleanup>> multi;
+    CurlList connectTo;
     std::unique_ptr<CURL, Deleter<curl_easy_cleanup>> easy;
 };
 
@@ -235,7 +263,8 @@ Result<Response> Client::sendOnce(const Request& request, const Limits& limits) 
     const QUrl url(request.url);
     auto* easy = m_curl->easy.get();
     auto* multi = m_curl->multi.get();
-    if (const auto routed = setRoute(easy, m_endpoint, url, limits); !routed)
+    const auto began = std::chrono::steady_clock::now();
+    if (const auto routed = setRoute(easy, m_endpoint, url, limits, m_curl->connectTo); !routed)
         return fail(routed.error().code, url.host(), routed.error().toString());
     setRequest(easy, request);
     BoundedBody body{{}, limits.responseBytesMax, easy, &request};
@@ -253,6 +282,8 @@ Result<Response> Client::sendOnce(const Request& request, const Limits& limits) 
     ::curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, nullptr);
     if (!response)
         response.error().what = url.host();
+    if (!response && m_curl->connectTo)
+        return std::unexpected(network::explained(response.error(), m_endpoint.route, began, url.host(), portOf(url)));
     return response;
 }
 

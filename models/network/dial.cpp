@@ -1,5 +1,6 @@
 #include "models/network/dial.h"
 
+#include "models/network/kubernetes_lease.h"
 #include "models/network/name_lookup.h"
 #include "models/network/socks5.h"
 #include "models/network/ssh_tunnel.h"
@@ -142,6 +143,8 @@ Result<Descriptor> dial(const Route& route, const QString& host, int port, Deadl
         return fail(ErrorCode::Invalid, peerOf(host.left(255), port), QStringLiteral("%1 is not a port").arg(port));
     if (route.isDirect())
         return direct(host, port, deadline, cancelFd);
+    if (route.kubernetes)
+        return route.kubernetes->connect(host, port, deadline, cancelFd);
     auto connection = toProxy(route, deadline, cancelFd);
     if (!connection)
         return connection;
@@ -152,6 +155,8 @@ Result<Descriptor> dial(const Route& route, const QString& host, int port, Deadl
 Result<void> reach(const Route& route, Deadline deadline, int cancelFd) {
     if (route.isDirect())
         return {};
+    if (route.kubernetes)
+        return route.kubernetes->reach(deadline, cancelFd);
     if (route.ssh)
         route.ssh->resetBackoff();
     TRY(toProxy(route, deadline, cancelFd));
@@ -162,14 +167,25 @@ QString lastSshError(const Route& route, Clock::time_point since) {
     return route.ssh ? route.ssh->complaint(since) : QString();
 }
 
-Error explained(Error error, const Route& route, Clock::time_point since) {
+Error explained(Error error, const Route& route, Clock::time_point since, const QString& host, int port) {
     if (error.code != ErrorCode::Unreachable && error.code != ErrorCode::TlsFailed)
         return error;
-    if (const QString complaint = lastSshError(route, since); !complaint.isEmpty()) {
+    if (route.kubernetes) {
+        if (const QString complaint = route.kubernetes->complaint(since, host, port); !complaint.isEmpty())
+            return {ErrorCode::Unreachable, error.what, complaint, error.kafkaCode};
+    } else if (const QString complaint = lastSshError(route, since); !complaint.isEmpty()) {
         error.code = ErrorCode::Unreachable;
         error.why = QStringLiteral("%1 (reported by %2)").arg(complaint, route.name());
     }
     return error;
+}
+
+Result<QStringList> podsBehind(const Route& route, const QString& host, int port, Deadline deadline, int cancelFd) {
+    return route.kubernetes ? route.kubernetes->pods(host, port, deadline, cancelFd) : QStringList();
+}
+
+Result<int> forwardedPort(const Route& route, const QString& host, int port, Deadline deadline, int cancelFd) {
+    return route.kubernetes ? route.kubernetes->servicePort(host, port, deadline, cancelFd) : 0;
 }
 
 Result<HttpProxy> httpProxy(const Route& route, Deadline deadline, int cancelFd) {
@@ -177,6 +193,8 @@ Result<HttpProxy> httpProxy(const Route& route, Deadline deadline, int cancelFd)
     switch (route.kind) {
     case Route::Kind::Direct:
         break;
+    case Route::Kind::Kubernetes:
+        return fail(ErrorCode::Unsupported, route.name(), QStringLiteral("a port-forward is not a proxy"));
     case Route::Kind::Socks5:
         proxy.url = QStringLiteral("socks5h://%1").arg(peerOf(route.host, route.port)).toUtf8();
         proxy.user = route.user.toUtf8();

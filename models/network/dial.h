@@ -22,7 +22,8 @@ using Deadline = std::chrono::steady_clock::time_point;
 ///
 /// Errors say in `what` who failed: the server, or name() of the route. Unreachable, TimedOut, Cancelled;
 /// AuthenticationFailed: the proxy or ssh's host refuses the login. An ssh does not say whether it reached the server:
-/// it closes the connection when it did not, and lastSshError knows why.
+/// it closes the connection when it did not, and lastSshError knows why. kubectl behaves likewise, and explained()
+/// knows why.
 Result<Descriptor> dial(const Route& route, const QString& host, int port, Deadline deadline, int cancelFd = -1);
 
 /// Directly to one of these addresses; errors name `peer`.
@@ -30,18 +31,28 @@ Result<Descriptor> dialAny(const QStringList& addresses, int port, const QString
                            int cancelFd = -1);
 
 /// The way alone: the proxy answers and takes the login, ssh is logged in. Good for direct routes. After a failure ssh
-/// is started again at once, however often it failed before.
+/// is started again at once, however often it failed before. For Kubernetes, the API server accepts kubectl's login;
+/// the errors are those of kubectl.h.
 Result<void> reach(const Route& route, Deadline deadline, int cancelFd = -1);
 
 /// What to say of a connection over an ssh that was begun at `since` and closed before the first answer: why the server
 /// was not reached, in ssh's words ("connect failed: Connection refused"), which may come a moment later and are waited
 /// for. Empty: nothing was said, or the route is no ssh.
 QString lastSshError(const Route& route, std::chrono::steady_clock::time_point since);
-/// `error`, or the complaint in its place where it only says that the connection was closed.
-Error explained(Error error, const Route& route, std::chrono::steady_clock::time_point since);
+/// Replaces an error that only says that the connection was closed with the reason that ssh or kubectl gives. With the
+/// server's address, only the kubectl that forwards to it is asked.
+Error explained(Error error, const Route& route, std::chrono::steady_clock::time_point since, const QString& host = {},
+                int port = 0);
+
+/// For a Kubernetes route: the pods that a broker's address leads to, as "NAMESPACE/POD".
+Result<QStringList> podsBehind(const Route& route, const QString& host, int port, Deadline deadline, int cancelFd = -1);
+/// For a Kubernetes route: the port on 127.0.0.1 that leads to an HTTP service, or 0 if the host is outside the
+/// cluster. Ask before each request, because the port changes when kubectl is restarted.
+Result<int> forwardedPort(const Route& route, const QString& host, int port, Deadline deadline, int cancelFd = -1);
 
 /// How libcurl goes there: CURLOPT_PROXY, CURLOPT_PROXYUSERNAME and CURLOPT_PROXYPASSWORD. Set CURLOPT_NOPROXY to "",
-/// or the environment decides. All empty: a direct route. Starts ssh when it is needed.
+/// or the environment decides. All empty: a direct route. Starts ssh when it is needed. Kubernetes has no
+/// proxy; use forwardedPort().
 struct HttpProxy {
     QByteArray url, user, password;
     Descriptor socksSocket; ///< of ssh: the address is good as long as this is open

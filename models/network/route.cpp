@@ -1,5 +1,8 @@
 #include "models/network/route.h"
 
+#include "models/network/kubectl.h"
+#include "models/network/kubectl_process.h"
+#include "models/network/kubernetes_lease.h"
 #include "models/network/ssh_tunnel.h"
 
 #include <QUrl>
@@ -9,6 +12,8 @@ namespace models::network {
 namespace {
 
 constexpr int kSocksPort = 1080;
+constexpr QLatin1String kKubernetesScheme("kubernetes://");
+constexpr QLatin1String kClusterOption("?cluster=");
 
 QString what() {
     return QStringLiteral("samsa.proxy");
@@ -64,11 +69,26 @@ bool isPlainName(const QString& name) {
     });
 }
 
+Result<Route> parseKubernetes(const QString& text) {
+    QString rest = text.mid(kKubernetesScheme.size());
+    while (rest.endsWith(u'/'))
+        rest.chop(1);
+    const auto slash = rest.lastIndexOf(u'/');
+    const QString place = rest.mid(slash + 1);
+    if (slash <= 0 || place.endsWith(kClusterOption))
+        return fail(ErrorCode::Invalid, what(), QStringLiteral("kubernetes:// must be followed by CONTEXT/NAMESPACE"));
+    return Route::toKubernetes(QUrl::fromPercentEncoding(rest.left(slash).toUtf8()),
+                               place.section(kClusterOption, 0, 0), place.section(kClusterOption, 1));
+}
+
 } // namespace
 
 QString Route::text() const {
     if (kind == Kind::Direct)
         return {};
+    if (kind == Kind::Kubernetes)
+        return kKubernetesScheme + QString::fromLatin1(QUrl::toPercentEncoding(context)) + u'/' + nameSpace +
+               (strimziCluster.isEmpty() ? QString() : QString(kClusterOption + strimziCluster));
     QString made = kind == Kind::Ssh ? QStringLiteral("ssh://") : QStringLiteral("socks5://");
     if (!user.isEmpty())
         made += QString::fromLatin1(QUrl::toPercentEncoding(user)) + u'@';
@@ -84,6 +104,8 @@ QString Route::name() const {
         return QStringLiteral("the SOCKS5 proxy %1:%2").arg(host).arg(port);
     case Kind::Ssh:
         return QStringLiteral("ssh %1").arg(user.isEmpty() ? host : user + u'@' + host);
+    case Kind::Kubernetes:
+        return kubectlName(context);
     }
     return {};
 }
@@ -93,11 +115,14 @@ Result<Route> Route::parse(const QString& given) {
     Route route;
     if (text.isEmpty())
         return route;
+    if (text.startsWith(kKubernetesScheme, Qt::CaseInsensitive))
+        return parseKubernetes(text);
     const auto parts = partsOf(text);
     const bool ssh = parts.scheme == QLatin1String("ssh");
     if (!ssh && parts.scheme != QLatin1String("socks5") && parts.scheme != QLatin1String("socks5h"))
         return fail(ErrorCode::Invalid, what(),
-                    QStringLiteral("specify the proxy as socks5://HOST:PORT or ssh://USER@HOST"));
+                    QStringLiteral(
+                        "specify the proxy as socks5://HOST:PORT, ssh://USER@HOST or kubernetes://CONTEXT/NAMESPACE"));
     route.kind = ssh ? Kind::Ssh : Kind::Socks5;
     if (!parseHostPort(parts.place, route.host, route.port))
         return fail(ErrorCode::Invalid, what(),
@@ -124,7 +149,30 @@ Result<Route> Route::parse(const QString& given) {
     return route;
 }
 
+Result<Route> Route::toKubernetes(const QString& context, const QString& nameSpace, const QString& strimziCluster) {
+    const auto isControl = [](QChar letter) { return letter.category() == QChar::Other_Control; };
+    if (context.trimmed().isEmpty() || std::ranges::any_of(context, isControl))
+        return fail(ErrorCode::Invalid, what(), QStringLiteral("this is not the name of a kubectl context"));
+    if (!isKubernetesName(nameSpace) || nameSpace.contains(u'.'))
+        return fail(ErrorCode::Invalid, what(),
+                    QStringLiteral("a Kubernetes namespace has only lower-case letters, digits and hyphens"));
+    if (!strimziCluster.isEmpty() && !isKubernetesName(strimziCluster))
+        return fail(ErrorCode::Invalid, what(), QStringLiteral("this is not the name of a Strimzi cluster"));
+    Route route;
+    route.kind = Kind::Kubernetes;
+    route.context = context;
+    route.nameSpace = nameSpace;
+    route.strimziCluster = strimziCluster;
+    route.kubernetes = std::make_shared<KubernetesLease>(route);
+    return route;
+}
+
 QString takePassword(QString& text) {
+    if (text.trimmed().startsWith(kKubernetesScheme, Qt::CaseInsensitive)) {
+        if (const auto route = Route::parse(text))
+            text = route->text();
+        return {};
+    }
     const auto parts = partsOf(text.trimmed());
     if (!parts.hasPassword)
         return {};

@@ -72,7 +72,7 @@ public:
 
 private:
     void serve();
-    void watch(SshProcess& process);
+    void watch(ChildProcess& process);
     void handleOutput(const QByteArray& bytes);
     void end(const Error& why, bool wasUp, Clock::time_point began);
     [[nodiscard]] bool listens();
@@ -166,7 +166,7 @@ void SshTunnel::serve() {
 }
 
 /// Until it has ended.
-void SshTunnel::watch(SshProcess& process) {
+void SshTunnel::watch(ChildProcess& process) {
     auto killAt = Clock::time_point::max();
     for (bool over = false; !over;) {
         std::chrono::milliseconds wait = 1min;

@@ -13,6 +13,11 @@ std::unexpected<Error> failed(const QString& peer, int error) {
     return fail(code, peer, QString::fromLocal8Bit(std::strerror(error)));
 }
 
+bool isReadable(int fd) {
+    pollfd state{fd, POLLIN, 0};
+    return ::poll(&state, 1, 0) > 0;
+}
+
 int millisLeft(Deadline deadline) {
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now()).count();
     return static_cast<int>(std::clamp<long long>(left, 0, 60'000));

@@ -14,6 +14,9 @@ Result<void> sendAll(int fd, const QByteArray& bytes, const QString& peer, Deadl
 /// Exactly so many and no more: what follows belongs to others.
 Result<QByteArray> receive(int fd, qsizetype count, const QString& peer, Deadline deadline, int cancelFd);
 
+/// Whether `fd` can be read right now. It is false for -1.
+bool isReadable(int fd);
+
 /// errno as an error.
 std::unexpected<Error> failed(const QString& peer, int error);
 

@@ -297,8 +297,9 @@ void BrokerConnection::ready() {
 }
 
 bool BrokerConnection::asksSsh(const Error& error) {
+    const auto& route = m_around.security.route;
     const bool connected = m_stage == Stage::Encrypting || m_stage == Stage::Negotiating;
-    if (!connected || m_around.companion != nullptr || m_around.security.route.kind != network::Route::Kind::Ssh ||
+    if (!connected || m_around.companion != nullptr || (!route.ssh && !route.kubernetes) ||
         (error.code != ErrorCode::Unreachable && error.code != ErrorCode::TlsFailed))
         return false;
     ++m_attempt;
@@ -308,7 +309,8 @@ bool BrokerConnection::asksSsh(const Error& error) {
     ::close(std::exchange(m_fd, -1));
     m_tls.reset();
     m_out.clear();
-    aside([error, route = m_around.security.route, began = m_began] { return network::explained(error, route, began); },
+    aside([error, route, began = m_began,
+           address = m_address] { return network::explained(error, route, began, address.host, address.port); },
           [](BrokerConnection& self, const Error& why) { self.close(why); });
     return true;
 }

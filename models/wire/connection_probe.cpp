@@ -86,17 +86,19 @@ ConnectionProbe::~ConnectionProbe() {
 bool ConnectionProbe::fault(Finding finding, const QString& detail) {
     m_failed = true;
     m_place.finding = finding;
-    m_place.detail = detail.left(500);
+    m_place.detail = detail.left(1000);
     close();
     return false;
 }
 
 bool ConnectionProbe::fault(const Error& error, Finding otherwise) {
-    // An ssh that did not reach the server has taken the connection nevertheless, and closes it.
-    if (const auto why = m_place.requests == 0 ? network::explained(error, m_around.security.route, m_dialled) : error;
+    // ssh and kubectl take a connection before they reach the server, and close it if they do not.
+    const auto& route = m_around.security.route;
+    if (const auto why =
+            m_place.requests == 0 ? network::explained(error, route, m_dialled, m_place.host, m_place.port) : error;
         why != error) {
         m_place.at = TestStep::Ports;
-        return fault(portFinding(why), why.why);
+        return fault(route.kubernetes ? Finding::PortForwardFailed : portFinding(why), why.why);
     }
     return fault(otherwise, error.why);
 }
@@ -143,6 +145,11 @@ bool ConnectionProbe::resolve(std::chrono::milliseconds limit) {
     m_place.at = TestStep::Names;
     if (m_place.port < 1 || m_place.port > 65535)
         return fault(Finding::PortUnreachable, QStringLiteral("%1 is not a port").arg(m_place.port));
+    if (const auto& route = m_around.security.route; route.kubernetes) {
+        const auto pods = network::podsBehind(route, m_place.host, m_place.port, in(limit), m_around.cancelled->fd());
+        m_place.addresses = pods.value_or(QStringList());
+        return pods || fault(Finding::PodNotFound, pods.error().why);
+    }
     const auto found = network::lookUp(m_place.host, in(limit), m_around.cancelled->fd());
     if (!found)
         return fault(found.error(), found.error().code == ErrorCode::TimedOut ? Finding::NameTimedOut : Finding::NameUnknown);
@@ -162,6 +169,8 @@ bool ConnectionProbe::dial(std::chrono::milliseconds limit) {
     m_connection = std::make_shared<BrokerConnection>(m_around, Address{m_place.host, m_place.port});
     m_connection->connect();
     const auto done = goOnTo(Milestone::Dialled, limit);
+    if (!done && m_around.security.route.kubernetes)
+        return fault(Finding::PortForwardFailed, done.error().why);
     return done || fault(done.error(), portFinding(done.error()));
 }
 

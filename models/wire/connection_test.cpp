@@ -5,6 +5,7 @@
 #include "models/base/future_then.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/route_settings.h"
+#include "models/network/kubectl.h"
 #include "models/wire/connection_probe.h"
 
 #include <QHostAddress>
@@ -58,6 +59,25 @@ client::ClientConfig withoutLogin(client::ClientConfig config) {
     return config;
 }
 
+Finding routeFinding(const network::Route& route, const Error& error) {
+    const bool ofLogin = error.code == ErrorCode::AuthenticationFailed;
+    if (route.ssh)
+        return Finding::SshFailed;
+    if (!route.kubernetes)
+        return ofLogin ? Finding::ProxyLoginRefused : Finding::ProxyUnreachable;
+    if (network::isKubectlMissing(error))
+        return Finding::KubectlMissing;
+    return ofLogin ? Finding::KubectlLoginFailed : Finding::KubectlFailed;
+}
+
+/// Whether one of a broker's pods is in a namespace that no bootstrap server led to.
+bool isInForeignNamespace(const QStringList& pods, const QStringList& known) {
+    return std::ranges::any_of(pods, [&known](const QString& pod) {
+        const QString prefix = pod.section(u'/', 0, 0) + u'/';
+        return std::ranges::none_of(known, [&prefix](const QString& other) { return other.startsWith(prefix); });
+    });
+}
+
 } // namespace
 
 QString TestEndpoint::name() const {
@@ -104,6 +124,9 @@ struct ConnectionTest::Private {
         report(step).detail = detail;
         return end(step, StepState::Failed);
     }
+
+    /// A proxy and an ssh host look up names themselves.
+    [[nodiscard]] bool resolvesNames() const { return security.route.isDirect() || security.route.kubernetes; }
 
     bool prepare();
     bool route();
@@ -157,14 +180,16 @@ bool ConnectionTest::Private::route() {
     if (way->isDirect())
         return end(TestStep::Route, StepState::NotNeeded);
     report(TestStep::Route).detail = way->text();
+    if (way->kubernetes) {
+        limits.names = limits.ports = limits.route; // Each of these steps starts kubectl, which has to log in.
+        for (auto& each : outcome.steps)
+            each.byKubectl = true;
+    }
     begin(TestStep::Route);
     const auto reached = network::reach(*way, std::chrono::steady_clock::now() + limits.route, cancelSignal->fd());
     if (reached)
         return end(TestStep::Route, StepState::Good);
-    const auto finding = way->kind == network::Route::Kind::Ssh                    ? Finding::SshFailed
-                         : reached.error().code == ErrorCode::AuthenticationFailed ? Finding::ProxyLoginRefused
-                                                                                   : Finding::ProxyUnreachable;
-    return fails(TestStep::Route, finding, reached.error().why);
+    return fails(TestStep::Route, routeFinding(*way, reached.error()), reached.error().why);
 }
 
 /// One step over all servers that came this far: good with all of them, warned with some, failed with none.
@@ -196,7 +221,7 @@ bool ConnectionTest::Private::names() {
     }
     if (servers.empty())
         return fails(TestStep::Names, Finding::SettingsUnusable, QStringLiteral("no bootstrap servers"));
-    if (!security.route.isDirect()) // the far side knows them
+    if (!resolvesNames())
         return end(TestStep::Names, StepState::NotNeeded);
     return step(TestStep::Names, [this](ConnectionProbe& probe) { probe.resolve(limits.names); });
 }
@@ -220,6 +245,7 @@ bool ConnectionTest::Private::blame(TestStep shown, TestStep rightful) {
     report(rightful).places = mine.places;
     mine = {};
     mine.step = shown;
+    mine.byKubectl = report(rightful).byKubectl;
     if (told)
         told(mine);
     return end(rightful, StepState::Failed);
@@ -355,7 +381,7 @@ bool ConnectionTest::Private::addresses() {
         probes.back()->place().broker = place.broker;
     }
     onEach(probes, [this](ConnectionProbe& probe) {
-        bool going = (!security.route.isDirect() || probe.resolve(limits.names)) && probe.dial(limits.ports);
+        bool going = (!resolvesNames() || probe.resolve(limits.names)) && probe.dial(limits.ports);
         if (going && tls && !tlsByLibrary)
             going = probe.encrypt(trustAll, limits.tls);
         if (tlsByLibrary)
@@ -373,7 +399,8 @@ bool ConnectionTest::Private::addresses() {
     for (const auto& probe : probes) {
         probe->close();
         auto place = probe->place();
-        place.foreign = isForeignHost(place.host, known);
+        place.foreign =
+            security.route.kubernetes ? isInForeignNamespace(place.addresses, known) : isForeignHost(place.host, known);
         foreign += place.foreign;
         report(TestStep::Addresses).places.append(place);
         good += probe->failed() ? 0 : 1;

@@ -45,7 +45,12 @@ enum class Finding {
     SettingsUnusable, ///< a certificate or key that cannot be read, a setting that cannot be
     ProxyUnreachable, ///< or what answers is no SOCKS5 proxy
     ProxyLoginRefused,
-    SshFailed, ///< it did not connect or log in; the detail has its last words
+    SshFailed,      ///< it did not connect or log in; the detail has its last words
+    KubectlMissing, ///< The detail of this and the next four says what to do.
+    KubectlLoginFailed,
+    KubectlFailed,
+    PodNotFound, ///< No pod has the name, none is ready, or they cannot be listed.
+    PortForwardFailed,
     NameUnknown,
     NameTimedOut,
     PortRefused,
@@ -86,7 +91,7 @@ struct TestEndpoint {
     int port = 0;
     int broker = -1;      ///< of an advertised address
     bool foreign = false; ///< of an advertised address: see isForeignHost
-    QStringList addresses; ///< of the host
+    QStringList addresses;         ///< of the host; behind kubectl, its pods as NAMESPACE/POD
     TestStep at = TestStep::Names; ///< how far it came
     Finding finding = Finding::None;
     QString detail;       ///< in the words of the system, the library or the broker
@@ -105,6 +110,7 @@ struct StepReport {
     bool byLibrary = false;    ///< librdkafka did it
     QString detail;            ///< of the step as a whole; of a route that is good: its text (models/network/route.h)
     Finding finding = Finding::None; ///< the first one
+    bool byKubectl = false;          ///< The route is Kubernetes, so Names finds pods and Ports forwards to them.
 };
 
 struct TestLimits {
