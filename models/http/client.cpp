@@ -1,5 +1,6 @@
 #include "models/http/client.h"
 
+#include "embedded-broker/base/host_paths.h"
 #include "models/network/dial.h"
 
 #include <QFile>
@@ -72,16 +73,17 @@ void setBlob(CURL* easy, CURLoption option, QByteArray bytes) {
 }
 
 void setAuthorities(CURL* easy, const Authorities& authorities) {
+    const std::string bundle = broker::host::authorityFile();
+    if (!bundle.empty())
+        ::curl_easy_setopt(easy, CURLOPT_CAINFO, bundle.c_str());
     if (!authorities.directory.isEmpty())
         ::curl_easy_setopt(easy, CURLOPT_CAPATH, QFile::encodeName(authorities.directory).constData());
     if (authorities.pem.isEmpty())
         return;
     // A blob replaces the system's bundle, so the bundle has to be part of it.
     QByteArray pem = authorities.pem + '\n';
-    char* bundle = nullptr;
-    if (::curl_easy_getinfo(easy, CURLINFO_CAINFO, &bundle) == CURLE_OK && bundle != nullptr)
-        if (QFile file(QFile::decodeName(bundle)); file.open(QIODevice::ReadOnly))
-            pem += file.readAll();
+    if (QFile file(QFile::decodeName(bundle.c_str())); !bundle.empty() && file.open(QIODevice::ReadOnly))
+        pem += file.readAll();
     setBlob(easy, CURLOPT_CAINFO_BLOB, std::move(pem));
 }
 
@@ -105,7 +107,11 @@ void setLogin(CURL* easy, const Endpoint& endpoint) {
     }
 }
 
-using CurlList = std::unique_ptr<curl_slist, Deleter<curl_slist_free_all>>;
+/// What libcurl's options for a route refer to. It has to last as long as the request.
+struct RouteResources {
+    std::unique_ptr<curl_slist, Deleter<curl_slist_free_all>> connectTo;
+    network::Descriptor socksSocket;
+};
 
 int portOf(const QUrl& url) {
     return url.port(url.scheme() == u"https" ? 443 : 80);
@@ -113,7 +119,8 @@ int portOf(const QUrl& url) {
 
 /// Only the socket goes to the forwarded port. The Host header and the certificate's check still use the URL's host.
 Result<void> setForward(CURL* easy, const Endpoint& endpoint, const QUrl& url, const Limits& limits,
-                        CurlList& connectTo) {
+                        RouteResources& resources) {
+    auto& connectTo = resources.connectTo;
     const int port =
         TRY(network::forwardedPort(endpoint.route, url.host(), portOf(url), limits.deadline, limits.cancelFd));
     if (port != 0) {
@@ -129,9 +136,9 @@ Result<void> setForward(CURL* easy, const Endpoint& endpoint, const QUrl& url, c
 
 /// It runs for each request, because ssh or kubectl may have been restarted on another port.
 Result<void> setRoute(CURL* easy, const Endpoint& endpoint, const QUrl& url, const Limits& limits,
-                      CurlList& connectTo) {
+                      RouteResources& resources) {
     ::curl_easy_setopt(easy, CURLOPT_CONNECT_TO, nullptr);
-    connectTo.reset();
+    resources = {};
     if (endpoint.confidential && url.scheme() == u"http") {
         ::curl_easy_setopt(easy, CURLOPT_NOPROXY, "*");
         return {};
@@ -141,8 +148,9 @@ Result<void> setRoute(CURL* easy, const Endpoint& endpoint, const QUrl& url, con
         return {};
     }
     if (endpoint.route.kind == network::Route::Kind::Kubernetes)
-        return setForward(easy, endpoint, url, limits, connectTo);
-    const auto proxy = TRY(network::httpProxy(endpoint.route, limits.deadline, limits.cancelFd));
+        return setForward(easy, endpoint, url, limits, resources);
+    auto proxy = TRY(network::httpProxy(endpoint.route, limits.deadline, limits.cancelFd));
+    resources.socksSocket = std::move(proxy.socksSocket);
     ::curl_easy_setopt(easy, CURLOPT_PROXY, proxy.url.constData());
     ::curl_easy_setopt(easy, CURLOPT_NOPROXY, ""); // The environment must not exempt a host from the route.
     if (!proxy.user.isEmpty()) {
@@ -202,7 +210,7 @@ struct Client::Curl {
     // The easy handle is destroyed first, because it refers to the others.
     std::unique_ptr<curl_slist, Deleter<curl_slist_free_all>> headers;
     std::unique_ptr<CURLM, Deleter<curl_multi_cleanup>> multi;
-    CurlList connectTo;
+    RouteResources route;
     std::unique_ptr<CURL, Deleter<curl_easy_cleanup>> easy;
 };
 
@@ -264,7 +272,7 @@ Result<Response> Client::sendOnce(const Request& request, const Limits& limits) 
     auto* easy = m_curl->easy.get();
     auto* multi = m_curl->multi.get();
     const auto began = std::chrono::steady_clock::now();
-    if (const auto routed = setRoute(easy, m_endpoint, url, limits, m_curl->connectTo); !routed)
+    if (const auto routed = setRoute(easy, m_endpoint, url, limits, m_curl->route); !routed)
         return fail(routed.error().code, url.host(), routed.error().toString());
     setRequest(easy, request);
     BoundedBody body{{}, limits.responseBytesMax, easy, &request};
@@ -282,7 +290,7 @@ Result<Response> Client::sendOnce(const Request& request, const Limits& limits) 
     ::curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, nullptr);
     if (!response)
         response.error().what = url.host();
-    if (!response && m_curl->connectTo)
+    if (!response && m_curl->route.connectTo)
         return std::unexpected(network::explained(response.error(), m_endpoint.route, began, url.host(), portOf(url)));
     return response;
 }

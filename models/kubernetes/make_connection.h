@@ -13,12 +13,15 @@ struct ConnectionChoice {
     QString user = {};
     /// Without a list, the suggested services are used. Of each kind but Connect, only the first counts.
     std::optional<QList<ClusterService>> services = {};
+    bool hasOwnLogin = false; ///< The caller adds the security settings, so their absence needs no warning.
 };
 
 struct MadeConnection {
     /// It is named after the cluster, and has no ID yet. Its secrets are in memory, and `secretNames` lists them.
     connections::ConnectionProfile profile = {};
     QStringList warnings = {}; ///< Translated sentences about what the user still has to add or should know.
+    Listener listener = {};    ///< The one that was chosen.
+    bool lacksLogin = false;   ///< The listener needs a login, and neither the choice nor the caller has one.
 };
 
 /// Blocks while it reads the user's secret, and the CA's if the listener has no certificates. It saves nothing.

@@ -61,11 +61,8 @@ Result<QJsonObject> Kubectl::json(const QStringList& arguments) const {
                         KubectlText::tr("kubectl printed too much. Search a single namespace."));
         process->wait(left, m_limits.cancelFd);
     }
-    if (!process->hasSucceeded()) {
-        // kubectl prompts on standard output when the context has no login at all.
-        const bool prompted = process->output.startsWith("Please enter Username");
-        return std::unexpected(kubectlError(m_context, prompted ? u"Please enter Username"_s : process->lastWords()));
-    }
+    if (!process->hasSucceeded())
+        return std::unexpected(kubectlError(m_context, process->lastWords()));
     const auto document = QJsonDocument::fromJson(process->output);
     if (!document.isObject()) // The output may hold a secret, so it is not quoted.
         return fail(ErrorCode::Corrupt, kubectlName(m_context),
@@ -78,7 +75,7 @@ bool isKubectlMissing(const Error& error) {
 }
 
 bool isKubernetesName(const QString& name) {
-    static const QRegularExpression pattern(uR"(\A[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?\z)"_s);
+    const QRegularExpression pattern(uR"(\A[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?\z)"_s);
     return pattern.match(name).hasMatch();
 }
 

@@ -1,12 +1,13 @@
 #include "models/network/kubectl_process.h"
 
-#include <QDir>
-#include <QFile>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <dirent.h>
 #include <fcntl.h>
 #include <mutex>
 #include <poll.h>
@@ -24,18 +25,28 @@ constexpr qsizetype kKubectlReadBytesMax = 1 << 20; ///< For one call of wait(),
 constexpr qsizetype kQuotedLinesMax = 3;
 constexpr qsizetype kQuotedLineMax = 240;
 
+pid_t parentOf(pid_t pid) {
+    const Descriptor file(::open(("/proc/" + std::to_string(pid) + "/stat").c_str(), O_RDONLY | O_CLOEXEC));
+    char line[256]{}; // PID (NAME) STATE PARENT ...
+    if (!file || ::read(file.get(), line, sizeof line - 1) <= 0)
+        return -1;
+    const char* end = std::strrchr(line, ')');
+    return end != nullptr && std::strlen(end) > 4 ? std::atoi(end + 4) : -1;
+}
+
 /// Kills these processes and their children, which are login plug-ins. It spares the rest of their process groups,
 /// because a plug-in may have started the user's browser.
 void killWithPlugIns(const std::set<pid_t>& parents) {
     if (parents.empty())
         return;
-    for (const auto& name : QDir(u"/proc"_s).entryList({u"[0-9]*"_s}, QDir::Dirs, QDir::Unsorted)) {
-        QFile file(u"/proc/%1/stat"_s.arg(name));
-        if (!file.open(QIODevice::ReadOnly))
-            continue;
-        const QByteArray line = file.readAll(); // PID (NAME) STATE PARENT ...
-        if (parents.contains(line.mid(line.lastIndexOf(')') + 2).split(' ').value(1).toInt()))
-            ::kill(name.toInt(), SIGKILL);
+    // It also runs while the program exits, so it must not depend on Qt's globals.
+    if (DIR* processes = ::opendir("/proc")) {
+        while (const dirent* entry = ::readdir(processes)) {
+            const pid_t pid = std::atoi(entry->d_name);
+            if (pid > 0 && parents.contains(parentOf(pid)))
+                ::kill(pid, SIGKILL);
+        }
+        ::closedir(processes);
     }
     for (const pid_t pid : parents)
         ::kill(pid, SIGKILL);
@@ -55,7 +66,8 @@ RunningKubectls& runningKubectls() {
 /// kubectl ends with its thread, but a plug-in that waits for a login would stay.
 struct KubectlExitHandler {
     ~KubectlExitHandler() {
-        const std::lock_guard lock(runningKubectls().mutex);
+        // The mutex stays locked, so that no thread reports these deaths while the program is being torn down.
+        runningKubectls().mutex.lock();
         killWithPlugIns(runningKubectls().pids);
     }
 };
@@ -91,7 +103,7 @@ bool mentionsAny(const QString& words, std::initializer_list<const char*> phrase
 
 /// kubectl repeats a failure in several log lines before it prints the message that is meant for people.
 QString essenceOf(const QString& words) {
-    static const QRegularExpression logPrefix(uR"(^[EWIF]\d{4} [\d:.]+ +\d+ \S+\] )"_s);
+    const QRegularExpression logPrefix(uR"(^[EWIF]\d{4} [\d:.]+ +\d+ \S+\] )"_s);
     QStringList plain, logged;
     for (QString line : words.split(u'\n')) {
         const auto prefix = logPrefix.match(line);
@@ -107,7 +119,7 @@ QString essenceOf(const QString& words) {
 }
 
 QString forbiddenAdvice(const QString& words) {
-    static const QRegularExpression denial(uR"re(cannot (\w+) resource "([^"]+)")re"_s);
+    const QRegularExpression denial(uR"re(cannot (\w+) resource "([^"]+)")re"_s);
     const auto denied = denial.match(words);
     if (!denied.hasMatch())
         return KubectlText::tr("Kubernetes forbids this. Ask its administrator for access, or use another context.");
@@ -170,6 +182,8 @@ bool KubectlProcess::hasSucceeded() const {
 }
 
 QString KubectlProcess::lastWords() const {
+    if (output.startsWith("Please enter Username")) // kubectl prompts there if the context has no login at all.
+        return u"Please enter Username"_s;
     if (!words.trimmed().isEmpty() || !m_hasEnded)
         return QString::fromUtf8(words);
     return WIFEXITED(m_status) ? u"exit status %1"_s.arg(WEXITSTATUS(m_status))
@@ -185,7 +199,7 @@ QString kubectlName(const QString& context) {
 }
 
 QString kubectlCommand(const QString& context, const QString& nameSpace, const QString& arguments) {
-    static const QRegularExpression plain(uR"(\A[A-Za-z0-9_@:/.=+-]*\z)"_s);
+    const QRegularExpression plain(uR"(\A[A-Za-z0-9_@:/.=+-]*\z)"_s);
     QString command = u"kubectl "_s;
     if (!context.isEmpty())
         command += plain.match(context).hasMatch()
@@ -202,9 +216,9 @@ QString withKubectlWords(const QString& advice, const QString& words) {
 }
 
 Error kubectlError(const QString& context, const QString& words) {
-    static const QRegularExpression unknownContext(
+    const QRegularExpression unknownContext(
         uR"(context "[^\n]*" does not exist|context was not found for specified context)"_s);
-    static const QRegularExpression missingPlugIn(uR"(exec: executable (\S+) not found)"_s);
+    const QRegularExpression missingPlugIn(uR"(exec: executable (\S+) not found)"_s);
     const auto error = [&](ErrorCode code, const QString& advice) {
         return Error{code, kubectlName(context), withKubectlWords(advice, words), 0};
     };

@@ -235,8 +235,9 @@ Result<Descriptor> KubernetesLease::connect(const QString& host, int port, Deadl
     for (const auto& forward : *forwards) {
         auto opened = forward->open(deadline - kAnswerMargin, cancelFd);
         const auto dialOpened = [&]() -> Result<Descriptor> {
-            return dialAny({u"127.0.0.1"_s}, TRY(Result(opened)).localPort, kubectlName(m_pool->context()), deadline,
-                           cancelFd);
+            if (!opened)
+                return std::unexpected(opened.error());
+            return dialAny({u"127.0.0.1"_s}, opened->localPort, kubectlName(m_pool->context()), deadline, cancelFd);
         };
         auto socket = dialOpened();
         if (opened && !socket && socket.error().code == ErrorCode::Unreachable) {

@@ -23,7 +23,7 @@ constexpr auto kLoginBackoff = 15s; ///< Each attempt may open a browser or coun
 
 /// The port in "Forwarding from 127.0.0.1:41234 -> 9092", or 0.
 int announcedPort(const QByteArray& output) {
-    static const QRegularExpression line(uR"(Forwarding from 127\.0\.0\.1:(\d+) -> )"_s);
+    const QRegularExpression line(uR"(Forwarding from 127\.0\.0\.1:(\d+) -> )"_s);
     return line.match(QString::fromUtf8(output)).captured(1).toInt();
 }
 

@@ -1,6 +1,7 @@
 // libcurl over a route, as httpProxy says.
 #include "models/network/dial.h"
 
+#include "models/http/client.h"
 #include "tests/models/network/fake_ssh.h"
 #include "tests/support/http_server.h"
 #include "tests/support/socks_server.h"
@@ -55,6 +56,12 @@ private slots:
         const tests::FakeSsh ssh("registry.far=" + QByteArray::number(server.port()));
         QCOMPARE(fetched(Route::parse(QStringLiteral("ssh://works")).value()), QByteArray("hello"));
         QCOMPARE(ssh.calls().size(), 1);
+
+        // The client has to keep ssh's socket open until libcurl has connected to it.
+        models::http::Client client({.route = Route::parse(QStringLiteral("ssh://works")).value()});
+        const auto response = client.send({QStringLiteral("http://registry.far:8081/subjects")},
+                                          {std::chrono::steady_clock::now() + std::chrono::minutes(1)});
+        QCOMPARE(response ? response->body : response.error().toString().toUtf8(), QByteArray("hello"));
     }
 };
 
