@@ -26,9 +26,9 @@ struct AclDecision {
     QList<client::AclRule> after;
 };
 
-class Provider {
+class ProviderAdmin {
 public:
-    virtual ~Provider() = default;
+    virtual ~ProviderAdmin() = default;
 
     /// "Heroku", "Aiven" or "OVHcloud". It is empty for Kafka.
     [[nodiscard]] virtual QString name() const;
@@ -75,10 +75,10 @@ QString providerAdminName(const client::ClientConfig& config);
 std::shared_ptr<wire::AdminClient> openAdmin(const client::ClientConfig& config,
                                              std::shared_ptr<client::ClusterHandle> library = {});
 /// The provider behind an admin client, or Kafka. It lives as long as the client.
-Provider& providerOf(wire::AdminClient& admin);
+ProviderAdmin& providerOf(wire::AdminClient& admin);
 /// The same for the context's admin client. What the provider answers is remembered, but not from earlier contexts.
 ///
 ///     const auto ids = TRY(providers::providerOf(context).resourceIds());
-Provider& providerOf(operations::Context& context);
+ProviderAdmin& providerOf(operations::Context& context);
 
 } // namespace models::providers
