@@ -1,6 +1,7 @@
 #include "models/access/access_reads.h"
 
 #include "models/access/names.h"
+#include "models/providers/provider_admin.h"
 #include "models/wire/access_client.h"
 #include "models/wire/admin_client.h"
 
@@ -13,11 +14,13 @@ Result<wire::AccessClient*> accessClient(const operations::Context& context) {
 
 Result<QList<client::AclRule>> readAcls(operations::Context& context) {
     auto* client = TRY(accessClient(context));
+    providers::providerOf(context); // What a provider told an earlier context may be out of date.
     return client->acls(kAccessTimeout);
 }
 
 Result<QList<client::ScramUser>> readUsers(operations::Context& context) {
     auto* client = TRY(accessClient(context));
+    providers::providerOf(context);
     return client->scramUsers(kAccessTimeout);
 }
 

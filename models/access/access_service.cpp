@@ -1,7 +1,9 @@
 #include "models/access/access_service.h"
 
 #include "models/base/task.h"
+#include "models/providers/provider_admin.h"
 #include "models/wire/access_client.h"
+#include "models/wire/admin_client.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -28,8 +30,8 @@ PartState stateOf(const Error& error) {
 
 /// One question under way: the thread that asks keeps it alive.
 struct AccessService::Round {
-    std::mutex mutex; ///< guards the client's pointer
-    std::shared_ptr<wire::AccessClient> client;
+    std::mutex mutex; ///< Guards the members below.
+    std::shared_ptr<wire::AdminClient> client;
     bool cancelled = false;
 
     void cancel() {
@@ -39,7 +41,7 @@ struct AccessService::Round {
             client->cancel();
     }
     /// False when nobody wants the answer any more.
-    bool use(std::shared_ptr<wire::AccessClient> fresh) {
+    bool use(std::shared_ptr<wire::AdminClient> fresh) {
         const std::lock_guard lock(mutex);
         client = std::move(fresh);
         return !cancelled;
@@ -60,6 +62,10 @@ AccessService::AccessService(session::ClusterSession* session, QObject* parent) 
 AccessService::~AccessService() {
     if (m_round)
         m_round->cancel();
+}
+
+QString AccessService::providerName() const {
+    return providers::providerAdminName(m_session->config().client);
 }
 
 void AccessService::setSource(Source source) {
@@ -126,11 +132,11 @@ void AccessService::ask() {
         return;
     }
     task::startThread("access", [config, answer, round = m_round] {
-        auto client = std::make_shared<wire::AccessClient>(config);
+        auto client = providers::openAdmin(config);
         if (!round->use(client))
             return;
-        auto rules = client->acls(kAnswerTimeout);
-        auto users = client->scramUsers(kAnswerTimeout);
+        auto rules = client->access().acls(kAnswerTimeout);
+        auto users = client->access().scramUsers(kAnswerTimeout);
         if (round->use(nullptr))
             answer({std::move(rules), std::move(users)});
     });

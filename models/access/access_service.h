@@ -52,6 +52,8 @@ public:
     /// An answer, as if it had been asked for.
     void take(const AccessResults& answers);
 
+    /// The managed service that is asked instead of the brokers. Empty if there is none.
+    [[nodiscard]] QString providerName() const;
     /// Null data before the first good answer. Errors by part: "rules", "users".
     [[nodiscard]] const Snapshot<AccessSnapshot>& snapshot() const { return m_snapshot; }
     [[nodiscard]] PartState rulesState() const { return m_rulesState; }

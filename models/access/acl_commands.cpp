@@ -4,6 +4,7 @@
 #include "models/access/alter_acls.h"
 #include "models/access/presets.h"
 #include "models/access/text.h"
+#include "models/providers/provider_admin_acls.h"
 
 #include <QJsonArray>
 
@@ -39,6 +40,20 @@ QList<AclRule> rulesInJson(const QJsonValue& json) {
                       each[u"host"].toString(), static_cast<AclOperation>(each[u"operation"].toInt()),
                       static_cast<AclPermission>(each[u"permission"].toInt())});
     return rules;
+}
+
+QJsonArray simpleAclsJson(const QList<providers::SimpleAcl>& acls) {
+    QJsonArray json;
+    for (const auto& acl : acls)
+        json.append(QJsonObject{{u"user"_s, acl.user}, {u"topic"_s, acl.topic}, {u"permission"_s, acl.permission}});
+    return json;
+}
+
+QList<providers::SimpleAcl> simpleAclsInJson(const QJsonValue& json) {
+    QList<providers::SimpleAcl> acls;
+    for (const QJsonValue each : json.toArray())
+        acls.append({each[u"user"].toString(), each[u"topic"].toString(), each[u"permission"].toString()});
+    return acls;
 }
 
 /// In the order of Preset.
@@ -119,7 +134,25 @@ Result<QList<AclRule>> namedRules(const operations::Arguments& arguments) {
     return rules;
 }
 
+/// The ACLs that --grant names.
+Result<QList<providers::SimpleAcl>> grantedAcls(const operations::Arguments& arguments) {
+    const auto given = arguments.names();
+    for (const auto& name : given)
+        if (name != u"principal" && name != u"topic" && name != u"grant" && name != u"prefixed" &&
+            arguments.bytes(name) != "false")
+            return badAclArguments(Text::tr("--grant does not take --%1").arg(name));
+    const QString principal = principalOf(arguments.text(u"principal"_s));
+    if (!arguments.has(u"topic"_s) || !principal.startsWith(u"User:"))
+        return badAclArguments(Text::tr("--grant needs a user and --topic"));
+    QList<providers::SimpleAcl> acls;
+    for (const auto& topic : arguments.texts(u"topic"_s))
+        acls.append({principal.mid(5), arguments.flag(u"prefixed"_s) ? topic + u'*' : topic, arguments.text(u"grant"_s)});
+    return acls;
+}
+
 Result<operations::Change> makeAddAcls(const operations::Arguments& arguments, operations::Context&) {
+    if (arguments.has(u"grant"_s))
+        return AlterAcls{{}, {}, TRY(grantedAcls(arguments))};
     const auto rules = TRY(arguments.has(u"preset"_s) ? presetRules(arguments) : namedRules(arguments));
     for (const auto& rule : rules)
         TRY(checkOperation(rule.operation, rule.resource));
@@ -129,6 +162,8 @@ Result<operations::Change> makeAddAcls(const operations::Arguments& arguments, o
 }
 
 Result<operations::Change> makeRemoveAcls(const operations::Arguments& arguments, operations::Context& context) {
+    if (arguments.has(u"grant"_s))
+        return AlterAcls{{}, {}, {}, TRY(grantedAcls(arguments))};
     if (arguments.has(u"operation"_s) && !arguments.has(u"preset"_s))
         return AlterAcls{{}, TRY(namedRules(arguments))};
     const AclRule base = templateIn(arguments);
@@ -167,15 +202,25 @@ operations::ChangeType AlterAcls::type() {
 }
 
 QJsonObject AlterAcls::toJson() const {
-    return {{u"kind"_s, u"AlterAcls"_s}, {u"add"_s, rulesJson(add)}, {u"remove"_s, rulesJson(remove)}};
+    QJsonObject json{{u"kind"_s, u"AlterAcls"_s}, {u"add"_s, rulesJson(add)}, {u"remove"_s, rulesJson(remove)}};
+    if (!addSimple.isEmpty() || !removeSimple.isEmpty()) {
+        json.insert(u"addSimple"_s, simpleAclsJson(addSimple));
+        json.insert(u"removeSimple"_s, simpleAclsJson(removeSimple));
+    }
+    return json;
 }
 
 Result<AlterAcls> AlterAcls::fromJson(const QJsonObject& json) {
-    return AlterAcls{rulesInJson(json[u"add"]), rulesInJson(json[u"remove"])};
+    return AlterAcls{rulesInJson(json[u"add"]), rulesInJson(json[u"remove"]), simpleAclsInJson(json[u"addSimple"]), simpleAclsInJson(json[u"removeSimple"])};
 }
 
 QList<QStringList> AlterAcls::commands() const {
     QList<QStringList> all;
+    const auto addGrants = [&all](const QString& verb, const QList<providers::SimpleAcl>& acls) {
+        for (const auto& acl : acls)
+            all.append({u"acl"_s, verb, acl.user, u"--topic"_s, acl.topic, u"--grant"_s, acl.permission});
+    };
+    addGrants(u"add"_s, addSimple);
     for (const auto* rules : {&add, &remove})
         for (const auto& set : groupedByTarget(*rules)) {
             const AclRule& first = set.first();
@@ -195,6 +240,7 @@ QList<QStringList> AlterAcls::commands() const {
                 words << u"--host"_s << first.host;
             all.append(words);
         }
+    addGrants(u"remove"_s, removeSimple);
     return all;
 }
 
@@ -217,7 +263,12 @@ void declareAclCommands(operations::Registry& registry) {
                << Parameter{.name = u"deny"_s,
                             .type = Parameter::Type::Flag,
                             .help = Text::tr("The ACLs deny instead of allowing.")}
-               << Parameter{.name = u"host"_s, .help = Text::tr("The ACLs apply only to clients at this IP address.")};
+               << Parameter{.name = u"host"_s, .help = Text::tr("The ACLs apply only to clients at this IP address.")}
+               << Parameter{.name = u"grant"_s,
+                            .help = Text::tr("On Aiven and OVHcloud: the provider's own ACL with this permission on "
+                                             "--topic, instead of --operation. It also covers all groups or "
+                                             "transactional IDs."),
+                            .choices = providers::simplePermissions()};
     registry.addChange<AlterAcls>();
     registry.add({
         .id = u"acl add"_s,

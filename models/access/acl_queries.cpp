@@ -4,6 +4,7 @@
 #include "models/access/sentences.h"
 #include "models/access/text.h"
 #include "models/changes/cluster_reads.h"
+#include "models/providers/provider_admin.h"
 #include "models/wire/access_client.h"
 
 namespace models::access {
@@ -20,6 +21,26 @@ bool hasNoAuthorizer(const Result<QList<AclRule>>& rules) {
 
 QString noAuthorizerNote() {
     return Text::tr("The cluster has no authorizer, so everyone may do everything.");
+}
+
+/// Adds the provider's own ACLs, all of them, because their wildcards cannot be filtered like Kafka's.
+Result<void> addSimpleAcls(operations::Context& context, operations::Answer& answer) {
+    auto& provider = providers::providerOf(context);
+    if (provider.name().isEmpty())
+        return {};
+    operations::Section section{
+        u"providerAcls"_s,
+        Text::tr("%1's own ACLs").arg(provider.name()),
+        {{{u"user"_s, Text::tr("User")}, {u"topic"_s, Text::tr("Topic")}, {u"grant"_s, Text::tr("Grant")}}}};
+    section.emptyText = Text::tr("There are none.");
+    const auto stored = TRY(provider.storedAcls(context));
+    for (const auto& acl : stored.simple)
+        section.table.rows.append({QString::number(section.table.rows.size()),
+                                   {nameCell(acl.user), nameCell(acl.topic), nameCell(acl.permission)}});
+    if (!stored.simple.isEmpty())
+        answer.notes.append(Text::tr("The first list includes what %1's own ACLs grant.").arg(provider.name()));
+    answer.sections.append(section);
+    return {};
 }
 
 Result<operations::Answer> listAcls(const operations::Arguments& arguments, operations::Context& context) {
@@ -62,7 +83,9 @@ Result<operations::Answer> listAcls(const operations::Arguments& arguments, oper
                                      .json = prefixed ? u"prefixed"_s : u"literal"_s},
                                     nameCell(rule.host)}});
     }
-    return operations::Answer{{section}};
+    operations::Answer answer{{section}};
+    TRY(addSimpleAcls(context, answer));
+    return answer;
 }
 
 std::optional<QStringList> superUsersOf(operations::Context& context) {

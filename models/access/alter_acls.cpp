@@ -6,6 +6,7 @@
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
+#include "models/providers/provider_admin_acls.h"
 #include "models/wire/access_client.h"
 #include "models/wire/admin_client.h"
 
@@ -80,6 +81,48 @@ QStringList principalsOf(const AlterAcls& change) {
         all.append(rule.principal);
     all.removeDuplicates();
     return all;
+}
+
+/// For titles and counts: each simple ACL becomes one Kafka ACL for its user and topic.
+AlterAcls counted(const AlterAcls& change) {
+    const auto withSimple = [](QList<AclRule> rules, const QList<providers::SimpleAcl>& simple) {
+        for (const auto& acl : simple)
+            rules.append({AclResource::Topic, acl.topic, AclPattern::Literal, u"User:"_s + acl.user});
+        return rules;
+    };
+    return {withSimple(change.add, change.addSimple), withSimple(change.remove, change.removeSimple)};
+}
+
+/// The Kafka ACLs that the change adds and removes, including those that its simple ACLs grant.
+AlterAcls inKafkaTerms(const providers::AclDecision& decision) {
+    AlterAcls change{decision.add.native, decision.remove.native};
+    const auto addMissing = [](QList<AclRule>& to, const QList<AclRule>& from, const QList<AclRule>& sorted) {
+        for (const auto& rule : from)
+            if (!std::binary_search(sorted.begin(), sorted.end(), rule) && !to.contains(rule))
+                to.append(rule);
+    };
+    if (!decision.add.simple.isEmpty())
+        addMissing(change.add, decision.after, decision.before);
+    if (!decision.remove.simple.isEmpty())
+        addMissing(change.remove, decision.before, decision.after);
+    return change;
+}
+
+void describeSimpleAcls(const QString& provider, const providers::AclDecision& decision, Plan& plan,
+                        QStringList& facts) {
+    for (const auto* acls : {&decision.remove.simple, &decision.add.simple})
+        for (const auto& acl : *acls) {
+            const bool adds = acls == &decision.add.simple;
+            plan.lines.append({Text::tr("%1's ACL for %2 on %3").arg(provider, shown(acl.user), shown(acl.topic)),
+                               adds ? QString() : acl.permission, adds ? acl.permission : QString()});
+            facts.append(QStringList{adds ? u"+"_s : u"-"_s, acl.user, acl.topic, acl.permission}.join(u' '));
+            if (!providers::hasKafkaPatterns(acl))
+                plan.warnings.append(Text::tr("The wildcards of “%1” also match users and topics that are created later.")
+                                         .arg(shown(providers::simpleAclText(acl))));
+        }
+    for (const auto& rule : decision.remove.native)
+        if (!provider.isEmpty() && decision.after.contains(rule))
+            plan.warnings.append(Text::tr("One of %1's own ACLs still grants this: %2").arg(provider, sentenceOf(rule)));
 }
 
 QString titleOf(const AlterAcls& change) {
@@ -220,48 +263,46 @@ QList<QList<AclRule>> groupedByTarget(const QList<AclRule>& rules) {
 }
 
 Result<Plan> AlterAcls::plan(operations::Context& context) const {
-    const QString title = titleOf(*this);
-    if (add.isEmpty() && remove.isEmpty())
+    const AlterAcls asked = counted(*this);
+    const QString title = titleOf(asked);
+    if (asked.add.isEmpty() && asked.remove.isEmpty())
         return fail(ErrorCode::Invalid, title, Text::tr("no ACL was specified"));
     for (const auto& rule : add)
         if (const QString bad = badRule(rule); !bad.isEmpty())
             return fail(ErrorCode::Invalid, title, bad);
     auto* admin = TRY(context.backend<wire::AdminClient>());
-    const auto before = TRY(readAcls(context));
-    AlterAcls real;
-    for (const auto& rule : remove) {
+    auto& provider = providers::providerOf(context);
+    TRY(providers::attempting(title, provider.manages(providers::Area::Acls)));
+    const auto decision =
+        TRY(providers::attempting(title, provider.decideAcls(context, {add, addSimple}, {remove, removeSimple})));
+    const auto& before = decision.before;
+    const auto& after = decision.after;
+    for (const auto& rule : remove)
         if (!before.contains(rule))
             return fail(ErrorCode::NotFound, title, Text::tr("it no longer exists: %1").arg(sentenceOf(rule)));
-        if (!real.remove.contains(rule))
-            real.remove.append(rule);
-    }
-    for (const auto& rule : add)
-        if (!before.contains(rule) && !real.add.contains(rule))
-            real.add.append(rule);
-    if (real.add.isEmpty() && real.remove.isEmpty())
+    if (decision.add.isEmpty() && decision.remove.isEmpty())
         return fail(ErrorCode::AlreadyExists, title,
-                    add.size() == 1 ? Text::tr("this ACL already exists") : Text::tr("all these ACLs already exist"));
-    QList<AclRule> after = before;
-    for (const auto& rule : real.remove)
-        after.removeAll(rule);
-    for (const auto& rule : real.add)
-        after.append(rule);
-    std::sort(after.begin(), after.end());
+                    asked.add.size() == 1 ? Text::tr("this ACL already exists")
+                                          : Text::tr("all these ACLs already exist"));
+    const AlterAcls decided{decision.add.native, decision.remove.native, decision.add.simple, decision.remove.simple};
+    const AlterAcls real = counted(decided);
 
     Plan plan;
-    plan.change = real;
+    plan.change = decided;
     plan.title = title;
-    if (remove.isEmpty())
-        plan.action = add.size() == 1 ? Text::tr("Add ACL") : Text::tr("Add ACLs");
-    else if (add.isEmpty())
-        plan.action = remove.size() == 1 ? Text::tr("Delete ACL") : Text::tr("Delete ACLs");
+    if (asked.remove.isEmpty())
+        plan.action = asked.add.size() == 1 ? Text::tr("Add ACL") : Text::tr("Add ACLs");
+    else if (asked.add.isEmpty())
+        plan.action = asked.remove.size() == 1 ? Text::tr("Delete ACL") : Text::tr("Delete ACLs");
     else
         plan.action = Text::tr("Edit ACL");
     QStringList subjects, resources, facts{u"acls"_s};
-    for (const auto& rule : real.remove + real.add) {
+    describeSimpleAcls(provider.name(), decision, plan, facts);
+    const AlterAcls effect = inKafkaTerms(decision);
+    for (const auto& rule : effect.remove + effect.add)
         subjects.append(subjectOf(rule));
+    for (const auto& rule : real.remove + real.add)
         resources.append(resourceText(rule));
-    }
     subjects.removeDuplicates();
     resources.removeDuplicates();
     for (const auto& subject : subjects) {
@@ -277,44 +318,56 @@ Result<Plan> AlterAcls::plan(operations::Context& context) const {
     const bool denies = std::ranges::count(real.add, AclPermission::Deny, &AclRule::permission) > 0;
     plan.safety = denies || !real.remove.isEmpty() ? operations::Safety::Disruptive : operations::Safety::Safe;
     plan.hasSteps = real.add.size() + real.remove.size() > 1;
-    plan.undo = AlterAcls{real.remove, real.add};
+    plan.undo = AlterAcls{decided.remove, decided.add, decided.removeSimple, decided.addSimple};
     plan.undoText = Text::tr("Can be undone.");
-    describeEffects(real, before, after, context, *admin, plan);
-    noteFirstRules(real, before, plan);
-    noteLockOut(loginUser(context), before, after, plan);
+    describeEffects(effect, before, after, context, *admin, plan);
+    if (provider.name().isEmpty()) { // A provider denies by default, and its token keeps the right to change ACLs.
+        noteFirstRules(real, before, plan);
+        noteLockOut(loginUser(context), before, after, plan);
+    }
     plan.expectation = operations::fingerprint(facts);
     plan.command =
         (kafkaAclCommands(real.add, u"--add"_s, context) + kafkaAclCommands(real.remove, u"--remove"_s, context))
             .join(u'\n');
+    TRY(provider.describe(providers::Area::Acls, plan));
     return plan;
 }
 
 Result<QString> AlterAcls::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
     auto* client = TRY(accessClient(context));
+    auto& provider = providers::providerOf(context);
     TRY(client->createAcls(approved, add, kAccessTimeout));
-    const auto removed = client->deleteAcls(approved, remove, kAccessTimeout);
+    TRY(provider.addSimpleAcls(approved, addSimple));
+    auto removed = client->deleteAcls(approved, remove, kAccessTimeout);
+    if (removed)
+        removed = provider.removeSimpleAcls(approved, removeSimple);
     if (removed)
         return QString();
     Error error = removed.error();
-    if (!add.isEmpty())
+    if (!add.isEmpty() || !addSimple.isEmpty())
         error.why = Text::tr("the new ACL was added, but the old one could not be deleted: %1").arg(error.why);
     return std::unexpected(error);
 }
 
 Result<operations::Verified> AlterAcls::verify(const Plan&, operations::Context& context) const {
-    const auto now = TRY(readAcls(context));
+    const auto now = TRY(providers::providerOf(context).storedAcls(context));
     int there = 0, left = 0;
     for (const auto& rule : add)
-        there += now.contains(rule) ? 1 : 0;
+        there += now.native.contains(rule) ? 1 : 0;
+    for (const auto& acl : addSimple)
+        there += now.simple.contains(acl) ? 1 : 0;
     for (const auto& rule : remove)
-        left += now.contains(rule) && !add.contains(rule) ? 1 : 0;
+        left += now.native.contains(rule) && !add.contains(rule) ? 1 : 0;
+    for (const auto& acl : removeSimple)
+        left += now.simple.contains(acl) && !addSimple.contains(acl) ? 1 : 0;
+    const AlterAcls all = counted(*this);
     QStringList seen;
-    if (!add.isEmpty())
+    if (!all.add.isEmpty())
         seen.append(Text::tr("%n ACL(s) added", nullptr, there));
-    if (!remove.isEmpty())
-        seen.append(left == 0 ? Text::tr("%n ACL(s) deleted", nullptr, static_cast<int>(remove.size()))
+    if (!all.remove.isEmpty())
+        seen.append(left == 0 ? Text::tr("%n ACL(s) deleted", nullptr, static_cast<int>(all.remove.size()))
                               : Text::tr("%n ACL(s) not deleted", nullptr, left));
-    return operations::Verified{seen.join(u", "_s), there == add.size() && left == 0};
+    return operations::Verified{seen.join(u", "_s), there == all.add.size() && left == 0};
 }
 
 } // namespace models::access

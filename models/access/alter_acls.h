@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/client/access_types.h"
 #include "models/operations/change.h"
+#include "models/providers/provider_admin_types.h"
 
 namespace models::access {
 
@@ -9,6 +9,8 @@ namespace models::access {
 struct AlterAcls {
     QList<client::AclRule> add;
     QList<client::AclRule> remove;
+    QList<providers::SimpleAcl> addSimple = {}; ///< Only Aiven and OVHcloud have these.
+    QList<providers::SimpleAcl> removeSimple = {};
     SAMSA_CHANGE(AlterAcls);
 };
 

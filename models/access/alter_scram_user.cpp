@@ -5,8 +5,11 @@
 #include "models/access/text.h"
 #include "models/base/format.h"
 #include "models/changes/batch_change.h"
+#include "models/changes/principal.h"
+#include "models/changes/shown_once.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
+#include "models/providers/provider_admin.h"
 #include "models/wire/access_client.h"
 
 namespace models::access {
@@ -81,10 +84,74 @@ void planUpsert(const client::ScramUpsert& wanted, const QList<client::ScramCred
     plan.undoText = Text::tr("Cannot be undone: Kafka does not reveal the old password.");
 }
 
+/// A provider keeps one password and one certificate for each user, and chooses the mechanisms itself.
+Result<Plan> planAtProvider(const AlterScramUser& change, const QString& what, operations::Context& context) {
+    using UserChange = providers::ProviderAdmin::UserChange;
+    auto& provider = providers::providerOf(context);
+    const QString& name = change.credential.user;
+    const QString user = shown(name);
+    const auto kind = change.deletes() ? UserChange::Delete
+                      : change.generate ? UserChange::GeneratePassword
+                                        : UserChange::SetPassword;
+    TRY(providers::attempting(what, provider.checkUser(name, kind)));
+    const bool exists = !TRY(credentialsOf(name, context)).isEmpty();
+    if (change.deletes() && !exists)
+        return fail(ErrorCode::NotFound, what, Text::tr("there is no such user"));
+    if (change.deletes() && change.credential.mechanism != ScramMechanism::Unknown)
+        return fail(ErrorCode::Unsupported, what,
+                    Text::tr("%1 deletes only whole users; leave out the mechanism").arg(provider.name()));
+    AlterScramUser decided = change;
+    decided.credential.mechanism = ScramMechanism::Unknown;
+    decided.credential.iterations = 0;
+    Plan plan;
+    plan.change = decided;
+    plan.target = plan.subject = user;
+    plan.expectation = operations::fingerprint({u"provider-user"_s, name, QString::number(exists ? 1 : 0)});
+    const QString login = Text::tr("password and certificate");
+    plan.lines.append({user, exists ? login : QString(),
+                       change.deletes() ? QString() : exists ? Text::tr("a new password and certificate") : login});
+    if (change.deletes()) {
+        plan.title = Text::tr("Delete user %1").arg(user);
+        plan.action = Text::tr("Delete user");
+        plan.doneText = Text::tr("Deleted user %1").arg(user);
+        plan.titleOfMany = [](int count) { return Text::tr("Delete %n user(s)", nullptr, count); };
+        plan.losses.append(Text::tr("The password and the certificate are deleted."));
+        plan.safety = operations::Safety::Destructive;
+        plan.undoText = Text::tr("Cannot be undone: a new user gets other credentials.");
+    } else if (exists) {
+        plan.title = Text::tr("Change password of %1").arg(user);
+        plan.action = Text::tr("Change password");
+        plan.doneText = Text::tr("Changed the password of %1").arg(user);
+        plan.consequences.append(Text::tr("%1 resets all of the user's credentials, so clients that log in with its "
+                                          "certificate need the new certificate.")
+                                     .arg(provider.name()));
+        plan.safety = operations::Safety::Disruptive;
+        plan.undoText = Text::tr("Cannot be undone: the old credentials cannot be restored.");
+    } else {
+        plan.title = Text::tr("Add user %1").arg(user);
+        plan.action = Text::tr("Add user");
+        plan.doneText = Text::tr("Added user %1").arg(user);
+        plan.consequences.append(Text::tr("%1 can log in. Grant access with ACLs.").arg(user));
+        plan.undo = AlterScramUser{{name, ScramMechanism::Unknown, 0, nullptr}};
+        plan.undoText = Text::tr("Can be undone.");
+    }
+    const QString self = changes::principalOf(context.cluster().config);
+    if (exists && (self == name || self.split(u',').contains(u"CN="_s + name)))
+        plan.warnings.append(Text::tr("You are connected as %1. This connection may not be able to log in again.").arg(user));
+    TRY(provider.describe(providers::Area::Users, plan));
+    return plan;
+}
+
+void noteGeneratedPassword(const AlterScramUser& change, Plan& plan) {
+    if (change.generate)
+        plan.consequences.append(Text::tr("The generated password is shown once. Samsa does not store it."));
+}
+
 /// The command takes the password from a shell variable.
-QString scramCommand(const client::ScramUpsert& wanted, const operations::Context& context) {
+QString scramCommand(const AlterScramUser& change, const operations::Context& context) {
+    const auto& wanted = change.credential;
     QString what;
-    if (wanted.password) {
+    if (!change.deletes()) {
         what = u"--add-config \"%1=[iterations=%2,password=$PASSWORD]\""_s.arg(nameOf(wanted.mechanism))
                    .arg(wanted.iterations);
     } else {
@@ -110,6 +177,10 @@ Result<operations::Change> makeSetUser(const operations::Arguments& arguments, o
                            std::make_shared<const client::Secret>(arguments.bytes(u"password"_s))}};
 }
 
+Result<operations::Change> makeGeneratePassword(const operations::Arguments& arguments, operations::Context&) {
+    return AlterScramUser{{arguments.text(u"user"_s), mechanismIn(arguments), arguments.integer(u"iterations"_s), nullptr}, true};
+}
+
 Result<operations::Change> makeDeleteUsers(const operations::Arguments& arguments, operations::Context&) {
     QStringList names = arguments.texts(u"user"_s);
     names.removeDuplicates();
@@ -127,12 +198,16 @@ Result<operations::Answer> listUsers(const operations::Arguments&, operations::C
                                   {u"iterations"_s, Text::tr("Iterations"), true}}}};
     section.emptyText = Text::tr("The cluster has no SCRAM users.");
     const auto users = TRY(readUsers(context));
+    const QString provider = providers::providerOf(context).name();
     for (const auto& user : users)
         for (const auto& credential : user.credentials)
             section.table.rows.append(
                 {user.name + u' ' + nameOf(credential.mechanism),
-                 {nameCell(user.name), {nameOf(credential.mechanism)}, countCell(credential.iterations)}});
-    return operations::Answer{{section}};
+                 {nameCell(user.name), provider.isEmpty() ? PlainCell{nameOf(credential.mechanism)} : operations::nullCell(),
+                  countCell(provider.isEmpty() ? credential.iterations : -1)}});
+    if (provider.isEmpty())
+        return operations::Answer{{section}};
+    return operations::Answer{{section}, {Text::tr("%1 manages these users and chooses their mechanisms.").arg(provider)}};
 }
 
 } // namespace
@@ -143,11 +218,13 @@ operations::ChangeType AlterScramUser::type() {
 }
 
 QJsonObject AlterScramUser::toJson() const {
-    QJsonObject json{{u"kind"_s, credential.password ? u"AlterScramUser"_s : u"DeleteScramUser"_s},
+    QJsonObject json{{u"kind"_s, deletes() ? u"DeleteScramUser"_s : u"AlterScramUser"_s},
                      {u"user"_s, credential.user},
                      {u"mechanism"_s, static_cast<int>(credential.mechanism)}};
-    if (credential.password)
+    if (!deletes())
         json.insert(u"iterations"_s, credential.iterations);
+    if (generate)
+        json.insert(u"generate"_s, true);
     return json;
 }
 
@@ -157,33 +234,40 @@ Result<AlterScramUser> AlterScramUser::fromJson(const QJsonObject& json) {
     change.credential.mechanism = static_cast<ScramMechanism>(json[u"mechanism"].toInt());
     if (json[u"kind"].toString() != u"DeleteScramUser") {
         change.credential.iterations = json[u"iterations"].toInt();
-        change.credential.password =
-            std::make_shared<const client::Secret>(QByteArray()); // Null would delete the user.
+        change.generate = json[u"generate"].toBool();
+        if (!change.generate) // Null would delete the user.
+            change.credential.password = std::make_shared<const client::Secret>(QByteArray());
     }
     return change;
 }
 
 QList<QStringList> AlterScramUser::commands() const {
-    QStringList words{u"user"_s, credential.password ? u"set"_s : u"delete"_s, credential.user};
+    QStringList words{u"user"_s, generate ? u"generate-password"_s : deletes() ? u"delete"_s : u"set"_s, credential.user};
     if (credential.mechanism != ScramMechanism::Unknown)
         words << u"--mechanism"_s << nameOf(credential.mechanism);
+    if (!deletes() && credential.iterations > 0)
+        words << u"--iterations"_s << QString::number(credential.iterations);
     if (credential.password)
-        words << u"--iterations"_s << QString::number(credential.iterations) << u"--password-file"_s
-              << u"password.txt"_s;
+        words << u"--password-file"_s << u"password.txt"_s;
     return {words};
 }
 
 Result<Plan> AlterScramUser::plan(operations::Context& context) const {
     const auto& wanted = credential;
-    const bool removes = wanted.password == nullptr;
+    const bool removes = deletes();
     const QString what = removes ? Text::tr("delete user %1").arg(shown(wanted.user))
                                  : Text::tr("set the password of %1").arg(shown(wanted.user));
     if (wanted.user.isEmpty())
         return fail(ErrorCode::Invalid, what, Text::tr("a user needs a name"));
+    if (!removes && !generate && wanted.password->bytes().isEmpty())
+        return fail(ErrorCode::Invalid, what, Text::tr("the password is empty"));
+    if (TRY(providers::attempting(what, providers::providerOf(context).manages(providers::Area::Users)))) {
+        Plan plan = TRY(planAtProvider(*this, what, context));
+        noteGeneratedPassword(*this, plan);
+        return plan;
+    }
     if (!removes && wanted.mechanism == client::ScramMechanism::Unknown)
         return fail(ErrorCode::Invalid, what, Text::tr("no mechanism was specified"));
-    if (!removes && wanted.password->bytes().isEmpty())
-        return fail(ErrorCode::Invalid, what, Text::tr("the password is empty"));
     if (!removes &&
         (wanted.iterations < client::kScramIterationsMin || wanted.iterations > client::kScramIterationsMax))
         return fail(ErrorCode::Invalid, what,
@@ -201,13 +285,14 @@ Result<Plan> AlterScramUser::plan(operations::Context& context) const {
     if (removes && now.size() == 1)
         real.credential.mechanism = now.first().mechanism;
     plan.change = real;
-    plan.command = scramCommand(real.credential, context);
+    plan.command = scramCommand(real, context);
     plan.target = plan.subject = shown(wanted.user);
     QStringList facts{u"scram"_s, wanted.user};
     for (const auto& each : now)
         facts.append(nameOf(each.mechanism) + u'=' + QString::number(each.iterations));
     plan.expectation = operations::fingerprint(facts);
     removes ? planRemoval(wanted, now, plan) : planUpsert(wanted, now, plan);
+    noteGeneratedPassword(*this, plan);
     if (!removes) {
         QStringList kept;
         for (const auto& each : all)
@@ -227,6 +312,13 @@ Result<Plan> AlterScramUser::plan(operations::Context& context) const {
 }
 
 Result<QString> AlterScramUser::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
+    if (generate) {
+        const auto password = TRY(providers::providerOf(context).generatePassword(approved, context, credential));
+        if (!generated)
+            return QString(changes::kShownOnce + u"password="_s + QString::fromUtf8(password));
+        *generated = password;
+        return QString();
+    }
     auto* client = TRY(accessClient(context));
     if (credential.password) {
         TRY(client->setScramUser(approved, credential, kAccessTimeout));
@@ -241,7 +333,7 @@ Result<QString> AlterScramUser::apply(const client::ApprovedPlan& approved, oper
 Result<operations::Verified> AlterScramUser::verify(const Plan&, operations::Context& context) const {
     const auto& wanted = credential;
     const auto now = affectedBy(wanted, TRY(credentialsOf(wanted.user, context)));
-    if (!wanted.password)
+    if (deletes())
         return operations::Verified{now.isEmpty() ? Text::tr("Deleted %1").arg(shown(wanted.user))
                                                   : Text::tr("%1 still exists").arg(shown(wanted.user)),
                                     now.isEmpty()};
@@ -254,6 +346,14 @@ Result<operations::Verified> AlterScramUser::verify(const Plan&, operations::Con
 void declareAlterScramUser(operations::Registry& registry) {
     using Type = operations::Parameter::Type;
     const QStringList mechanisms{nameOf(ScramMechanism::Sha256), nameOf(ScramMechanism::Sha512)};
+    const operations::Parameter mechanism{.name = u"mechanism"_s,
+              .help = Text::tr("The SASL mechanism."),
+              .choices = mechanisms,
+              .defaultValue = mechanisms.last()};
+    const operations::Parameter iterations{.name = u"iterations"_s,
+              .type = Type::Integer,
+              .help = Text::tr("How often the password is hashed."),
+              .defaultValue = QString::number(client::ScramUpsert().iterations)};
     registry.addChange<AlterScramUser>();
     registry.add({
         .id = u"user list"_s,
@@ -269,16 +369,20 @@ void declareAlterScramUser(operations::Registry& registry) {
         .parameters =
             {{.name = u"user"_s, .help = Text::tr("The user's name."), .positional = true, .required = true},
              {.name = u"password"_s, .type = Type::Secret, .help = Text::tr("The new password."), .required = true},
-             {.name = u"mechanism"_s,
-              .help = Text::tr("The SASL mechanism."),
-              .choices = mechanisms,
-              .defaultValue = mechanisms.last()},
-             {.name = u"iterations"_s,
-              .type = Type::Integer,
-              .help = Text::tr("How often the password is hashed."),
-              .defaultValue = QString::number(client::ScramUpsert().iterations)}},
+             mechanism, iterations},
         .examples = {{u"bob"_s, u"--password-file"_s, u"password.txt"_s}},
         .change = makeSetUser,
+        .forAssistants = false,
+    });
+    registry.add({
+        .id = u"user generate-password"_s,
+        .title = Text::tr("Add a user with a generated password, or replace its password"),
+        .description = Text::tr("Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is "
+                                "printed once, and is neither stored nor written to the audit log."),
+        .parameters = {{.name = u"user"_s, .help = Text::tr("The user's name."), .positional = true, .required = true},
+                       mechanism, iterations},
+        .examples = {{u"carol"_s}},
+        .change = makeGeneratePassword,
         .forAssistants = false,
     });
     registry.add({

@@ -10,6 +10,11 @@ namespace models::access {
 /// refused.
 struct AlterScramUser {
     client::ScramUpsert credential;
+    /// The password is generated when the change is applied, by the provider if there is one. It is never audited.
+    bool generate = false;
+    /// If this is set, it gets the generated password. Otherwise the password is the outcome that the user sees.
+    std::shared_ptr<QByteArray> generated = {};
+    [[nodiscard]] bool deletes() const { return credential.password == nullptr && !generate; }
     SAMSA_CHANGE(AlterScramUser);
 };
 

@@ -84,6 +84,8 @@ QVariant UserTableModel::cell(const UserRow& row, int column, int role) const {
     case MechanismsColumn: {
         if (role == NumberRole)
             return {};
+        if (row.user.credentials == QList{client::ScramCredential()})
+            return tr("managed by the provider");
         // Said once where it is the same for all, as it mostly is.
         QMap<int, QStringList> byIterations;
         for (const auto& credential : row.user.credentials)

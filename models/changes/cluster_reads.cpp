@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/changes/text.h"
 #include "models/client/config_scope.h"
+#include "models/providers/provider_admin.h"
 #include "models/session/visibility_tracker.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
@@ -125,6 +126,7 @@ Result<client::ClusterMetadata> metadataOf(Context& context) {
 
 Result<QList<client::ConfigEntry>> settingsOf(Context& context, const client::ConfigResource& resource) {
     auto* admin = TRY(context.backend<wire::AdminClient>());
+    providers::providerOf(context); // What a provider told an earlier context may be out of date.
     if (!client::isAllBrokers(resource))
         return admin->configs(resource);
     const auto metadata = TRY(metadataOf(context));

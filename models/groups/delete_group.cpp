@@ -3,11 +3,14 @@
 #include "models/base/format.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
+#include "models/groups/create_group.h"
 #include "models/groups/offset_plans.h"
 #include "models/groups/recent_commits.h"
 #include "models/groups/text.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
+#include "models/providers/provider_admin.h"
+#include "models/providers/provider_admin_topics.h"
 #include "models/wire/admin_client.h"
 
 namespace models::groups {
@@ -33,8 +36,14 @@ QList<QStringList> DeleteGroup::commands() const {
 Result<operations::Plan> DeleteGroup::plan(operations::Context& context) const {
     const QString what = Text::tr("delete group %1").arg(group);
     auto* admin = TRY(context.backend<wire::AdminClient>());
+    auto& provider = providers::providerOf(context);
+    if (const auto rules = TRY(provider.topicRules()); providers::fullName(rules, group) != group)
+        return DeleteGroup{providers::fullName(rules, group)}.plan(context);
+    const bool registered = TRY(provider.registeredGroups()).contains(group);
+    if (!registered && TRY(provider.manages(providers::Area::Groups)))
+        return fail(ErrorCode::NotFound, what, Text::tr("there is no such group"));
     const auto described = TRY(admin->group(group));
-    if (described.state == u"Dead") // Kafka describes an unknown group like this.
+    if (described.state == u"Dead" && !registered) // Kafka describes an unknown group like this.
         return fail(ErrorCode::NotFound, what, Text::tr("there is no such group"));
     if (!described.members.isEmpty())
         return fail(
@@ -45,6 +54,7 @@ Result<operations::Plan> DeleteGroup::plan(operations::Context& context) const {
     const auto metadata = TRY(changes::metadataOf(context));
 
     operations::Plan plan;
+    plan.change = *this;
     plan.title = Text::tr("Delete group %1").arg(group);
     plan.action = Text::tr("Delete group");
     plan.doneText = Text::tr("Deleted group %1").arg(group);
@@ -79,7 +89,11 @@ Result<operations::Plan> DeleteGroup::plan(operations::Context& context) const {
         plan.warnings.append(Text::tr("The group may have more offsets than are listed, because %1. They are deleted "
                                       "too, and undo cannot restore them.")
                                  .arg(visible.reason));
-    if (back.targets.isEmpty()) {
+    if (registered) { // The login may commit offsets only once the group exists again.
+        plan.consequences.append(Text::tr("Consumers cannot join it until it is created again."));
+        plan.undoText = Text::tr("Undo creates the group again, with its offsets.");
+        plan.undo = CreateGroup{group, {}, back.targets};
+    } else if (back.targets.isEmpty()) {
         plan.undoText = Text::tr("Cannot be undone: there are no offsets to restore.");
     } else {
         plan.undo = std::move(back);
@@ -89,6 +103,7 @@ Result<operations::Plan> DeleteGroup::plan(operations::Context& context) const {
                        : described.type == u"streams" ? "kafka-streams-groups.sh"
                                                       : "kafka-consumer-groups.sh";
     plan.command = context.kafkaCommand(tool, u"--delete --group "_s + operations::shellQuoted(group));
+    TRY(provider.describe(providers::Area::Groups, plan));
     return plan;
 }
 
@@ -101,7 +116,8 @@ Result<QString> DeleteGroup::apply(const client::ApprovedPlan& approved, operati
 Result<operations::Verified> DeleteGroup::verify(const operations::Plan&, operations::Context& context) const {
     auto* admin = TRY(context.backend<wire::AdminClient>());
     const auto listed = TRY(admin->groups());
-    const bool there = std::ranges::count(listed, group, &client::GroupListing::id) > 0;
+    const bool there = std::ranges::count(listed, group, &client::GroupListing::id) > 0 ||
+                       TRY(providers::providerOf(context).registeredGroups()).contains(group);
     return operations::Verified{there ? Text::tr("%1 still exists").arg(group) : Text::tr("Deleted %1").arg(group),
                                 !there};
 }

@@ -5,6 +5,7 @@
 #include "models/groups/text.h"
 #include "models/groups/verdict_text.h"
 #include "models/operations/operation.h"
+#include "models/providers/provider_admin.h"
 #include "models/session/observer.h"
 #include "models/wire/admin_client.h"
 
@@ -101,6 +102,25 @@ QString trendNote() {
                     "window follow groups over time.");
 }
 
+/// Adds the groups that were created at the provider, but that Kafka does not know yet.
+void addUnusedGroups(operations::Context& context, const session::GroupsSnapshot& known,
+                     const QRegularExpression& pattern, operations::Section& section, QStringList& notes) {
+    if (!providers::hasProviderAdmin(context.cluster().config))
+        return;
+    auto& provider = providers::providerOf(context);
+    const auto registered = provider.registeredGroups();
+    if (!registered) {
+        notes.append(Text::tr("Groups that no consumer has used yet may be missing, because %1 could not be asked: %2")
+                         .arg(provider.name(), registered.error().why));
+        return;
+    }
+    const auto none = operations::nullCell();
+    for (const auto& id : *registered)
+        if (pattern.match(id).hasMatch() && std::ranges::count(known.groups, id, &session::Group::id) == 0)
+            section.table.rows.append(
+                {id, {{id}, none, none, wordCell(Text::tr("Created"), u"Created"_s), none, none, none, none, none}});
+}
+
 Result<operations::Answer> listGroups(const operations::Arguments& arguments, operations::Context& context) {
     constexpr int kNotesMax = 10;
     const QString wildcard = arguments.text(u"pattern"_s);
@@ -125,6 +145,7 @@ Result<operations::Answer> listGroups(const operations::Arguments& arguments, op
         notes = notes.first(kNotesMax) << Text::tr("The lag of %n more group(s) is not exact.", nullptr, more);
     if (anyLag)
         notes.append(trendNote());
+    addUnusedGroups(context, *seen.groups, wildcard.isEmpty() ? QRegularExpression() : pattern, section, notes);
     return operations::Answer{{section}, notes};
 }
 

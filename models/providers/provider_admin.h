@@ -67,6 +67,14 @@ public:
     virtual Result<ResourceIds> resourceIds();
 };
 
+/// Gives a failure that has no `what` this one.
+template <class T>
+Result<T> attempting(const QString& what, Result<T> result) {
+    if (!result && result.error().what.isEmpty())
+        result.error().what = what;
+    return result;
+}
+
 /// Whether changes on this connection go through a provider. It reads only the settings.
 bool hasProviderAdmin(const client::ClientConfig& config);
 /// "Heroku", "Aiven" or "OVHcloud" if hasProviderAdmin(); otherwise empty.

@@ -42,6 +42,7 @@ struct TopicRules {
     QStringList settings = {}; ///< The settings that can be chosen. Empty if all can.
     /// The values of settings that the provider needs for each new topic.
     QMap<QString, QString> defaults = {};
+    QMap<QString, qint64> minimums = {}; ///< By setting. The provider ignores smaller values.
     int defaultPartitions = -1;
     int defaultReplicas = -1;
     int replicasMin = 1;
@@ -57,7 +58,7 @@ struct TopicRules {
 
 /// One limit of the plan that the cluster was bought with.
 struct PlanLimit {
-    enum class Unit { Count, Bytes, BytesPerSecond, Milliseconds };
+    enum class Unit { Count, Bytes, Milliseconds };
     QString id; ///< Stable: "topics", "partitionReplicas", "dataSize", ...
     QString title;
     Unit unit = Unit::Count;

@@ -4,6 +4,7 @@
 #include "models/client/bulk_producer.h"
 #include "models/client/registry_settings.h"
 #include "models/masking/connect_secrets.h"
+#include "models/providers/provider_admin.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/message_selection.h"
@@ -410,7 +411,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     }
     if (order.sourceTopic.isEmpty() || order.targetTopic.isEmpty())
         return fail(ErrorCode::Invalid, Text::tr("replay"), Text::tr("a source and a target topic are needed"));
-    wire::AdminClient cluster(order.source);
+    const auto admin = providers::openAdmin(order.source);
+    wire::AdminClient& cluster = *admin;
     auto metadata = TRY(cluster.metadata());
     const auto* topic = topicIn(metadata, order.sourceTopic);
     if (topic == nullptr)
@@ -458,7 +460,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         prepared.messagesLeft = prepared.editPreview->looked;
     else if (sampled.complete)
         prepared.messagesLeft = prepared.masking.sampled;
-    bool allTimesSeen = sampled.complete || !order.options.keepTimestamps || prepared.newTopic;
+    const bool keepsAll = prepared.newTopic && prepared.newTopic->configs.value(QStringLiteral("retention.ms")) == u"-1";
+    bool allTimesSeen = sampled.complete || !order.options.keepTimestamps || keepsAll;
     if (const auto& editPreview = prepared.editPreview) {
         if (order.options.keepTimestamps)
             widenTimes(source.sample, editPreview->oldestMs, editPreview->newestMs);

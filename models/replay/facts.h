@@ -4,6 +4,7 @@
 
 #include "models/client/kafka_types.h"
 #include "models/masking/suggestions.h"
+#include "models/providers/provider_admin_types.h"
 #include "models/replay/file_source.h"
 #include "models/replay/order.h"
 #include "models/replay/partitioner_detection.h"
@@ -48,6 +49,7 @@ struct TargetFacts {
     /// Its first transaction waits for brokers that are not there.
     [[nodiscard]] bool transactionsMustWait() const { return transactionReplicas > brokers; }
     QString topicId = {}; ///< Empty if the brokers do not report it.
+    providers::TopicRules rules = {}; ///< What the cluster's provider allows, if the topic is to be created.
 };
 
 struct Finding {

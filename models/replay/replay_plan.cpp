@@ -329,8 +329,12 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
     ReplayMessages decided{parts.first().order, progress, source, sourceBackends};
     QStringList facts;
     for (const auto& part : parts) {
-        if (part.newTopic)
-            TRY(topics::CreateTopic{*part.newTopic}.plan(context)); // It checks the name.
+        if (part.newTopic) {
+            TRY(topics::CreateTopic{*part.newTopic}.plan(context)); // It checks the name and the provider's limits.
+            if (const QString& provider = part.target.rules.provider; !provider.isEmpty())
+                plan.consequences.append(Text::tr("%1 is created through %2's API, with the settings that %2 allows.")
+                                             .arg(part.newTopic->name, provider));
+        }
         describePart(part, from.name, context.cluster().name, plan);
         facts += expectedFacts(part);
         if (&part != &parts.first())

@@ -1,5 +1,7 @@
 #include "models/replay/target_topic.h"
 
+#include "models/providers/provider_admin.h"
+#include "models/providers/provider_admin_topics.h"
 #include "models/replay/text.h"
 #include "models/wire/admin_client.h"
 
@@ -42,7 +44,8 @@ const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const
 }
 
 Result<TargetFacts> targetFacts(const Order& order) {
-    wire::AdminClient cluster(order.target);
+    const auto admin = providers::openAdmin(order.target);
+    wire::AdminClient& cluster = *admin;
     auto metadata = TRY(cluster.metadata());
     TargetFacts facts;
     facts.brokers = static_cast<int>(metadata.brokers.size());
@@ -54,6 +57,11 @@ Result<TargetFacts> targetFacts(const Order& order) {
         for (const auto& partition : topic->partitions)
             facts.withoutLeader += partition.leader < 0 ? 1 : 0;
         facts.configs = configsOf(cluster, order.targetTopic);
+    } else if (order.options.createTopic) {
+        facts.rules = TRY(providers::providerOf(cluster).topicRules());
+        if (const QString full = providers::fullName(facts.rules, order.targetTopic); full != order.targetTopic)
+            return fail(ErrorCode::Invalid, Text::tr("create topic %1").arg(order.targetTopic),
+                        Text::tr("on this %1 plan, the target has to be called %2").arg(facts.rules.provider, full));
     }
     if (!order.withoutTransactions && topicIn(metadata, QStringLiteral("__transaction_state")) == nullptr &&
         !metadata.brokers.isEmpty()) {
@@ -99,7 +107,7 @@ void planTargetTopic(Prepared& prepared) {
     auto& target = prepared.target;
     if ((target.exists && !prepared.newTopic) || !prepared.order.options.createTopic || prepared.earlier)
         return;
-    prepared.newTopic = topicLike(prepared.order, prepared.source, target.brokers);
+    prepared.newTopic = providers::nearestTopic(target.rules, topicLike(prepared.order, prepared.source, target.brokers));
     target.exists = true;
     target.partitions = prepared.newTopic->partitions;
     for (const auto& [name, value] : prepared.newTopic->configs.asKeyValueRange())
@@ -107,7 +115,8 @@ void planTargetTopic(Prepared& prepared) {
 }
 
 Result<void> createTargetTopic(const client::ApprovedPlan& approved, Prepared& prepared, ReplayControl& control) {
-    wire::AdminClient cluster(prepared.order.target);
+    const auto admin = providers::openAdmin(prepared.order.target);
+    wire::AdminClient& cluster = *admin;
     TRY(cluster.createTopic(approved, *prepared.newTopic));
     const QString what = Text::tr("create topic %1").arg(prepared.order.targetTopic);
     const auto deadline = std::chrono::steady_clock::now() + kNewTopicWaitMax;

@@ -2,6 +2,7 @@
 
 #include "models/changes/cluster_reads.h"
 #include "models/messages/topic_decoding.h"
+#include "models/providers/provider_admin.h"
 #include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
 #include "models/replay/consumer_check.h"
@@ -111,14 +112,14 @@ QString languageOf(serdes::SchemaKind kind) {
 } // namespace
 
 Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QString& topic) {
-    wire::AdminClient admin(config);
-    const auto metadata = TRY(admin.metadata());
+    const auto admin = providers::openAdmin(config);
+    const auto metadata = TRY(admin->metadata());
     const auto* state = changes::topicIn(metadata, topic);
     if (state == nullptr || state->partitions.isEmpty())
         return fail(ErrorCode::NotFound, Text::tr("send to %1").arg(topic),
                     Text::tr("there is no such topic, or this login may not describe it"));
     TopicProfile profile{.topic = topic, .partitionCount = static_cast<int>(state->partitions.size())};
-    const auto settings = admin.configs({client::ResourceKind::Topic, topic}).value_or(QList<client::ConfigEntry>());
+    const auto settings = admin->configs({client::ResourceKind::Topic, topic}).value_or(QList<client::ConfigEntry>());
     for (const auto& entry : settings)
         if (entry.name == u"cleanup.policy")
             profile.isCompacted = entry.value.value_or(QString()).contains(u"compact");

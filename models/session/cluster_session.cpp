@@ -5,6 +5,7 @@
 #include "models/metrics/metrics_store.h"
 #include "models/metrics/recorder.h"
 #include "models/session/poll_thread.h"
+#include "models/session/provider_settings.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -397,7 +398,7 @@ void ClusterSession::refreshConfigs(const client::ConfigResource& resource) {
         return; // under way
     asked = m_connection;
     const auto brokers = m_brokers ? *m_brokers : BrokersSnapshot{};
-    task::then(m_poll->configs(resource.kind, {resource.name}, {}, brokers), this,
+    withSettings(this, resource.kind, {resource.name}, m_poll->configs(resource.kind, {resource.name}, {}, brokers),
                [this, resource, key, connection = m_connection](const Result<wire::ConfigsByName>& all) {
                    if (connection != m_connection)
                        return;
@@ -436,9 +437,9 @@ void ClusterSession::wantRetention(const QStringList& topics) {
     if (asked.isEmpty())
         return;
     m_retentionInFlight = m_connection;
-    task::then(
+    withSettings(this, client::ResourceKind::Topic, asked,
         m_poll->configs(client::ResourceKind::Topic, asked, keepsNames(), m_brokers ? *m_brokers : BrokersSnapshot{}),
-        this, [this, asked, connection = m_connection](const Result<wire::ConfigsByName>& answer) {
+        [this, asked, connection = m_connection](const Result<wire::ConfigsByName>& answer) {
             if (connection != m_connection)
                 return;
             m_retentionInFlight = 0;

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
+#include "models/providers/provider_admin.h"
 #include "models/topics/text.h"
 #include "models/topics/topic_plans.h"
 #include "models/wire/admin_client.h"
@@ -32,6 +33,11 @@ Result<operations::Plan> AddPartitions::plan(operations::Context& context) const
     const auto now = state.partitions.size();
     if (totalCount <= now)
         return fail(ErrorCode::Invalid, what, Text::tr("the partition count is %1 and can only be increased").arg(now));
+    auto& provider = providers::providerOf(context);
+    if (const auto rules = TRY(provider.topicRules()); !rules.addsPartitions)
+        return fail(ErrorCode::Unsupported, what,
+                    Text::tr("%1 cannot add partitions to a topic; create a larger topic and copy the messages")
+                        .arg(rules.provider));
     operations::Plan plan;
     plan.title = Text::tr("Add partitions to %1").arg(topic);
     plan.action = Text::tr("Add partitions");
@@ -47,6 +53,7 @@ Result<operations::Plan> AddPartitions::plan(operations::Context& context) const
     plan.expectation = operations::fingerprint({u"partitions"_s, topic, QString::number(now)});
     plan.command = context.kafkaCommand(
         "kafka-topics.sh", u"--alter %1 --partitions %2"_s.arg(topicOption(topic), QString::number(totalCount)));
+    TRY(provider.describe(providers::Area::Topics, plan));
     return plan;
 }
 

@@ -5,6 +5,8 @@
 #include "models/changes/cluster_reads.h"
 #include "models/client/config_scope.h"
 #include "models/operations/shell_text.h"
+#include "models/providers/provider_admin.h"
+#include "models/providers/provider_admin_topics.h"
 #include "models/topics/cleanup_effects.h"
 #include "models/topics/setting_arguments.h"
 #include "models/topics/setting_guide.h"
@@ -357,11 +359,17 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
         if (entry.value)
             before.insert(entry.name, *entry.value);
     ChangedSettings after;
+    auto& provider = providers::providerOf(context);
     AlterConfig decided = *this;
+    if (resource.kind == ResourceKind::Topic) {
+        const auto rules = TRY(provider.topicRules());
+        decided.changes =
+            TRY(providers::attempting(what, providers::decideSettings(rules, changes, entries, plan.warnings)));
+    }
     AlterConfig undo{resource, {}};
     bool undoable = true;
     QStringList facts{u"config"_s, target};
-    for (const auto& setting : changes) {
+    for (const auto& setting : std::as_const(decided.changes)) {
         const auto* entry = entryNamed(entries, setting.name);
         if (entry == nullptr)
             return fail(ErrorCode::Invalid, what,
@@ -393,9 +401,11 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
     } else {
         plan.undoText = Text::tr("Cannot be undone: the cluster does not reveal the current secret.");
     }
-    if (resource.kind == ResourceKind::Topic)
-        describeTiers(before, after, plan);
     plan.command = kafkaConfigsCommand(decided, context);
+    if (resource.kind == ResourceKind::Topic) {
+        describeTiers(before, after, plan);
+        TRY(provider.describe(providers::Area::Topics, plan));
+    }
     plan.expectation = operations::fingerprint(facts);
     plan.change = decided;
     return plan;
@@ -409,6 +419,8 @@ Result<QString> AlterConfig::apply(const client::ApprovedPlan& approved, operati
 
 Result<operations::Verified> AlterConfig::verify(const operations::Plan&, operations::Context& context) const {
     const auto entries = TRY(changes::settingsOf(context, resource));
+    // A provider may report a value as the default although it was just set.
+    const bool byValue = resource.kind == ResourceKind::Topic && !providers::providerOf(context).name().isEmpty();
     QStringList values;
     bool seen = true;
     for (const auto& setting : changes) {
@@ -418,8 +430,8 @@ Result<operations::Verified> AlterConfig::verify(const operations::Plan&, operat
         const bool isSecret = entry->sensitive || secrets.contains(setting.name);
         values.append(setting.name + u'=' + (isSecret ? maskedValue() : entry->value.value_or(QString())));
         const bool isSet = client::isSetOn(resource, *entry);
-        seen = seen &&
-               (setting.op == ConfigChange::Op::Reset ? !isSet : isSet && (isSecret || entry->value == setting.value));
+        const bool hasValue = (isSet || byValue) && (isSecret || entry->value == setting.value);
+        seen = seen && (setting.op == ConfigChange::Op::Reset ? !isSet : hasValue);
     }
     return operations::Verified{values.join(u", "), seen};
 }

@@ -3,6 +3,8 @@
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
+#include "models/providers/provider_admin.h"
+#include "models/providers/provider_admin_topics.h"
 #include "models/topics/delete_topic.h"
 #include "models/topics/setting_arguments.h"
 #include "models/topics/setting_guide.h"
@@ -121,21 +123,28 @@ QList<QStringList> CreateTopic::commands() const {
 }
 
 Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
-    const QString& name = topic.name;
+    if (const QString why = whyBadTopicName(topic.name); !why.isEmpty())
+        return fail(ErrorCode::Invalid, Text::tr("create topic %1").arg(topic.name), why);
+    auto& provider = providers::providerOf(context);
+    const auto rules = TRY(provider.topicRules());
+    const QString name = providers::fullName(rules, topic.name);
     const QString what = Text::tr("create topic %1").arg(name);
-    if (const QString why = whyBadTopicName(name); !why.isEmpty())
+    if (const QString why = whyBadTopicName(name); !why.isEmpty()) // A prefix may have made it too long.
         return fail(ErrorCode::Invalid, what, why);
     const auto metadata = TRY(changes::metadataOf(context));
     if (changes::topicIn(metadata, name) != nullptr)
         return fail(ErrorCode::AlreadyExists, what, Text::tr("a topic with this name already exists"));
-    const auto decided = TRY(like.isEmpty() ? Result<client::NewTopic>(topic) : shapedLike(like, topic, context));
+    operations::Plan plan;
+    const auto wanted = TRY(like.isEmpty() ? Result<client::NewTopic>(topic) : shapedLike(like, topic, context));
+    const auto decided = TRY(providers::attempting(what, providers::decideTopic(rules, wanted, plan.warnings)));
     if (decided.replicationFactor > metadata.brokers.size())
         return fail(ErrorCode::Invalid, what,
                     Text::tr("%1 replicas need as many brokers, but the cluster has %2 up")
                         .arg(decided.replicationFactor)
                         .arg(metadata.brokers.size()));
+    const qint64 replicas = qint64{std::max(1, decided.partitions)} * std::max(1, decided.replicationFactor);
+    TRY(providers::attempting(what, provider.reserve(context, name, replicas)));
 
-    operations::Plan plan;
     plan.change = CreateTopic{decided};
     plan.title = Text::tr("Create topic %1").arg(name);
     plan.action = Text::tr("Create topic");
@@ -166,6 +175,7 @@ Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
     plan.command = context.kafkaCommand(
         "kafka-topics.sh", operations::shellLine(QStringList{u"--create"_s, u"--topic"_s, name} +
                                                  shapeOptions(decided, u"--replication-factor"_s, u"--config"_s)));
+    TRY(provider.describe(providers::Area::Topics, plan));
     return plan;
 }
 

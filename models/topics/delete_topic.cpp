@@ -2,6 +2,7 @@
 
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
+#include "models/providers/provider_admin.h"
 #include "models/topics/text.h"
 #include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
@@ -54,6 +55,8 @@ QList<QStringList> DeleteTopic::commands() const {
 
 Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
     const auto state = TRY(findTopic(context, topic, Text::tr("delete topic %1").arg(topic)));
+    auto& provider = providers::providerOf(context);
+    TRY(provider.reserve(context, topic, 0));
     startLookingForReaders(context);
     operations::Plan plan;
     plan.title = Text::tr("Delete topic %1").arg(topic);
@@ -73,6 +76,7 @@ Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
     plan.expectation =
         operations::fingerprint({u"topic"_s, topic, QString::number(state.partitions.size()), state.topicId});
     plan.command = context.kafkaCommand("kafka-topics.sh", u"--delete "_s + topicOption(topic));
+    TRY(provider.describe(providers::Area::Topics, plan));
     return plan;
 }
 

@@ -4,6 +4,7 @@
 #include "models/session/cluster_session.h"
 #include "ui/access/access_page.h"
 #include "ui/access/part_states.h"
+#include "ui/access/provider_dialogs.h"
 #include "ui/access/question_panel.h"
 #include "ui/access/rule_dialog.h"
 #include "ui/changes/change_flow.h"
@@ -175,6 +176,15 @@ void AccessPage::openResource() {
 }
 
 void AccessPage::refresh() {
+    const QString provider = m_access->providerName(); // An edit of the connection can change it.
+    if (!provider.isEmpty() && m_providerAcls == nullptr)
+        m_providerAcls = context().actions().add(
+            {.id = QStringLiteral("access.providerAcls"),
+             .text = tr("Provider's ACLs…"),
+             .context = QStringLiteral("access"),
+             .explanation = tr("List, add and delete the provider's own ACLs, which grant several operations at once"),
+             .run = [this] { openProviderAcls(m_access->providerName(), m_flow, this); }},
+            this);
     const auto refusal = m_changes->refusal();
     QString rules = refusal ? shell::whatFailed(*refusal) : QString();
     if (rules.isEmpty() && m_access->rulesState() == PartState::Off)
@@ -187,6 +197,8 @@ void AccessPage::refresh() {
     // What is selected is what is meant: only deleting is about several.
     const QString notOne = m_table->selectedKeys().size() > 1 ? tr("Select a single ACL") : QString();
     m_add->setRefusal(rules);
+    if (m_providerAcls != nullptr)
+        m_providerAcls->setRefusal(provider.isEmpty() ? tr("The connection has no provider") : rules);
     m_edit->setRefusal(!rules.isEmpty() ? rules
                        : !rule          ? none
                        : strange        ? tr("Samsa does not know this resource type")

@@ -85,6 +85,7 @@ private:
     shell::Action* m_add = nullptr;
     shell::Action* m_edit = nullptr;
     shell::Action* m_delete = nullptr;
+    shell::Action* m_providerAcls = nullptr; ///< Null unless the connection has a provider.
     shell::Action* m_ask = nullptr;
     shell::Action* m_open = nullptr;
     shell::Action* m_aboutOnly = nullptr;

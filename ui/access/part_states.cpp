@@ -48,6 +48,12 @@ bool showPartState(widgets::StateView* view, const models::access::AccessService
                         nullptr, QStringLiteral("lock"));
         return true;
     case PartState::NotAllowed:
+        if (const QString provider = service.providerName(); !provider.isEmpty()) {
+            view->showEmpty(users ? PartText::tr("%1 does not show the users").arg(provider)
+                                  : PartText::tr("%1 does not show the ACLs").arg(provider),
+                            error ? shell::whatFailed(*error) : QString(), nullptr, QStringLiteral("lock"));
+            return true;
+        }
         view->showFailed(
             users ? PartText::tr("You are not allowed to see the users")
                   : PartText::tr("You are not allowed to see the ACLs"),

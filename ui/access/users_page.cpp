@@ -5,6 +5,7 @@
 #include "models/changes/change_service.h"
 #include "ui/access/client_settings_dialog.h"
 #include "ui/access/part_states.h"
+#include "ui/access/provider_dialogs.h"
 #include "ui/access/user_dialog.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
@@ -140,6 +141,10 @@ ScramUser UsersPage::chosenUser() const {
 }
 
 void UsersPage::editUser(const ScramUser& user) {
+    if (const QString provider = m_access->providerName(); !provider.isEmpty()) {
+        askForProviderUser(provider, user.name, m_flow, context(), this);
+        return;
+    }
     const auto& snapshot = m_access->snapshot();
     auto* dialog = new UserDialog(m_session->name(), user, snapshot ? snapshot->users : QList<ScramUser>(), this);
     connect(dialog, &UserDialog::requested, this, [this](const models::client::ScramUpsert& credential) {
@@ -207,6 +212,8 @@ shell::PageHeader UsersPage::header() const {
 QStringList UsersPage::status() const {
     if (m_access->usersState() != PartState::Known)
         return {};
+    if (const QString provider = m_access->providerName(); !provider.isEmpty())
+        return {tr("%Ln user(s) at %1", nullptr, m_users->rowCount()).arg(provider)};
     return {tr("%Ln SCRAM user(s)", nullptr, m_users->rowCount())};
 }
 

@@ -1,5 +1,6 @@
 // The commands of the topic list.
 #include "models/changes/change_service.h"
+#include "models/providers/provider_admin.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/create_topic.h"
 #include "ui/shell/error_text.h"
@@ -115,7 +116,8 @@ void TopicsPage::createTopic() {
             facts.taken.insert(topic.name);
     auto* dialog = new CreateTopicDialog(facts, this);
     connect(dialog, &CreateTopicDialog::requested, this, [this](const models::client::NewTopic& topic) {
-        m_flow->start(models::topics::CreateTopic{topic}, false,
+        // A provider may add to what the form says, so its plan is always shown.
+        m_flow->start(models::topics::CreateTopic{topic}, models::providers::hasProviderAdmin(m_session->config().client),
                       [this, name = topic.name] { m_table->selectKey(name); });
     });
     dialog->open();
