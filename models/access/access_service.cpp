@@ -31,19 +31,19 @@ PartState stateOf(const Error& error) {
 /// One question under way: the thread that asks keeps it alive.
 struct AccessService::Round {
     std::mutex mutex; ///< Guards the members below.
-    std::shared_ptr<wire::AdminClient> client;
+    std::function<void()> stopClient;
     bool cancelled = false;
 
     void cancel() {
         const std::lock_guard lock(mutex);
         cancelled = true;
-        if (client)
-            client->cancel();
+        if (stopClient)
+            stopClient();
     }
     /// False when nobody wants the answer any more.
-    bool use(std::shared_ptr<wire::AdminClient> fresh) {
+    bool use(std::function<void()> stop) {
         const std::lock_guard lock(mutex);
-        client = std::move(fresh);
+        stopClient = std::move(stop);
         return !cancelled;
     }
 };
@@ -132,11 +132,14 @@ void AccessService::ask() {
         return;
     }
     task::startThread("access", [config, answer, round = m_round] {
-        auto client = providers::openAdmin(config);
-        if (!round->use(client))
+        // Without a provider, the access client alone is enough, and it never opens librdkafka.
+        const auto admin = providers::hasProviderAdmin(config) ? providers::openAdmin(config) : nullptr;
+        const auto client = admin ? std::shared_ptr<wire::AccessClient>(admin, &admin->access())
+                                  : std::make_shared<wire::AccessClient>(config);
+        if (!round->use([admin, client] { admin ? admin->cancel() : client->cancel(); }))
             return;
-        auto rules = client->access().acls(kAnswerTimeout);
-        auto users = client->access().scramUsers(kAnswerTimeout);
+        auto rules = client->acls(kAnswerTimeout);
+        auto users = client->scramUsers(kAnswerTimeout);
         if (round->use(nullptr))
             answer({std::move(rules), std::move(users)});
     });

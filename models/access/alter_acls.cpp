@@ -4,6 +4,7 @@
 #include "models/access/effects.h"
 #include "models/access/text.h"
 #include "models/base/format.h"
+#include "models/base/language.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin_acls.h"
@@ -108,14 +109,30 @@ AlterAcls inKafkaTerms(const providers::AclDecision& decision) {
     return change;
 }
 
-void describeSimpleAcls(const QString& provider, const providers::AclDecision& decision, Plan& plan,
-                        QStringList& facts) {
+QStringList subjectsOf(const AlterAcls& change) {
+    QStringList subjects;
+    for (const auto& rule : change.remove + change.add)
+        subjects.append(subjectOf(rule));
+    subjects.removeDuplicates();
+    return subjects;
+}
+
+QString aclFingerprint(const AlterAcls& effect, const providers::AclDecision& decision) {
+    const language::InEnglish english; // It is stored, and compared by commands.
+    QStringList facts{u"acls"_s};
+    for (const auto& subject : subjectsOf(effect))
+        facts.append(subject + u'=' + grants(decision.before, subject));
+    for (const auto& acl : decision.remove.simple + decision.add.simple)
+        facts.append(QStringList{acl.user, acl.topic, acl.permission}.join(u' '));
+    return operations::fingerprint(facts);
+}
+
+void describeSimpleAcls(const QString& provider, const providers::AclDecision& decision, Plan& plan) {
     for (const auto* acls : {&decision.remove.simple, &decision.add.simple})
         for (const auto& acl : *acls) {
             const bool adds = acls == &decision.add.simple;
             plan.lines.append({Text::tr("%1's ACL for %2 on %3").arg(provider, shown(acl.user), shown(acl.topic)),
                                adds ? QString() : acl.permission, adds ? acl.permission : QString()});
-            facts.append(QStringList{adds ? u"+"_s : u"-"_s, acl.user, acl.topic, acl.permission}.join(u' '));
             if (!providers::hasKafkaPatterns(acl))
                 plan.warnings.append(Text::tr("The wildcards of “%1” also match users and topics that are created later.")
                                          .arg(shown(providers::simpleAclText(acl))));
@@ -296,19 +313,14 @@ Result<Plan> AlterAcls::plan(operations::Context& context) const {
         plan.action = asked.remove.size() == 1 ? Text::tr("Delete ACL") : Text::tr("Delete ACLs");
     else
         plan.action = Text::tr("Edit ACL");
-    QStringList subjects, resources, facts{u"acls"_s};
-    describeSimpleAcls(provider.name(), decision, plan, facts);
+    QStringList resources;
+    describeSimpleAcls(provider.name(), decision, plan);
     const AlterAcls effect = inKafkaTerms(decision);
-    for (const auto& rule : effect.remove + effect.add)
-        subjects.append(subjectOf(rule));
     for (const auto& rule : real.remove + real.add)
         resources.append(resourceText(rule));
-    subjects.removeDuplicates();
     resources.removeDuplicates();
-    for (const auto& subject : subjects) {
+    for (const auto& subject : subjectsOf(effect))
         plan.lines.append({subject, grants(before, subject), grants(after, subject)});
-        facts.append(subject + u'=' + plan.lines.last().before);
-    }
     plan.target = resources.size() == 1 ? resources.first()
                                         : Text::tr("%n resource(s)", nullptr, static_cast<int>(resources.size()));
     const auto principals = principalsOf(real);
@@ -325,7 +337,7 @@ Result<Plan> AlterAcls::plan(operations::Context& context) const {
         noteFirstRules(real, before, plan);
         noteLockOut(loginUser(context), before, after, plan);
     }
-    plan.expectation = operations::fingerprint(facts);
+    plan.expectation = aclFingerprint(effect, decision);
     plan.command =
         (kafkaAclCommands(real.add, u"--add"_s, context) + kafkaAclCommands(real.remove, u"--remove"_s, context))
             .join(u'\n');
