@@ -146,7 +146,8 @@ Result<QList<providers::SimpleAcl>> grantedAcls(const operations::Arguments& arg
         return badAclArguments(Text::tr("--grant needs a user and --topic"));
     QList<providers::SimpleAcl> acls;
     for (const auto& topic : arguments.texts(u"topic"_s))
-        acls.append({principal.mid(5), arguments.flag(u"prefixed"_s) ? topic + u'*' : topic, arguments.text(u"grant"_s)});
+        acls.append(
+            {principal.mid(5), arguments.flag(u"prefixed"_s) ? topic + u'*' : topic, arguments.text(u"grant"_s)});
     return acls;
 }
 
@@ -211,7 +212,8 @@ QJsonObject AlterAcls::toJson() const {
 }
 
 Result<AlterAcls> AlterAcls::fromJson(const QJsonObject& json) {
-    return AlterAcls{rulesInJson(json[u"add"]), rulesInJson(json[u"remove"]), simpleAclsInJson(json[u"addSimple"]), simpleAclsInJson(json[u"removeSimple"])};
+    return AlterAcls{rulesInJson(json[u"add"]), rulesInJson(json[u"remove"]), simpleAclsInJson(json[u"addSimple"]),
+                     simpleAclsInJson(json[u"removeSimple"])};
 }
 
 QList<QStringList> AlterAcls::commands() const {

@@ -134,12 +134,14 @@ void describeSimpleAcls(const QString& provider, const providers::AclDecision& d
             plan.lines.append({Text::tr("%1's ACL for %2 on %3").arg(provider, shown(acl.user), shown(acl.topic)),
                                adds ? QString() : acl.permission, adds ? acl.permission : QString()});
             if (!providers::hasKafkaPatterns(acl))
-                plan.warnings.append(Text::tr("The wildcards of “%1” also match users and topics that are created later.")
-                                         .arg(shown(providers::simpleAclText(acl))));
+                plan.warnings.append(
+                    Text::tr("The wildcards of “%1” also match users and topics that are created later.")
+                        .arg(shown(providers::simpleAclText(acl))));
         }
     for (const auto& rule : decision.remove.native)
         if (!provider.isEmpty() && decision.after.contains(rule))
-            plan.warnings.append(Text::tr("One of %1's own ACLs still grants this: %2").arg(provider, sentenceOf(rule)));
+            plan.warnings.append(
+                Text::tr("One of %1's own ACLs still grants this: %2").arg(provider, sentenceOf(rule)));
 }
 
 QString titleOf(const AlterAcls& change) {

@@ -90,7 +90,7 @@ Result<Plan> planAtProvider(const AlterScramUser& change, const QString& what, o
     auto& provider = providers::providerOf(context);
     const QString& name = change.credential.user;
     const QString user = shown(name);
-    const auto kind = change.deletes() ? UserChange::Delete
+    const auto kind = change.deletes()  ? UserChange::Delete
                       : change.generate ? UserChange::GeneratePassword
                                         : UserChange::SetPassword;
     TRY(providers::attempting(what, provider.checkUser(name, kind)));
@@ -109,7 +109,9 @@ Result<Plan> planAtProvider(const AlterScramUser& change, const QString& what, o
     plan.expectation = operations::fingerprint({u"provider-user"_s, name, QString::number(exists ? 1 : 0)});
     const QString login = Text::tr("password and certificate");
     plan.lines.append({user, exists ? login : QString(),
-                       change.deletes() ? QString() : exists ? Text::tr("a new password and certificate") : login});
+                       change.deletes() ? QString()
+                       : exists         ? Text::tr("a new password and certificate")
+                                        : login});
     if (change.deletes()) {
         plan.title = Text::tr("Delete user %1").arg(user);
         plan.action = Text::tr("Delete user");
@@ -137,7 +139,8 @@ Result<Plan> planAtProvider(const AlterScramUser& change, const QString& what, o
     }
     const QString self = changes::principalOf(context.cluster().config);
     if (exists && (self == name || self.split(u',').contains(u"CN="_s + name)))
-        plan.warnings.append(Text::tr("You are connected as %1. This connection may not be able to log in again.").arg(user));
+        plan.warnings.append(
+            Text::tr("You are connected as %1. This connection may not be able to log in again.").arg(user));
     TRY(provider.describe(providers::Area::Users, plan));
     return plan;
 }
@@ -178,7 +181,8 @@ Result<operations::Change> makeSetUser(const operations::Arguments& arguments, o
 }
 
 Result<operations::Change> makeGeneratePassword(const operations::Arguments& arguments, operations::Context&) {
-    return AlterScramUser{{arguments.text(u"user"_s), mechanismIn(arguments), arguments.integer(u"iterations"_s), nullptr}, true};
+    return AlterScramUser{
+        {arguments.text(u"user"_s), mechanismIn(arguments), arguments.integer(u"iterations"_s), nullptr}, true};
 }
 
 Result<operations::Change> makeDeleteUsers(const operations::Arguments& arguments, operations::Context&) {
@@ -203,11 +207,13 @@ Result<operations::Answer> listUsers(const operations::Arguments&, operations::C
         for (const auto& credential : user.credentials)
             section.table.rows.append(
                 {user.name + u' ' + nameOf(credential.mechanism),
-                 {nameCell(user.name), provider.isEmpty() ? PlainCell{nameOf(credential.mechanism)} : operations::nullCell(),
+                 {nameCell(user.name),
+                  provider.isEmpty() ? PlainCell{nameOf(credential.mechanism)} : operations::nullCell(),
                   countCell(provider.isEmpty() ? credential.iterations : -1)}});
     if (provider.isEmpty())
         return operations::Answer{{section}};
-    return operations::Answer{{section}, {Text::tr("%1 manages these users and chooses their mechanisms.").arg(provider)}};
+    return operations::Answer{{section},
+                              {Text::tr("%1 manages these users and chooses their mechanisms.").arg(provider)}};
 }
 
 } // namespace
@@ -242,7 +248,11 @@ Result<AlterScramUser> AlterScramUser::fromJson(const QJsonObject& json) {
 }
 
 QList<QStringList> AlterScramUser::commands() const {
-    QStringList words{u"user"_s, generate ? u"generate-password"_s : deletes() ? u"delete"_s : u"set"_s, credential.user};
+    QStringList words{u"user"_s,
+                      generate    ? u"generate-password"_s
+                      : deletes() ? u"delete"_s
+                                  : u"set"_s,
+                      credential.user};
     if (credential.mechanism != ScramMechanism::Unknown)
         words << u"--mechanism"_s << nameOf(credential.mechanism);
     if (!deletes() && credential.iterations > 0)
@@ -347,13 +357,13 @@ void declareAlterScramUser(operations::Registry& registry) {
     using Type = operations::Parameter::Type;
     const QStringList mechanisms{nameOf(ScramMechanism::Sha256), nameOf(ScramMechanism::Sha512)};
     const operations::Parameter mechanism{.name = u"mechanism"_s,
-              .help = Text::tr("The SASL mechanism."),
-              .choices = mechanisms,
-              .defaultValue = mechanisms.last()};
+                                          .help = Text::tr("The SASL mechanism."),
+                                          .choices = mechanisms,
+                                          .defaultValue = mechanisms.last()};
     const operations::Parameter iterations{.name = u"iterations"_s,
-              .type = Type::Integer,
-              .help = Text::tr("How often the password is hashed."),
-              .defaultValue = QString::number(client::ScramUpsert().iterations)};
+                                           .type = Type::Integer,
+                                           .help = Text::tr("How often the password is hashed."),
+                                           .defaultValue = QString::number(client::ScramUpsert().iterations)};
     registry.addChange<AlterScramUser>();
     registry.add({
         .id = u"user list"_s,
@@ -369,7 +379,8 @@ void declareAlterScramUser(operations::Registry& registry) {
         .parameters =
             {{.name = u"user"_s, .help = Text::tr("The user's name."), .positional = true, .required = true},
              {.name = u"password"_s, .type = Type::Secret, .help = Text::tr("The new password."), .required = true},
-             mechanism, iterations},
+             mechanism,
+             iterations},
         .examples = {{u"bob"_s, u"--password-file"_s, u"password.txt"_s}},
         .change = makeSetUser,
         .forAssistants = false,
@@ -380,7 +391,8 @@ void declareAlterScramUser(operations::Registry& registry) {
         .description = Text::tr("Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is "
                                 "printed once, and is neither stored nor written to the audit log."),
         .parameters = {{.name = u"user"_s, .help = Text::tr("The user's name."), .positional = true, .required = true},
-                       mechanism, iterations},
+                       mechanism,
+                       iterations},
         .examples = {{u"carol"_s}},
         .change = makeGeneratePassword,
         .forAssistants = false,

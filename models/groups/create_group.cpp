@@ -114,8 +114,9 @@ Result<operations::Plan> CreateGroup::plan(operations::Context& context) const {
     for (const auto& each : std::as_const(decided.offsets))
         plan.lines.append({client::partitionName(each.partition), {}, format::count(each.offset)});
     if (decided.group != group)
-        plan.warnings.append(Text::tr("On this %1 plan, every group's name begins with “%2”. Clients use the whole name.")
-                                 .arg(rules.provider, rules.prefix));
+        plan.warnings.append(
+            Text::tr("On this %1 plan, every group's name begins with “%2”. Clients use the whole name.")
+                .arg(rules.provider, rules.prefix));
     plan.consequences.append(decided.offsets.isEmpty() ? Text::tr("Consumers can join it.")
                                                        : Text::tr("Its consumers begin at these offsets."));
     assumeSameTopics(TRY(changes::metadataOf(context)), decided.offsets, plan);
@@ -153,11 +154,12 @@ void declareCreateGroup(operations::Registry& registry) {
         .title = Text::tr("Create a consumer group"),
         .description = Text::tr("On Heroku's shared plans, a group has to be created before consumers can join it. "
                                 "Elsewhere, create one so that it gets every message that arrives from now on."),
-        .parameters = {{.name = u"group"_s, .help = Text::tr("The name of the new group."), .positional = true, .required = true},
-                       {.name = u"topic"_s,
-                        .help = Text::tr("The group starts at the present end of this topic."),
-                        .repeated = true,
-                        .completion = operations::Parameter::Names::Topics}},
+        .parameters =
+            {{.name = u"group"_s, .help = Text::tr("The name of the new group."), .positional = true, .required = true},
+             {.name = u"topic"_s,
+              .help = Text::tr("The group starts at the present end of this topic."),
+              .repeated = true,
+              .completion = operations::Parameter::Names::Topics}},
         .examples = {{u"invoicing"_s, u"--topic"_s, u"orders"_s}},
         .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
             auto topics = arguments.texts(u"topic"_s);

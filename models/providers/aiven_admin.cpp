@@ -41,11 +41,12 @@ std::optional<QString> kafkaValue(const QJsonValue& value) {
 
 client::ConfigSource aivenSource(const QJsonValue& source) {
     using client::ConfigSource;
-    static const QHash<QString, ConfigSource> sources{{u"topic_config"_s, ConfigSource::Topic},
-                                                      {u"dynamic_broker_config"_s, ConfigSource::DynamicBroker},
-                                                      {u"dynamic_default_broker_config"_s, ConfigSource::DynamicDefaultBroker},
-                                                      {u"static_broker_config"_s, ConfigSource::StaticBroker},
-                                                      {u"default_config"_s, ConfigSource::Default}};
+    static const QHash<QString, ConfigSource> sources{
+        {u"topic_config"_s, ConfigSource::Topic},
+        {u"dynamic_broker_config"_s, ConfigSource::DynamicBroker},
+        {u"dynamic_default_broker_config"_s, ConfigSource::DynamicDefaultBroker},
+        {u"static_broker_config"_s, ConfigSource::StaticBroker},
+        {u"default_config"_s, ConfigSource::Default}};
     return sources.value(source.toString(), ConfigSource::Unknown);
 }
 
@@ -62,13 +63,14 @@ client::AclRule nativeAclIn(const QJsonValue& json) {
     const auto numberOf = [&json](const QStringList& words, QStringView key) {
         return std::max<qsizetype>(0, words.indexOf(json[key].toString()));
     };
-    return {static_cast<client::AclResource>(numberOf(aivenResources(), u"resource_type")),
-            json[u"resource_name"].toString(),
-            json[u"pattern_type"].toString() == u"PREFIXED" ? client::AclPattern::Prefixed : client::AclPattern::Literal,
-            json[u"principal"].toString(),
-            json[u"host"].toString(u"*"_s),
-            static_cast<client::AclOperation>(numberOf(aivenOperations(), u"operation")),
-            json[u"permission_type"].toString() == u"DENY" ? client::AclPermission::Deny : client::AclPermission::Allow};
+    return {
+        static_cast<client::AclResource>(numberOf(aivenResources(), u"resource_type")),
+        json[u"resource_name"].toString(),
+        json[u"pattern_type"].toString() == u"PREFIXED" ? client::AclPattern::Prefixed : client::AclPattern::Literal,
+        json[u"principal"].toString(),
+        json[u"host"].toString(u"*"_s),
+        static_cast<client::AclOperation>(numberOf(aivenOperations(), u"operation")),
+        json[u"permission_type"].toString() == u"DENY" ? client::AclPermission::Deny : client::AclPermission::Allow};
 }
 
 QJsonObject nativeAclJson(const client::AclRule& rule) {
@@ -121,7 +123,8 @@ public:
     Result<AclDecision> decideAcls(operations::Context& context, const AclSet& add, const AclSet& remove) override {
         for (const auto& rule : add.native)
             if (nativeAclIn(nativeAclJson(rule)) != rule)
-                return fail(ErrorCode::Unsupported, {}, AdminText::tr("Aiven's API does not know this operation or resource"));
+                return fail(ErrorCode::Unsupported, {},
+                            AdminText::tr("Aiven's API does not know this operation or resource"));
         return AccessAdmin::decideAcls(context, add, remove);
     }
 
@@ -147,7 +150,9 @@ public:
         const auto isHidden = [&password] { return password.isEmpty() || password == u"<redacted>"; };
         const QString what = AdminText::tr("read the password of %1").arg(user);
         if (isHidden()) {
-            password = read(userPath(user) + u"?include_secrets=true"_s, what).value_or(QJsonValue())[u"user"][u"password"].toString();
+            password = read(userPath(user) + u"?include_secrets=true"_s, what)
+                           .value_or(QJsonValue())[u"user"][u"password"]
+                           .toString();
             forgetReads();
         }
         if (isHidden())
@@ -198,13 +203,16 @@ private:
             body.insert(u"config"_s, configJson(values));
         const QString what = AdminText::tr("create topic %1").arg(topic.name);
         // 501 leaves open whether Aiven has taken the request. If it has, the next one finds the topic.
-        const auto isOpen = [](const Result<QJsonValue>& sent) { return !sent && sent.error().code == ErrorCode::Unsupported; };
+        const auto isOpen = [](const Result<QJsonValue>& sent) {
+            return !sent && sent.error().code == ErrorCode::Unsupported;
+        };
         auto sent = write("POST", u"/topic"_s, body, what);
         if (isOpen(sent)) {
             waitUntil([&]() -> Result<bool> { return !isOpen(sent = write("POST", u"/topic"_s, body, what)); });
             if (isOpen(sent))
                 return fail(ErrorCode::TimedOut, what,
-                            AdminText::tr("Aiven has not confirmed the topic, and may still create it: %1").arg(sent.error().why));
+                            AdminText::tr("Aiven has not confirmed the topic, and may still create it: %1")
+                                .arg(sent.error().why));
             if (!sent && sent.error().code == ErrorCode::AlreadyExists)
                 return {};
         }
@@ -250,7 +258,8 @@ private:
     void waitForNative(const QList<client::AclRule>& rules, bool present) {
         waitUntil([&]() -> Result<bool> {
             const auto stored = TRY(aclSet()).native;
-            return std::ranges::all_of(rules, [&](const client::AclRule& rule) { return stored.contains(rule) == present; });
+            return std::ranges::all_of(rules,
+                                       [&](const client::AclRule& rule) { return stored.contains(rule) == present; });
         });
     }
 
@@ -265,7 +274,8 @@ private:
         const auto ids = TRY(aclIds());
         for (const auto& [rule, id] : ids.nativeAcls)
             if (rules.contains(rule))
-                TRY(write("DELETE", u"/kafka/acl/"_s + encoded(id), QJsonValue::Undefined, AdminText::tr("delete an ACL")));
+                TRY(write("DELETE", u"/kafka/acl/"_s + encoded(id), QJsonValue::Undefined,
+                          AdminText::tr("delete an ACL")));
         waitForNative(rules, false);
         return {};
     }
@@ -287,7 +297,8 @@ private:
     }
 
     Result<QJsonValue> createUser(const QString& user) {
-        const auto created = TRY(write("POST", u"/user"_s, QJsonObject{{u"username"_s, user}}, AdminText::tr("add user %1").arg(user)));
+        const auto created =
+            TRY(write("POST", u"/user"_s, QJsonObject{{u"username"_s, user}}, AdminText::tr("add user %1").arg(user)));
         waitUntil([&]() -> Result<bool> { return TRY(userNames()).contains(user); });
         return created;
     }
@@ -312,7 +323,8 @@ private:
             return {};
         Error error = reset.error();
         if (isNew)
-            error.why = AdminText::tr("the user was added with a password of Aiven's, and yours could not be set: %1").arg(error.why);
+            error.why = AdminText::tr("the user was added with a password of Aiven's, and yours could not be set: %1")
+                            .arg(error.why);
         return std::unexpected(error);
     }
 
@@ -324,7 +336,8 @@ private:
 
 } // namespace
 
-std::shared_ptr<RestAdmin> openAiven(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library) {
+std::shared_ptr<RestAdmin> openAiven(const client::ClientConfig& config,
+                                     std::shared_ptr<client::ClusterHandle> library) {
     return std::make_shared<AivenAdmin>(config, std::move(library));
 }
 

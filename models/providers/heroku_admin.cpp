@@ -80,7 +80,8 @@ public:
         const auto reported = info[u"limits"];
         const auto topics = info[u"topics"].toArray();
         QList<PlanLimit> all;
-        const auto add = [&all](const QString& id, const QString& title, Unit unit, const QJsonValue& limit, qint64 used) {
+        const auto add = [&all](const QString& id, const QString& title, Unit unit, const QJsonValue& limit,
+                                qint64 used) {
             if (limit.toInteger() > 0)
                 all.append({id, title, unit, limit.toInteger(), used});
         };
@@ -101,7 +102,8 @@ public:
         if (!TRY(manages(Area::Groups)))
             return QStringList();
         const QString start = TRY(prefix());
-        const auto groups = TRY(readList(u"/consumer_groups"_s, u"consumer_groups"_s, AdminText::tr("list consumer groups")));
+        const auto groups =
+            TRY(readList(u"/consumer_groups"_s, u"consumer_groups"_s, AdminText::tr("list consumer groups")));
         QStringList names;
         for (const QJsonValue group : groups)
             names.append(withPrefix(start, group[u"name"].toString()));
@@ -142,8 +144,9 @@ public:
         const auto json = TRY(topicNamed(topic));
         const qint64 retention = json[u"retention_time_ms"].toInteger(-1);
         const bool compacts = json[u"compaction"].toBool();
-        auto policy = topicEntry(u"cleanup.policy"_s,
-                                 !compacts ? u"delete"_s : retention < 0 ? u"compact"_s : u"compact,delete"_s);
+        auto policy = topicEntry(u"cleanup.policy"_s, !compacts       ? u"delete"_s
+                                                      : retention < 0 ? u"compact"_s
+                                                                      : u"compact,delete"_s);
         if (!compacts) {
             policy.source = client::ConfigSource::Default;
             policy.isDefault = true;
@@ -210,7 +213,8 @@ private:
                               topic.configs.value(u"retention.ms"_s).toLongLong());
         body.insert(u"partition_count"_s, topic.partitions);
         body.insert(u"replication_factor"_s, topic.replicationFactor);
-        TRY(write("POST", u"/topics"_s, QJsonObject{{u"topic"_s, body}}, AdminText::tr("create topic %1").arg(topic.name)));
+        TRY(write("POST", u"/topics"_s, QJsonObject{{u"topic"_s, body}},
+                  AdminText::tr("create topic %1").arg(topic.name)));
         return {};
     }
 
@@ -236,7 +240,8 @@ private:
 
     Result<void> sendGroup(const char* method, const QString& id, const QString& what) {
         const QString own = TRY(shortName(id));
-        TRY(write(method, u"/consumer_groups"_s, QJsonObject{{u"consumer_group"_s, QJsonObject{{u"name"_s, own}}}}, what));
+        TRY(write(method, u"/consumer_groups"_s, QJsonObject{{u"consumer_group"_s, QJsonObject{{u"name"_s, own}}}},
+                  what));
         return {};
     }
 
@@ -254,7 +259,8 @@ private:
 
 } // namespace
 
-std::shared_ptr<RestAdmin> openHeroku(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library) {
+std::shared_ptr<RestAdmin> openHeroku(const client::ClientConfig& config,
+                                      std::shared_ptr<client::ClusterHandle> library) {
     return std::make_shared<HerokuAdmin>(config, std::move(library));
 }
 

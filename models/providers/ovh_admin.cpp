@@ -42,7 +42,8 @@ public:
             if (!json[field].isDouble())
                 return fail(ErrorCode::Corrupt, what, AdminText::tr("OVHcloud's answer lacks %1").arg(field));
             const qint64 value = json[field].toInteger();
-            entries.append(topicEntry(setting, QString::number(setting == u"retention.ms" && value > 0 ? value * kOvhHourMs : value)));
+            entries.append(topicEntry(
+                setting, QString::number(setting == u"retention.ms" && value > 0 ? value * kOvhHourMs : value)));
         }
         return entries;
     }
@@ -61,18 +62,21 @@ public:
         const QString& user = credential.user;
         const QString id = TRY(userIds()).value(user);
         const QString what = AdminText::tr("set the password of %1").arg(user);
-        const auto answer = TRY(id.isEmpty() ? write("POST", u"/user"_s, QJsonObject{{u"name"_s, user}}, what)
-                                             : write("POST", userPath(id) + u"/credentials/reset"_s, QJsonValue::Undefined, what));
+        const auto answer =
+            TRY(id.isEmpty() ? write("POST", u"/user"_s, QJsonObject{{u"name"_s, user}}, what)
+                             : write("POST", userPath(id) + u"/credentials/reset"_s, QJsonValue::Undefined, what));
         const QString path = userPath(answer[u"id"].toString(id));
         waitUntil([&]() -> Result<bool> {
             const QString status = TRY(read(path, what))[u"status"].toString();
             return status == u"READY" || status.startsWith(u"ERROR");
         });
         if (read(path, what).value_or(QJsonValue())[u"status"].toString().startsWith(u"ERROR"))
-            return fail(ErrorCode::Refused, what, AdminText::tr("OVHcloud reports an error for the user; see its Control Panel"));
+            return fail(ErrorCode::Refused, what,
+                        AdminText::tr("OVHcloud reports an error for the user; see its Control Panel"));
         const QString password = answer[u"password"].toString();
         if (password.isEmpty())
-            return fail(ErrorCode::Corrupt, what, AdminText::tr("OVHcloud did not send the new password; generate another"));
+            return fail(ErrorCode::Corrupt, what,
+                        AdminText::tr("OVHcloud did not send the new password; generate another"));
         return password.toUtf8();
     }
 

@@ -38,7 +38,8 @@ RuleSet grantsOf(const SimpleAcl& acl, const AclState& state) {
     const bool admin = acl.permission == u"admin";
     const bool reads = admin || acl.permission == u"read" || acl.permission == u"readwrite";
     const bool writes = admin || acl.permission == u"write" || acl.permission == u"readwrite";
-    const auto users = acl.user == u"*" || !hasWildcard(acl.user) ? QStringList{acl.user} : namesMatching(acl.user, state.users);
+    const auto users =
+        acl.user == u"*" || !hasWildcard(acl.user) ? QStringList{acl.user} : namesMatching(acl.user, state.users);
     const auto topics = isNameOrPrefix(acl.topic) ? QStringList{acl.topic} : namesMatching(acl.topic, state.topics);
     RuleSet rules;
     for (const auto& user : users) {
@@ -237,7 +238,8 @@ Result<AclDecision> decideAclChange(const QString& provider, bool hasNative, con
     const RuleSet after = effectiveSet(next);
     for (const auto& acl : std::as_const(implied)) {
         const auto isLost = [&](const AclRule& rule) { return kept.contains(rule) && !after.contains(rule); };
-        if (!hasKafkaPatterns(acl) || next.stored.simple.contains(acl) || std::ranges::any_of(grantsOf(acl, next), isLost))
+        if (!hasKafkaPatterns(acl) || next.stored.simple.contains(acl) ||
+            std::ranges::any_of(grantsOf(acl, next), isLost))
             return fail(ErrorCode::Refused, {},
                         AdminText::tr("it is part of %1's ACL “%2”, which grants more and can only be deleted as a "
                                       "whole: %3")

@@ -13,7 +13,7 @@ namespace {
 PlainCell amountCell(qint64 amount, PlanLimit::Unit unit) {
     if (amount < 0)
         return operations::nullCell();
-    return unit == PlanLimit::Unit::Count ? countCell(amount)
+    return unit == PlanLimit::Unit::Count          ? countCell(amount)
            : unit == PlanLimit::Unit::Milliseconds ? durationCell(amount)
                                                    : bytesCell(amount);
 }
@@ -27,7 +27,10 @@ PlainRow limitRow(const PlanLimit& limit) {
         use.state = share >= 1 ? CellState::Error : share >= 0.8 ? CellState::Warning : CellState::Normal;
     }
     return {limit.id,
-            {{.text = limit.title, .json = limit.id}, amountCell(limit.used, limit.unit), amountCell(limit.limit, limit.unit), use}};
+            {{.text = limit.title, .json = limit.id},
+             amountCell(limit.used, limit.unit),
+             amountCell(limit.limit, limit.unit),
+             use}};
 }
 
 Result<operations::Answer> limitsAnswer(ProviderAdmin& provider) {
@@ -43,7 +46,8 @@ Result<operations::Answer> limitsAnswer(ProviderAdmin& provider) {
         answer.notes.append(AdminText::tr("The names of all topics and groups begin with “%1”.").arg(prefix));
     if (TRY(provider.manages(Area::Groups))) {
         operations::Section groups{u"groups"_s, AdminText::tr("Consumer groups"), emptyRegisteredGroupTable()};
-        groups.emptyText = AdminText::tr("No consumer group has been created. Consumers cannot join a group before that.");
+        groups.emptyText =
+            AdminText::tr("No consumer group has been created. Consumers cannot join a group before that.");
         const auto names = TRY(provider.registeredGroups());
         for (const auto& group : names)
             groups.table.rows.append({group, {{group}}});
@@ -75,11 +79,12 @@ Result<operations::Answer> listRecentLimits(const operations::Arguments&, operat
 }
 
 void declareProviderAdminLimits(operations::Registry& registry) {
-    registry.add({.id = u"provider limits"_s,
-                  .title = AdminText::tr("Show the limits of a Heroku plan and their use"),
-                  .description = AdminText::tr("On a shared plan, it also lists the consumer groups that were created."),
-                  .examples = {{}},
-                  .query = listLimits});
+    registry.add(
+        {.id = u"provider limits"_s,
+         .title = AdminText::tr("Show the limits of a Heroku plan and their use"),
+         .description = AdminText::tr("On a shared plan, it also lists the consumer groups that were created."),
+         .examples = {{}},
+         .query = listLimits});
 }
 
 } // namespace models::providers

@@ -214,7 +214,8 @@ Result<QJsonValue> RestAdmin::remembered(const QString& key,
 }
 
 Result<QJsonValue> RestAdmin::read(const QString& path, const QString& what) {
-    return remembered(path, [&](RestClient& rest) { return rest.call({.path = rest.clusterPath() + path, .what = what}); });
+    return remembered(path,
+                      [&](RestClient& rest) { return rest.call({.path = rest.clusterPath() + path, .what = what}); });
 }
 
 Result<QJsonArray> RestAdmin::readList(const QString& path, const QString& member, const QString& what) {

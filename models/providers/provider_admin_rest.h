@@ -67,8 +67,7 @@ protected:
     Result<QJsonValue> write(const char* method, const QString& path, const QJsonValue& body, const QString& what,
                              bool repeatable = true);
     /// Polls until `done` returns true, the time is over, or the client is cancelled. Failures count as "not yet".
-    void waitUntil(const std::function<Result<bool>()>& done,
-                   std::chrono::seconds timeout = std::chrono::seconds(60));
+    void waitUntil(const std::function<Result<bool>()>& done, std::chrono::seconds timeout = std::chrono::seconds(60));
     [[nodiscard]] std::unexpected<Error> unsupported() const;
 
 private:
@@ -94,8 +93,10 @@ private:
 /// An entry that is set on the topic itself.
 client::ConfigEntry topicEntry(const QString& name, const QString& value);
 
-std::shared_ptr<RestAdmin> openHeroku(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library);
-std::shared_ptr<RestAdmin> openAiven(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library);
+std::shared_ptr<RestAdmin> openHeroku(const client::ClientConfig& config,
+                                      std::shared_ptr<client::ClusterHandle> library);
+std::shared_ptr<RestAdmin> openAiven(const client::ClientConfig& config,
+                                     std::shared_ptr<client::ClusterHandle> library);
 std::shared_ptr<RestAdmin> openOvh(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library);
 
 } // namespace models::providers

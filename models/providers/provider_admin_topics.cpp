@@ -55,10 +55,9 @@ Result<void> checkRetention(const TopicRules& rules, const QString& value) {
 Result<void> checkName(const TopicRules& rules, const QString& name) {
     if (rules.settings.contains(name))
         return {};
-    return notAllowed(rules.settings.size() > 4
-                          ? AdminText::tr("%1's API cannot set %2").arg(rules.provider, name)
-                          : AdminText::tr("%1's API cannot set %2; it sets only %3")
-                                .arg(rules.provider, name, rules.settings.join(u", ")));
+    return notAllowed(rules.settings.size() > 4 ? AdminText::tr("%1's API cannot set %2").arg(rules.provider, name)
+                                                : AdminText::tr("%1's API cannot set %2; it sets only %3")
+                                                      .arg(rules.provider, name, rules.settings.join(u", ")));
 }
 
 Result<void> checkValues(const TopicRules& rules, WantedSettings& wanted) {
@@ -164,22 +163,24 @@ Result<client::NewTopic> decideTopic(const TopicRules& rules, client::NewTopic t
         return topic;
     if (const QString full = fullName(rules, topic.name); full != topic.name) {
         topic.name = full;
-        warnings.append(AdminText::tr("On this %1 plan, every topic's name begins with “%2”. Clients use the whole name.")
-                            .arg(rules.provider, rules.prefix));
+        warnings.append(
+            AdminText::tr("On this %1 plan, every topic's name begins with “%2”. Clients use the whole name.")
+                .arg(rules.provider, rules.prefix));
     }
     if (topic.partitions <= 0)
         topic.partitions = rules.defaultPartitions;
     if (topic.replicationFactor <= 0)
         topic.replicationFactor = rules.defaultReplicas;
     if (topic.replicationFactor > 0 && topic.replicationFactor < rules.replicasMin)
-        return notAllowed(AdminText::tr("%1 needs at least %n replica(s)", nullptr, rules.replicasMin).arg(rules.provider));
+        return notAllowed(
+            AdminText::tr("%1 needs at least %n replica(s)", nullptr, rules.replicasMin).arg(rules.provider));
     auto& settings = topic.configs;
     if (!rules.settings.contains(kPolicySetting) && settings.value(kPolicySetting) == u"delete")
         settings.remove(kPolicySetting); // Every topic has it there.
     TRY(checkValues(rules, settings));
     if (rules.derivesPolicy) {
-        const auto cleanup =
-            TRY(decideCleanup(rules, {false, rules.defaults.value(kRetentionSetting).toLongLong()}, settings, warnings));
+        const auto cleanup = TRY(
+            decideCleanup(rules, {false, rules.defaults.value(kRetentionSetting).toLongLong()}, settings, warnings));
         settings.insert(kPolicySetting, cleanup.policy());
         settings.insert(kRetentionSetting, QString::number(cleanup.retentionMs));
     }

@@ -460,7 +460,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         prepared.messagesLeft = prepared.editPreview->looked;
     else if (sampled.complete)
         prepared.messagesLeft = prepared.masking.sampled;
-    const bool keepsAll = prepared.newTopic && prepared.newTopic->configs.value(QStringLiteral("retention.ms")) == u"-1";
+    const bool keepsAll =
+        prepared.newTopic && prepared.newTopic->configs.value(QStringLiteral("retention.ms")) == u"-1";
     bool allTimesSeen = sampled.complete || !order.options.keepTimestamps || keepsAll;
     if (const auto& editPreview = prepared.editPreview) {
         if (order.options.keepTimestamps)

@@ -107,7 +107,8 @@ void planTargetTopic(Prepared& prepared) {
     auto& target = prepared.target;
     if ((target.exists && !prepared.newTopic) || !prepared.order.options.createTopic || prepared.earlier)
         return;
-    prepared.newTopic = providers::nearestTopic(target.rules, topicLike(prepared.order, prepared.source, target.brokers));
+    prepared.newTopic =
+        providers::nearestTopic(target.rules, topicLike(prepared.order, prepared.source, target.brokers));
     target.exists = true;
     target.partitions = prepared.newTopic->partitions;
     for (const auto& [name, value] : prepared.newTopic->configs.asKeyValueRange())

@@ -399,27 +399,27 @@ void ClusterSession::refreshConfigs(const client::ConfigResource& resource) {
     asked = m_connection;
     const auto brokers = m_brokers ? *m_brokers : BrokersSnapshot{};
     withSettings(this, resource.kind, {resource.name}, m_poll->configs(resource.kind, {resource.name}, {}, brokers),
-               [this, resource, key, connection = m_connection](const Result<wire::ConfigsByName>& all) {
-                   if (connection != m_connection)
-                       return;
-                   using Entries = Result<QList<client::ConfigEntry>>;
-                   const Entries leftOut =
-                       fail(ErrorCode::Corrupt, resource.name, QStringLiteral("missing from the broker's response"));
-                   const Entries answer =
-                       all ? all->value(resource.name, leftOut) : Entries(std::unexpected(all.error()));
-                   m_configsRequested.remove(key);
-                   auto& snapshot = m_configs[key];
-                   ++snapshot.generation;
-                   snapshot.takenMs = QDateTime::currentMSecsSinceEpoch();
-                   snapshot.errors.clear();
-                   if (answer)
-                       snapshot.data = std::make_shared<const ConfigSnapshot>(ConfigSnapshot{resource, *answer});
-                   if (answer && resource.kind == client::ResourceKind::Topic)
-                       noteRetention({{resource.name, *answer}});
-                   if (!answer)
-                       snapshot.errors.append({QStringLiteral("configuration"), answer.error()});
-                   emit configChanged(resource);
-               });
+                 [this, resource, key, connection = m_connection](const Result<wire::ConfigsByName>& all) {
+                     if (connection != m_connection)
+                         return;
+                     using Entries = Result<QList<client::ConfigEntry>>;
+                     const Entries leftOut =
+                         fail(ErrorCode::Corrupt, resource.name, QStringLiteral("missing from the broker's response"));
+                     const Entries answer =
+                         all ? all->value(resource.name, leftOut) : Entries(std::unexpected(all.error()));
+                     m_configsRequested.remove(key);
+                     auto& snapshot = m_configs[key];
+                     ++snapshot.generation;
+                     snapshot.takenMs = QDateTime::currentMSecsSinceEpoch();
+                     snapshot.errors.clear();
+                     if (answer)
+                         snapshot.data = std::make_shared<const ConfigSnapshot>(ConfigSnapshot{resource, *answer});
+                     if (answer && resource.kind == client::ResourceKind::Topic)
+                         noteRetention({{resource.name, *answer}});
+                     if (!answer)
+                         snapshot.errors.append({QStringLiteral("configuration"), answer.error()});
+                     emit configChanged(resource);
+                 });
 }
 
 void ClusterSession::wantRetention(const QStringList& topics) {
@@ -437,7 +437,8 @@ void ClusterSession::wantRetention(const QStringList& topics) {
     if (asked.isEmpty())
         return;
     m_retentionInFlight = m_connection;
-    withSettings(this, client::ResourceKind::Topic, asked,
+    withSettings(
+        this, client::ResourceKind::Topic, asked,
         m_poll->configs(client::ResourceKind::Topic, asked, keepsNames(), m_brokers ? *m_brokers : BrokersSnapshot{}),
         [this, asked, connection = m_connection](const Result<wire::ConfigsByName>& answer) {
             if (connection != m_connection)

@@ -45,7 +45,8 @@ void withSettings(ClusterSession* session, client::ResourceKind kind, const QStr
                   const client::Answer<wire::ConfigsByName>& fromKafka,
                   const std::function<void(const Result<wire::ConfigsByName>&)>& done) {
     task::then(fromKafka, session, [=](const Result<wire::ConfigsByName>& answer) {
-        const bool mayAsk = kind == client::ResourceKind::Topic && providers::hasProviderAdmin(session->config().client);
+        const bool mayAsk =
+            kind == client::ResourceKind::Topic && providers::hasProviderAdmin(session->config().client);
         const QStringList refused = mayAsk ? refusedTopics(resources, answer) : QStringList();
         if (refused.isEmpty()) {
             done(answer);

@@ -8,20 +8,13 @@ namespace {
 
 /// Some of the settings that the API has, with their defaults.
 QJsonObject aivenDefaults() {
-    return {{u"cleanup_policy"_s, u"delete"_s},
-            {u"compression_type"_s, u"producer"_s},
-            {u"delete_retention_ms"_s, 86'400'000},
-            {u"max_compaction_lag_ms"_s, std::numeric_limits<qint64>::max()},
-            {u"max_message_bytes"_s, 1'048'588},
-            {u"message_timestamp_type"_s, u"CreateTime"_s},
-            {u"min_cleanable_dirty_ratio"_s, 0.5},
-            {u"min_compaction_lag_ms"_s, 0},
-            {u"min_insync_replicas"_s, 1},
-            {u"retention_bytes"_s, -1},
-            {u"retention_ms"_s, 604'800'000},
-            {u"segment_bytes"_s, 1'073'741'824},
-            {u"segment_ms"_s, 604'800'000},
-            {u"unclean_leader_election_enable"_s, false}};
+    return {{u"cleanup_policy"_s, u"delete"_s},     {u"compression_type"_s, u"producer"_s},
+            {u"delete_retention_ms"_s, 86'400'000}, {u"max_compaction_lag_ms"_s, std::numeric_limits<qint64>::max()},
+            {u"max_message_bytes"_s, 1'048'588},    {u"message_timestamp_type"_s, u"CreateTime"_s},
+            {u"min_cleanable_dirty_ratio"_s, 0.5},  {u"min_compaction_lag_ms"_s, 0},
+            {u"min_insync_replicas"_s, 1},          {u"retention_bytes"_s, -1},
+            {u"retention_ms"_s, 604'800'000},       {u"segment_bytes"_s, 1'073'741'824},
+            {u"segment_ms"_s, 604'800'000},         {u"unclean_leader_election_enable"_s, false}};
 }
 
 QStringList aivenSettingsIn(const QJsonObject& config) {
@@ -57,7 +50,8 @@ FakeReply aivenDone() {
 
 FakeAiven::FakeAiven()
     : FakeManaged(Provider::Aiven) {
-    m_simple.append(QJsonObject{{u"id"_s, u"default"_s}, {u"permission"_s, u"admin"_s}, {u"topic"_s, u"*"_s}, {u"username"_s, u"avnadmin"_s}});
+    m_simple.append(QJsonObject{
+        {u"id"_s, u"default"_s}, {u"permission"_s, u"admin"_s}, {u"topic"_s, u"*"_s}, {u"username"_s, u"avnadmin"_s}});
     const QByteArray base = "/v1/project/{project}/service/{cluster}";
     serveTopics(base);
     serveAcls(base);
@@ -90,14 +84,17 @@ QJsonObject FakeAiven::topicJson(const QString& name, bool withConfig) const {
     for (const auto& key : values.keys()) {
         const QJsonValue standard = values.value(key);
         const auto synonym = [&key](const QJsonValue& value, const QString& source) {
-            return QJsonObject{{u"name"_s, QString(key).replace(u'_', u'.')}, {u"source"_s, source}, {u"value"_s, value}};
+            return QJsonObject{
+                {u"name"_s, QString(key).replace(u'_', u'.')}, {u"source"_s, source}, {u"value"_s, value}};
         };
         QJsonArray synonyms{synonym(standard, u"default_config"_s)};
         if (topic.config.contains(key)) {
             values.insert(key, topic.config[key]);
             synonyms.prepend(synonym(topic.config[key], u"topic_config"_s));
         }
-        config.insert(key, QJsonObject{{u"source"_s, synonyms.at(0)[u"source"]}, {u"value"_s, values.value(key)}, {u"synonyms"_s, synonyms}});
+        config.insert(key, QJsonObject{{u"source"_s, synonyms.at(0)[u"source"]},
+                                       {u"value"_s, values.value(key)},
+                                       {u"synonyms"_s, synonyms}});
     }
     const qint64 retention = values.value(u"retention_ms").toInteger();
     QJsonObject json{{u"topic_name"_s, name},
@@ -112,7 +109,12 @@ QJsonObject FakeAiven::topicJson(const QString& name, bool withConfig) const {
     if (withConfig) {
         QJsonArray partitions;
         for (int i = 0; i < topic.partitions; ++i)
-            partitions.append(QJsonObject{{u"partition"_s, i}, {u"isr"_s, topic.replication}, {u"size"_s, 0}, {u"earliest_offset"_s, 0}, {u"latest_offset"_s, 0}, {u"consumer_groups"_s, QJsonArray()}});
+            partitions.append(QJsonObject{{u"partition"_s, i},
+                                          {u"isr"_s, topic.replication},
+                                          {u"size"_s, 0},
+                                          {u"earliest_offset"_s, 0},
+                                          {u"latest_offset"_s, 0},
+                                          {u"consumer_groups"_s, QJsonArray()}});
         json.insert(u"partitions"_s, partitions);
         json.insert(u"config"_s, config);
     }
@@ -121,8 +123,14 @@ QJsonObject FakeAiven::topicJson(const QString& name, bool withConfig) const {
 
 FakeReply FakeAiven::putTopic(const FakeRequest& request) {
     const bool creates = request.method == "POST";
-    Fields fields{{u"partitions"_s, "n0"}, {u"replication"_s, "n0"}, {u"config"_s, "o"}, {u"cleanup_policy"_s, "s0"}, {u"min_insync_replicas"_s, "n0"},
-                  {u"retention_bytes"_s, "n0"}, {u"retention_hours"_s, "n0"}, {u"tags"_s, "a"}};
+    Fields fields{{u"partitions"_s, "n0"},
+                  {u"replication"_s, "n0"},
+                  {u"config"_s, "o"},
+                  {u"cleanup_policy"_s, "s0"},
+                  {u"min_insync_replicas"_s, "n0"},
+                  {u"retention_bytes"_s, "n0"},
+                  {u"retention_hours"_s, "n0"},
+                  {u"tags"_s, "a"}};
     if (creates)
         fields.insert(u"topic_name"_s, "s!");
     const auto config = aivenConfigIn(request.json);
@@ -136,7 +144,8 @@ FakeReply FakeAiven::putTopic(const FakeRequest& request) {
     if (creates == m_topics.contains(name))
         return creates ? refusal(409, u"Topic '%1' already exists"_s.arg(name)) : refusal(404, u"Topic not found"_s);
     const Topic before = m_topics.value(name);
-    Topic next{request.json[u"partitions"].toInt(before.partitions), request.json[u"replication"].toInt(before.replication), before.config, true};
+    Topic next{request.json[u"partitions"].toInt(before.partitions),
+               request.json[u"replication"].toInt(before.replication), before.config, true};
     if (next.replication < 2 || next.partitions < before.partitions)
         return refusal(400, u"Invalid replication or partition count"_s);
     for (auto it = config.begin(); it != config.end(); ++it)
@@ -163,7 +172,8 @@ void FakeAiven::serveTopics(const QByteArray& base) {
     });
     serve("GET", base + "/topic/{topic}", [this](const FakeRequest& request) {
         const QString name = request.named.value(u"topic"_s);
-        return m_topics.contains(name) ? FakeReply{200, QJsonObject{{u"topic"_s, topicJson(name, true)}}} : refusal(404, u"Topic not found"_s);
+        return m_topics.contains(name) ? FakeReply{200, QJsonObject{{u"topic"_s, topicJson(name, true)}}}
+                                       : refusal(404, u"Topic not found"_s);
     });
     serve("POST", base + "/topic", [this](const FakeRequest& request) { return putTopic(request); });
     serve("PUT", base + "/topic/{topic}", [this](const FakeRequest& request) { return putTopic(request); });
@@ -183,8 +193,10 @@ void FakeAiven::repeatAcl(const char* operation, const QJsonObject& acl) const {
     const QString type = acl[u"resource_type"].toString();
     if (type != u"Topic" && type != u"Group")
         return;
-    Parameters parameters{{u"principal"_s, acl[u"principal"].toString()}, {type.toLower(), acl[u"resource_name"].toString()},
-                          {u"operation"_s, acl[u"operation"].toString()}, {u"host"_s, acl[u"host"].toString(u"*"_s)}};
+    Parameters parameters{{u"principal"_s, acl[u"principal"].toString()},
+                          {type.toLower(), acl[u"resource_name"].toString()},
+                          {u"operation"_s, acl[u"operation"].toString()},
+                          {u"host"_s, acl[u"host"].toString(u"*"_s)}};
     if (acl[u"pattern_type"] == u"PREFIXED"_s)
         parameters.append({u"prefixed"_s, u"true"_s});
     if (acl[u"permission_type"] == u"DENY"_s)
@@ -193,13 +205,19 @@ void FakeAiven::repeatAcl(const char* operation, const QJsonObject& acl) const {
 }
 
 FakeReply FakeAiven::addNativeAcl(const QJsonObject& body) {
-    QString problem = fieldProblem(body, {{u"principal"_s, "s!"}, {u"host"_s, "s"}, {u"resource_name"_s, "s!"}, {u"resource_type"_s, "s!"},
-                                          {u"pattern_type"_s, "s!"}, {u"operation"_s, "s!"}, {u"permission_type"_s, "s!"}});
+    QString problem = fieldProblem(body, {{u"principal"_s, "s!"},
+                                          {u"host"_s, "s"},
+                                          {u"resource_name"_s, "s!"},
+                                          {u"resource_type"_s, "s!"},
+                                          {u"pattern_type"_s, "s!"},
+                                          {u"operation"_s, "s!"},
+                                          {u"permission_type"_s, "s!"}});
     const QMap<QString, QString> choices{
         {u"resource_type"_s, u"Topic Group Cluster TransactionalId DelegationToken User"_s},
         {u"pattern_type"_s, u"LITERAL PREFIXED"_s},
         {u"permission_type"_s, u"ALLOW DENY"_s},
-        {u"operation"_s, u"All Alter AlterConfigs ClusterAction Create CreateTokens Delete Describe DescribeConfigs DescribeTokens IdempotentWrite Read Write"_s}};
+        {u"operation"_s,
+         u"All Alter AlterConfigs ClusterAction Create CreateTokens Delete Describe DescribeConfigs DescribeTokens IdempotentWrite Read Write"_s}};
     for (const auto& [field, words] : choices.asKeyValueRange())
         if (!words.split(u' ').contains(body[field].toString()))
             problem = u"invalid "_s + field;
@@ -244,7 +262,9 @@ void FakeAiven::serveAcls(const QByteArray& base) {
 }
 
 QJsonObject FakeAiven::userJson(const QString& name, bool withSecrets) const {
-    return {{u"username"_s, name}, {u"type"_s, u"normal"_s}, {u"password"_s, withSecrets ? m_passwords.value(name) : u"<redacted>"_s}};
+    return {{u"username"_s, name},
+            {u"type"_s, u"normal"_s},
+            {u"password"_s, withSecrets ? m_passwords.value(name) : u"<redacted>"_s}};
 }
 
 QJsonObject FakeAiven::serviceJson(bool withSecrets) const {
@@ -258,12 +278,15 @@ QJsonObject FakeAiven::serviceJson(bool withSecrets) const {
 }
 
 void FakeAiven::serveUsers(const QByteArray& base) {
-    const auto wantsSecrets = [](const FakeRequest& request) { return request.query.value(u"include_secrets"_s) == u"true"; };
+    const auto wantsSecrets = [](const FakeRequest& request) {
+        return request.query.value(u"include_secrets"_s) == u"true";
+    };
     const auto setPassword = [this](const QString& name, const QString& password) {
         m_passwords.insert(name, password.isEmpty() ? u"AVNS_"_s + newId().right(12) : password);
         setPasswordOnCluster(name, m_passwords.value(name));
     };
-    serve("GET", base, [=, this](const FakeRequest& request) { return FakeReply{200, serviceJson(wantsSecrets(request))}; });
+    serve("GET", base,
+          [=, this](const FakeRequest& request) { return FakeReply{200, serviceJson(wantsSecrets(request))}; });
     serve("POST", base + "/user", [=, this](const FakeRequest& request) {
         const QString name = request.json[u"username"].toString();
         if (const QString problem = fieldProblem(request.json, {{u"username"_s, "s!"}}); !problem.isEmpty())

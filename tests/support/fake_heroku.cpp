@@ -10,7 +10,9 @@ constexpr qint64 kHerokuDayMs = 86'400'000;
 
 QStringList herokuSettings(const QJsonObject& topic) {
     const qint64 retention = topic[u"retention_time_ms"].toInteger(-1);
-    const QString policy = !topic[u"compaction"].toBool() ? u"delete"_s : retention < 0 ? u"compact"_s : u"compact,delete"_s;
+    const QString policy = !topic[u"compaction"].toBool() ? u"delete"_s
+                           : retention < 0                ? u"compact"_s
+                                                          : u"compact,delete"_s;
     return {u"cleanup.policy="_s + policy, u"retention.ms=%1"_s.arg(retention)};
 }
 
@@ -24,7 +26,10 @@ FakeHeroku::FakeHeroku()
         QJsonArray topics;
         for (const auto& each : std::as_const(m_topics))
             topics.append(each);
-        return FakeReply{200, QJsonObject{{u"attachment_name"_s, u"KAFKA"_s}, {u"prefix"_s, prefix()}, {u"limits"_s, limits()}, {u"topics"_s, topics}}};
+        return FakeReply{200, QJsonObject{{u"attachment_name"_s, u"KAFKA"_s},
+                                          {u"prefix"_s, prefix()},
+                                          {u"limits"_s, limits()},
+                                          {u"topics"_s, topics}}};
     });
     serve("POST", base + "/topics", [this](const FakeRequest& request) { return createTopic(request); });
     serve("PUT", base + "/topics/{topic}", [this](const FakeRequest& request) { return updateTopic(request); });
@@ -98,22 +103,34 @@ FakeReply FakeHeroku::createTopic(const FakeRequest& request) {
     const auto body = request.json[u"topic"].toObject();
     // The plugin sends the two counts as strings.
     const QString problem = fieldProblem(request.json, {{u"topic"_s, "o!"}}) +
-                            fieldProblem(body, {{u"name"_s, "s!"}, {u"retention_time_ms"_s, "n0!"}, {u"compaction"_s, "b!"},
-                                                {u"partition_count"_s, "ns"}, {u"replication_factor"_s, "ns"}}) +
+                            fieldProblem(body, {{u"name"_s, "s!"},
+                                                {u"retention_time_ms"_s, "n0!"},
+                                                {u"compaction"_s, "b!"},
+                                                {u"partition_count"_s, "ns"},
+                                                {u"replication_factor"_s, "ns"}}) +
                             cleanupProblem(body);
     if (!problem.isEmpty())
         return refusal(422, problem);
     const QString name = body[u"name"].toString();
-    const auto count = [&body](QStringView field, int otherwise) { return body.contains(field) ? body[field].toVariant().toInt() : otherwise; };
+    const auto count = [&body](QStringView field, int otherwise) {
+        return body.contains(field) ? body[field].toVariant().toInt() : otherwise;
+    };
     const int partitions = count(u"partition_count", prefix().isEmpty() ? 32 : 8);
     const int replicas = count(u"replication_factor", 3);
     if (m_topics.contains(name))
         return refusal(422, u"the topic already exists"_s);
-    if (m_topics.size() >= m_plan.topicsMax || partitionReplicas() + partitions * replicas > m_plan.partitionReplicasMax)
+    if (m_topics.size() >= m_plan.topicsMax ||
+        partitionReplicas() + partitions * replicas > m_plan.partitionReplicasMax)
         return refusal(422, u"the topic exceeds the limits of the plan"_s);
-    m_topics.insert(name, {{u"name"_s, name}, {u"prefix"_s, prefix()}, {u"partitions"_s, 0}, {u"replication_factor"_s, replicas},
-                           {u"retention_time_ms"_s, body[u"retention_time_ms"]}, {u"compaction"_s, body[u"compaction"]},
-                           {u"messages_in_per_second"_s, 0}, {u"bytes_in_per_second"_s, 0}, {u"bytes_out_per_second"_s, 0}});
+    m_topics.insert(name, {{u"name"_s, name},
+                           {u"prefix"_s, prefix()},
+                           {u"partitions"_s, 0},
+                           {u"replication_factor"_s, replicas},
+                           {u"retention_time_ms"_s, body[u"retention_time_ms"]},
+                           {u"compaction"_s, body[u"compaction"]},
+                           {u"messages_in_per_second"_s, 0},
+                           {u"bytes_in_per_second"_s, 0},
+                           {u"bytes_out_per_second"_s, 0}});
     later([=, this] {
         createOnCluster(prefix() + name, partitions, replicas, herokuSettings(body));
         m_topics[name].insert(u"partitions"_s, partitions);
@@ -127,7 +144,10 @@ FakeReply FakeHeroku::updateTopic(const FakeRequest& request) {
         return refusal(404, u"topic not found"_s);
     const auto body = request.json[u"topic"].toObject();
     const QString problem = fieldProblem(request.json, {{u"topic"_s, "o!"}}) +
-                            fieldProblem(body, {{u"name"_s, "s!"}, {u"retention_time_ms"_s, "n0!"}, {u"compaction"_s, "b!"}, {u"replication_factor"_s, "ns"}}) +
+                            fieldProblem(body, {{u"name"_s, "s!"},
+                                                {u"retention_time_ms"_s, "n0!"},
+                                                {u"compaction"_s, "b!"},
+                                                {u"replication_factor"_s, "ns"}}) +
                             cleanupProblem(body);
     if (!problem.isEmpty())
         return refusal(422, problem);
@@ -162,7 +182,8 @@ FakeReply FakeHeroku::handleGroups(const FakeRequest& request) {
         return {200, QJsonObject{{u"attachment_name"_s, u"KAFKA"_s}, {u"consumer_groups"_s, all}}};
     }
     const auto group = request.json[u"consumer_group"].toObject();
-    const QString problem = fieldProblem(request.json, {{u"consumer_group"_s, "o!"}}) + fieldProblem(group, {{u"name"_s, "s!"}});
+    const QString problem =
+        fieldProblem(request.json, {{u"consumer_group"_s, "o!"}}) + fieldProblem(group, {{u"name"_s, "s!"}});
     if (!problem.isEmpty())
         return refusal(422, problem);
     const QString name = group[u"name"].toString();
@@ -170,7 +191,8 @@ FakeReply FakeHeroku::handleGroups(const FakeRequest& request) {
     if (creates == m_groups.contains(name))
         return creates ? refusal(422, u"the group already exists"_s) : refusal(404, u"group not found"_s);
     // The add-on's login is called heroku on the test's cluster.
-    onCluster(creates ? "acl add" : "acl remove", {{u"principal"_s, u"heroku"_s}, {u"group"_s, prefix() + name}, {u"operation"_s, u"All"_s}});
+    onCluster(creates ? "acl add" : "acl remove",
+              {{u"principal"_s, u"heroku"_s}, {u"group"_s, prefix() + name}, {u"operation"_s, u"All"_s}});
     if (creates)
         m_groups.append(name);
     else

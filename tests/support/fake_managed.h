@@ -36,7 +36,12 @@ protected:
     static QString fieldProblem(const QJsonObject& object, const Fields& fields) {
         for (const auto& name : object.keys()) {
             const QJsonValue value = object[name];
-            const char type = value.isString() ? 's' : value.isDouble() ? 'n' : value.isBool() ? 'b' : value.isObject() ? 'o' : value.isArray() ? 'a' : '0';
+            const char type = value.isString()   ? 's'
+                              : value.isDouble() ? 'n'
+                              : value.isBool()   ? 'b'
+                              : value.isObject() ? 'o'
+                              : value.isArray()  ? 'a'
+                                                 : '0';
             if (!QByteArray(fields.value(name, "")).contains(type))
                 return QStringLiteral("unknown field or wrong type: %1").arg(name);
         }

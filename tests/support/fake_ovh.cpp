@@ -27,12 +27,16 @@ QMap<QString, const char*> ovhTopicFields(const char* types) {
 FakeOvh::FakeOvh()
     : FakeManaged(Provider::Ovh) {
     const QString admin = newId();
-    m_objects[u"user"_s].insert(admin, {{u"id"_s, admin}, {u"username"_s, u"avnadmin"_s}, {u"status"_s, u"READY"_s}, {u"createdAt"_s, u"2026-01-01T00:00:00Z"_s}});
+    m_objects[u"user"_s].insert(admin, {{u"id"_s, admin},
+                                        {u"username"_s, u"avnadmin"_s},
+                                        {u"status"_s, u"READY"_s},
+                                        {u"createdAt"_s, u"2026-01-01T00:00:00Z"_s}});
     const QByteArray base = "/cloud/project/{project}/database/kafka/{cluster}/";
     for (const auto& collection : {u"topic"_s, u"topicAcl"_s, u"user"_s})
         serveCollection(base, collection);
     serve("POST", base + "topic", [this](const FakeRequest& request) { return createTopic(request.json); });
-    serve("PUT", base + "topic/{id}", [this](const FakeRequest& request) { return updateTopic(request.named.value(u"id"_s), request.json); });
+    serve("PUT", base + "topic/{id}",
+          [this](const FakeRequest& request) { return updateTopic(request.named.value(u"id"_s), request.json); });
     serve("POST", base + "topicAcl", [this](const FakeRequest& request) {
         if (const QString problem = simpleAclProblem(request.json); !problem.isEmpty())
             return refusal(400, problem);
@@ -47,7 +51,8 @@ FakeOvh::FakeOvh()
         if (has(u"user"_s, u"username", request.json[u"name"]))
             return refusal(409, u"The user already exists"_s);
         const QString id = newId();
-        m_objects[u"user"_s].insert(id, {{u"id"_s, id}, {u"username"_s, request.json[u"name"]}, {u"createdAt"_s, u"2026-01-01T00:00:00Z"_s}});
+        m_objects[u"user"_s].insert(
+            id, {{u"id"_s, id}, {u"username"_s, request.json[u"name"]}, {u"createdAt"_s, u"2026-01-01T00:00:00Z"_s}});
         return givePassword(id, u"CREATING"_s);
     });
     serve("POST", base + "user/{id}/credentials/reset", [this](const FakeRequest& request) {
@@ -106,7 +111,8 @@ FakeReply FakeOvh::createTopic(const QJsonObject& body) {
     QJsonObject topic = body;
     topic.insert(u"id"_s, id);
     later([=, this] {
-        createOnCluster(body[u"name"].toString(), body[u"partitions"].toInt(), body[u"replication"].toInt(), ovhSettingsIn(body));
+        createOnCluster(body[u"name"].toString(), body[u"partitions"].toInt(), body[u"replication"].toInt(),
+                        ovhSettingsIn(body));
         m_objects[u"topic"_s].insert(id, topic);
     });
     return {200, topic};

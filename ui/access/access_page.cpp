@@ -390,7 +390,8 @@ shell::PageHeader AccessPage::header() const {
         header.pills.append({tr("no authorizer"), theme::Tone::Warn});
     header.actions = {m_export, m_delete, m_edit, m_add};
     header.quiet = {m_export, m_delete};
-    if (m_providerAcls != nullptr && m_access->rulesState() == PartState::Known && !m_access->providerName().isEmpty()) {
+    if (m_providerAcls != nullptr && m_access->rulesState() == PartState::Known &&
+        !m_access->providerName().isEmpty()) {
         header.actions.insert(2, m_providerAcls);
         header.pills.append({tr("from %1").arg(m_access->providerName()), theme::Tone::Accent,
                              tr("The list includes what the provider's own ACLs grant")});

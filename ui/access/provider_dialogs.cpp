@@ -47,8 +47,9 @@ changes::ChangeFlow::Refused addRefusalLine(widgets::Dialog* dialog) {
 }
 
 void showPassword(const QString& user, const QString& password, shell::PageContext& context, QWidget* page) {
-    auto* dialog = new widgets::Dialog(ProviderText::tr("Password of %1").arg(models::access::shown(user)),
-                                       ProviderText::tr("Copy it now. Samsa does not store it or show it again."), page);
+    auto* dialog =
+        new widgets::Dialog(ProviderText::tr("Password of %1").arg(models::access::shown(user)),
+                            ProviderText::tr("Copy it now. Samsa does not store it or show it again."), page);
     auto* form = widgets::formLayout();
     addNameField(form, ProviderText::tr("Password"), password, dialog)->setReadOnly(true);
     dialog->body()->addLayout(form);
@@ -66,7 +67,8 @@ models::PlainTable simpleAclTable(const QList<models::providers::SimpleAcl>& acl
                               {u"permission"_s, ProviderText::tr("Permission")}}};
     using models::access::shown;
     for (const auto& acl : acls)
-        table.rows.append({QString::number(table.rows.size()), {{shown(acl.user)}, {shown(acl.topic)}, {shown(acl.permission)}}});
+        table.rows.append(
+            {QString::number(table.rows.size()), {{shown(acl.user)}, {shown(acl.topic)}, {shown(acl.permission)}}});
     return table;
 }
 
@@ -75,8 +77,10 @@ models::PlainTable simpleAclTable(const QList<models::providers::SimpleAcl>& acl
 void askForProviderUser(const QString& provider, const QString& user, changes::ChangeFlow* flow,
                         shell::PageContext& context, QWidget* page) {
     auto* dialog = new widgets::Dialog(
-        user.isEmpty() ? ProviderText::tr("Add user") : ProviderText::tr("Change password for %1").arg(models::access::shown(user)),
-        ProviderText::tr("%1 generates the password, and Samsa shows it once. Grant access with ACLs.").arg(provider), page);
+        user.isEmpty() ? ProviderText::tr("Add user")
+                       : ProviderText::tr("Change password for %1").arg(models::access::shown(user)),
+        ProviderText::tr("%1 generates the password, and Samsa shows it once. Grant access with ACLs.").arg(provider),
+        page);
     auto* form = widgets::formLayout();
     auto* name = addNameField(form, ProviderText::tr("User"), user, dialog);
     name->setEnabled(user.isEmpty());
@@ -87,7 +91,8 @@ void askForProviderUser(const QString& provider, const QString& user, changes::C
         models::access::AlterScramUser change{{}, true, std::make_shared<QByteArray>()};
         change.credential.user = name->text().trimmed();
         flow->startFrom(dialog, change, refused, [change, page, &context] {
-            showPassword(change.credential.user, QString::fromUtf8(std::exchange(*change.generated, {})), context, page);
+            showPassword(change.credential.user, QString::fromUtf8(std::exchange(*change.generated, {})), context,
+                         page);
         });
     });
     plan->setEnabled(!user.isEmpty());
@@ -100,7 +105,8 @@ void openProviderAcls(const QString& provider, changes::ChangeFlow* flow, QWidge
     using models::access::AlterAcls;
     auto* dialog = new widgets::Dialog(
         ProviderText::tr("%1's own ACLs").arg(provider),
-        ProviderText::tr("Read also covers every consumer group, and write every transactional ID. Names may contain * and ?."),
+        ProviderText::tr(
+            "Read also covers every consumer group, and write every transactional ID. Names may contain * and ?."),
         page);
     auto* table = new widgets::PlainTableView(ProviderText::tr("Provider's ACLs"), simpleAclTable({}),
                                               {{u"user"_s, 180}, {u"permission"_s, 110}}, u"topic"_s, dialog);
@@ -140,7 +146,9 @@ void openProviderAcls(const QString& provider, changes::ChangeFlow* flow, QWidge
 
     models::task::run(
         table,
-        [context = flow->service()->queryContext()]() mutable { return models::providers::providerOf(context).storedAcls(context); },
+        [context = flow->service()->queryContext()]() mutable {
+            return models::providers::providerOf(context).storedAcls(context);
+        },
         [table, listed](const models::Result<models::providers::AclSet>& stored) {
             *listed = stored ? stored->simple : QList<models::providers::SimpleAcl>();
             table->setEmptyText(stored ? ProviderText::tr("There are none.") : shell::whatFailed(stored.error()));

@@ -15,8 +15,9 @@ using namespace Qt::StringLiterals;
 LimitsPage::LimitsPage(shell::PageContext& context, models::session::ClusterSession* session,
                        models::changes::ChangeService* changes, QWidget* parent)
     : PolledPage(u"limits"_s, models::providers::listRecentLimits, {}, context, session, changes, parent) {
-    m_create = addChange(u"createGroup"_s, tr("Create group"), tr("Create a consumer group, so that consumers can join it"),
-                         shell::Safety::Changes, [this] { changes::openOperationForm(u"group create"_s, {}, flow(), this); });
+    m_create =
+        addChange(u"createGroup"_s, tr("Create group"), tr("Create a consumer group, so that consumers can join it"),
+                  shell::Safety::Changes, [this] { changes::openOperationForm(u"group create"_s, {}, flow(), this); });
     m_delete = addChange(u"deleteGroup"_s, tr("Delete group"), tr("Delete the selected groups and their offsets"),
                          shell::Safety::Destructive, [this] { deleteGroups(); });
     auto* limits = new widgets::Card(tr("Limits of the plan"), {}, this);
@@ -58,7 +59,8 @@ void LimitsPage::deleteGroups() {
 void LimitsPage::updateActions() {
     const QString unneeded = tr("Groups need not be created on this cluster");
     allow(m_create, m_hasGroups, unneeded);
-    allow(m_delete, m_hasGroups && !m_groups->selectedKeys().isEmpty(), m_hasGroups ? tr("Select a group first") : unneeded);
+    allow(m_delete, m_hasGroups && !m_groups->selectedKeys().isEmpty(),
+          m_hasGroups ? tr("Select a group first") : unneeded);
 }
 
 shell::PageHeader LimitsPage::header() const {

@@ -117,7 +117,8 @@ void TopicsPage::createTopic() {
     auto* dialog = new CreateTopicDialog(facts, this);
     connect(dialog, &CreateTopicDialog::requested, this, [this](const models::client::NewTopic& topic) {
         // A provider may add to what the form says, so its plan is always shown.
-        m_flow->start(models::topics::CreateTopic{topic}, models::providers::hasProviderAdmin(m_session->config().client),
+        m_flow->start(models::topics::CreateTopic{topic},
+                      models::providers::hasProviderAdmin(m_session->config().client),
                       [this, name = topic.name] { m_table->selectKey(name); });
     });
     dialog->open();

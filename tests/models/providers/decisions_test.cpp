@@ -36,7 +36,8 @@ private slots:
         for (const char* column : {"plan", "now", "asked", "decided"})
             QTest::addColumn<QString>(column);
         const auto row = [](const char* plan, const char* now, const char* asked, const char* decided) {
-            QTest::addRow("%s: %s: %s", plan, now, asked) << QString::fromUtf8(plan) << QString::fromUtf8(now) << QString::fromUtf8(asked) << QString::fromUtf8(decided);
+            QTest::addRow("%s: %s: %s", plan, now, asked) << QString::fromUtf8(plan) << QString::fromUtf8(now)
+                                                          << QString::fromUtf8(asked) << QString::fromUtf8(decided);
         };
         row("new", "delete 200", "retention.ms=300", "retention.ms=300");
         row("new", "delete 200", "cleanup.policy=compact", "cleanup.policy=compact retention.ms=-1");
@@ -64,7 +65,8 @@ private slots:
         const auto entry = [](const QString& name, const QString& value) {
             return client::ConfigEntry{name, value, client::ConfigSource::Topic, false, false, false, {}};
         };
-        const QList entries{entry(u"cleanup.policy"_s, now.section(u' ', 0, 0)), entry(u"retention.ms"_s, now.section(u' ', 1))};
+        const QList entries{entry(u"cleanup.policy"_s, now.section(u' ', 0, 0)),
+                            entry(u"retention.ms"_s, now.section(u' ', 1))};
         QList<client::ConfigChange> changes;
         for (const auto& word : asked.split(u' '))
             changes.append({word.contains(u'=') ? client::ConfigChange::Op::Set : client::ConfigChange::Op::Reset,
@@ -84,12 +86,17 @@ private slots:
     }
 
     void aCopyGetsTheNearestTopic() {
-        const client::NewTopic wanted{u"a"_s, 3, 3, {{u"cleanup.policy"_s, u"delete"_s}, {u"retention.ms"_s, u"-1"_s}, {u"max.message.bytes"_s, u"5"_s}}};
+        const client::NewTopic wanted{
+            u"a"_s,
+            3,
+            3,
+            {{u"cleanup.policy"_s, u"delete"_s}, {u"retention.ms"_s, u"-1"_s}, {u"max.message.bytes"_s, u"5"_s}}};
         QCOMPARE(providers::nearestTopic({}, wanted).configs, wanted.configs);
         QCOMPARE(providers::nearestTopic(heroku(u"new"_s), wanted).configs,
                  (QHash<QString, QString>{{u"cleanup.policy"_s, u"delete"_s}, {u"retention.ms"_s, u"900"_s}}));
         // Where nothing is compacted, the messages of a compacted source must not expire.
-        const providers::TopicRules hours{.provider = u"OVHcloud"_s, .settings = {u"retention.ms"_s}, .retentionStepMs = 100};
+        const providers::TopicRules hours{
+            .provider = u"OVHcloud"_s, .settings = {u"retention.ms"_s}, .retentionStepMs = 100};
         client::NewTopic source{u"a"_s, 3, 3, {{u"cleanup.policy"_s, u"compact"_s}, {u"retention.ms"_s, u"150"_s}}};
         QCOMPARE(providers::nearestTopic(hours, source).configs.values(), QStringList{u"-1"_s});
         source.configs.remove(u"cleanup.policy"_s);
@@ -99,7 +106,8 @@ private slots:
     void aSimpleAclNeverGrantsOrRemovesMoreThanWasAsked() {
         using enum client::AclOperation;
         using client::AclResource;
-        const auto decide = [](const providers::AclState& state, const QList<client::AclRule>& add, const QList<client::AclRule>& remove) {
+        const auto decide = [](const providers::AclState& state, const QList<client::AclRule>& add,
+                               const QList<client::AclRule>& remove) {
             return providers::decideAclChange(u"OVHcloud"_s, false, state, {add}, {remove});
         };
         const auto readsOrders = allow(AclResource::Topic, u"orders"_s, Read);
@@ -125,7 +133,8 @@ private slots:
     }
 
     void wildcardsMatchKnownNames() {
-        const providers::AclState state{{{}, {{u"b?b"_s, u"*ers"_s, u"write"_s}}}, {u"bob"_s, u"bobby"_s}, {u"orders"_s, u"payments"_s}};
+        const providers::AclState state{
+            {{}, {{u"b?b"_s, u"*ers"_s, u"write"_s}}}, {u"bob"_s, u"bobby"_s}, {u"orders"_s, u"payments"_s}};
         const auto rules = providers::effectiveRules(state);
         QCOMPARE(rules.size(), 4);
         QVERIFY(rules.contains(allow(client::AclResource::Topic, u"orders"_s, client::AclOperation::Write)));

@@ -53,8 +53,10 @@ public:
         for (const QJsonValue user : m_started.value(u"users").toArray())
             if (user[u"name"] == u"admin"_s)
                 admin = std::make_unique<ManagedRig>(login(u"admin"_s, user[u"password"].toString()));
-        for (const auto& step : {admin->run("user set", {{"user", "heroku"}, {"password", kPassword}}),
-                                 admin->run("acl add", {{"principal", "heroku"}, {"topic", "*"}, {"operation", "Read"}, {"operation", "Write"}})})
+        for (const auto& step :
+             {admin->run("user set", {{"user", "heroku"}, {"password", kPassword}}),
+              admin->run("acl add",
+                         {{"principal", "heroku"}, {"topic", "*"}, {"operation", "Read"}, {"operation", "Write"}})})
             if (!step)
                 return step.error().toString();
         return {};
@@ -98,7 +100,8 @@ public:
 
     /// A topic's setting as the brokers have it. Empty if there is no such topic.
     [[nodiscard]] QString setting(const QString& topic, const QString& name) const {
-        const auto entries = admin->backends->get<models::wire::AdminClient>().value()->configs({models::client::ResourceKind::Topic, topic});
+        const auto entries = admin->backends->get<models::wire::AdminClient>().value()->configs(
+            {models::client::ResourceKind::Topic, topic});
         for (const auto& entry : entries.value_or(QList<models::client::ConfigEntry>()))
             if (entry.name == name)
                 return entry.value.value_or(QString());

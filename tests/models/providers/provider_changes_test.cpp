@@ -27,15 +27,19 @@ class ProviderChangesTest : public QObject {
     Q_OBJECT
     std::unique_ptr<tests::ManagedCluster> m_cluster;
 
-    static QJsonObject json(const Result<operations::Answer>& answer) { return answer ? toJson(*answer) : QJsonObject(); }
+    static QJsonObject json(const Result<operations::Answer>& answer) {
+        return answer ? toJson(*answer) : QJsonObject();
+    }
     static QString auditText(const ManagedRig& rig) {
         QString text;
         for (const auto& entry : rig.entries())
-            text += entry.before + entry.after + entry.detail + entry.command + entry.samsaCommand + entry.undo + entry.leftBehind;
+            text += entry.before + entry.after + entry.detail + entry.command + entry.samsaCommand + entry.undo +
+                    entry.leftBehind;
         return text;
     }
     [[nodiscard]] bool logsIn(const QString& user, const QString& password) const {
-        return QTest::qWaitFor([&] { return wire::AdminClient(m_cluster->login(user, password)).metadata().has_value(); }, 20'000);
+        return QTest::qWaitFor(
+            [&] { return wire::AdminClient(m_cluster->login(user, password)).metadata().has_value(); }, 20'000);
     }
 
 private slots:
@@ -59,7 +63,8 @@ private slots:
     void herokuCreatesChangesAndDeletesTopics() {
         tests::FakeHeroku heroku;
         ManagedRig rig(m_cluster->attach(heroku));
-        const auto plan = rig.plan("topic create", {{"name", "h1"}, {"partitions", "1"}, {"set", "retention.ms=2d"}}).value();
+        const auto plan =
+            rig.plan("topic create", {{"name", "h1"}, {"partitions", "1"}, {"set", "retention.ms=2d"}}).value();
         QCOMPARE(plan.consequences, QStringList{u"The change goes through Heroku's API."_s});
         QVERIFY(plan.command.isEmpty());
         rig.locked = true;
@@ -85,13 +90,15 @@ private slots:
 
         // What another person changes after the plan is not overwritten.
         const auto stale = rig.plan("topic set", {{"topic", "h1"}, {"setting", "retention.ms=3d"}}).value();
-        VERIFY_SEEN(ManagedRig(rig.cluster.config).run("topic set", {{"topic", "h1"}, {"setting", "cleanup.policy=compact"}}));
+        VERIFY_SEEN(
+            ManagedRig(rig.cluster.config).run("topic set", {{"topic", "h1"}, {"setting", "cleanup.policy=compact"}}));
         QVERIFY(rig.apply(stale).error().code == ErrorCode::ChangedMeanwhile);
 
         VERIFY_REFUSED("cannot add partitions", rig.plan("topic add-partitions", {{"topic", "h1"}, {"total", "2"}}));
         VERIFY_REFUSED("cannot set segment.ms", rig.plan("topic set", {{"topic", "h1"}, {"setting", "segment.ms=1h"}}));
         VERIFY_REFUSED("at least", rig.plan("topic create", {{"name", "h2"}, {"set", "retention.ms=1h"}}));
-        VERIFY_REFUSED("Heroku manages", rig.plan("acl add", {{"principal", "a"}, {"topic", "a"}, {"operation", "Read"}}));
+        VERIFY_REFUSED("Heroku manages",
+                       rig.plan("acl add", {{"principal", "a"}, {"topic", "a"}, {"operation", "Read"}}));
         VERIFY_REFUSED("Heroku manages", rig.plan("user generate-password", {{"user", "a"}}));
         heroku.setDelay(2);
         VERIFY_SEEN(rig.run("topic delete", {{"topic", "h1"}}));
@@ -109,13 +116,19 @@ private slots:
         QCOMPARE(limits[1][u"name"].toString(), u"partitionReplicas"_s);
         QCOMPARE(limits[1][u"used"].toInt(), 6);
         QCOMPARE(limits[0][u"used"].toInt(), 1);
-        VERIFY_REFUSED("is 9: it uses 6, and this needs 6 more", rig.plan("topic create", {{"name", "s2"}, {"partitions", "2"}}));
-        const auto small = [&rig](const char* name) { return rig.change("topic create", {{"name", name}, {"partitions", "1"}}).value(); };
-        VERIFY_REFUSED("topics is 2: it uses 1, and this needs 2 more", rig.plan(changes::makeBatch({small("s2"), small("s3")})));
-        QVERIFY(rig.plan(changes::makeBatch({rig.change("topic delete", {{"topic", "wabash-1.s1"}}).value(), small("s2"), small("s3")})));
+        VERIFY_REFUSED("is 9: it uses 6, and this needs 6 more",
+                       rig.plan("topic create", {{"name", "s2"}, {"partitions", "2"}}));
+        const auto small = [&rig](const char* name) {
+            return rig.change("topic create", {{"name", name}, {"partitions", "1"}}).value();
+        };
+        VERIFY_REFUSED("topics is 2: it uses 1, and this needs 2 more",
+                       rig.plan(changes::makeBatch({small("s2"), small("s3")})));
+        QVERIFY(rig.plan(changes::makeBatch(
+            {rig.change("topic delete", {{"topic", "wabash-1.s1"}}).value(), small("s2"), small("s3")})));
 
         VERIFY_SEEN(rig.run("group create", {{"group", "idle"}}));
-        const auto listed = tests::samsa({u"group"_s, u"list"_s, u"--json"_s, u"-F"_s, m_cluster->settingsFile(rig.cluster.config)});
+        const auto listed =
+            tests::samsa({u"group"_s, u"list"_s, u"--json"_s, u"-F"_s, m_cluster->settingsFile(rig.cluster.config)});
         QVERIFY2(listed.out.contains("wabash-1.idle"), listed.out + listed.err);
         VERIFY_SEEN(rig.undo());
         QVERIFY(heroku.groups().isEmpty());
@@ -124,7 +137,12 @@ private slots:
         QVERIFY(heroku.groups().isEmpty());
         VERIFY_SEEN(rig.undo());
         QCOMPARE(heroku.groups(), QStringList{u"billing"_s});
-        QCOMPARE(m_cluster->admin->backends->get<wire::AdminClient>().value()->committed(u"wabash-1.billing"_s).value().size(), 2);
+        QCOMPARE(m_cluster->admin->backends->get<wire::AdminClient>()
+                     .value()
+                     ->committed(u"wabash-1.billing"_s)
+                     .value()
+                     .size(),
+                 2);
     }
 
     void aProviderThatIsDownDoesNotStopBrowsing() {
@@ -142,7 +160,9 @@ private slots:
         tests::FakeHeroku heroku;
         const QString file = m_cluster->settingsFile(m_cluster->attach(heroku));
         const auto run = [&file](const QString& line) { return tests::samsa(line.split(u' ') << u"-F"_s << file); };
-        const QString state = m_cluster->write(u"state.yaml"_s, "version: 1\ntopics:\n  c1:\n    partitions: 1\n    replicas: 3\n    config:\n      retention.ms: 172800000\n");
+        const QString state =
+            m_cluster->write(u"state.yaml"_s, "version: 1\ntopics:\n  c1:\n    partitions: 1\n    replicas: 3\n    "
+                                              "config:\n      retention.ms: 172800000\n");
         auto outcome = run(u"state apply %1 --yes"_s.arg(state));
         QVERIFY2(outcome.code == 0, outcome.out + outcome.err);
         QCOMPARE(heroku.topic(u"c1"_s).value(u"retention_time_ms").toInteger(), 172'800'000);
@@ -160,7 +180,9 @@ private slots:
         const ManagedRig rig(m_cluster->attach(aiven));
         aiven.setDelay(3);
         aiven.failNext(u"POST"_s, aiven.refusal(501, u"not ready"_s), 1, true);
-        VERIFY_SEEN(rig.run("topic create", {{"name", "a1"}, {"partitions", "1"}, {"replicas", "2"}, {"set", "min.cleanable.dirty.ratio=0.25"}}));
+        VERIFY_SEEN(rig.run(
+            "topic create",
+            {{"name", "a1"}, {"partitions", "1"}, {"replicas", "2"}, {"set", "min.cleanable.dirty.ratio=0.25"}}));
         VERIFY_SEEN(rig.run("topic set", {{"topic", "a1"}, {"setting", "retention.ms=90min"}}));
         QTRY_COMPARE(m_cluster->setting(u"a1"_s, u"retention.ms"_s), u"5400000"_s);
         aiven.setDelay(0);
@@ -177,7 +199,8 @@ private slots:
     void aivenKeepsBothKindsOfAclsApart() {
         tests::FakeAiven aiven;
         const ManagedRig rig(m_cluster->attach(aiven));
-        VERIFY_SEEN(rig.run("acl add", {{"principal", "bob"}, {"preset", "consumer"}, {"topic", "orders"}, {"group", "billing"}}));
+        VERIFY_SEEN(rig.run("acl add",
+                            {{"principal", "bob"}, {"preset", "consumer"}, {"topic", "orders"}, {"group", "billing"}}));
         QCOMPARE(aiven.simpleAcls().size(), 1);
         QVERIFY(!aiven.nativeAcls().isEmpty());
         VERIFY_SEEN(rig.undo());
@@ -186,15 +209,18 @@ private slots:
         VERIFY_SEEN(rig.run("acl add", {{"principal", "bob"}, {"topic", "logs-*"}, {"grant", "read"}}));
         QVERIFY(rig.query("acl check", {{"principal", "bob"}, {"topic", "logs-1"}, {"operation", "Read"}}).value().ok);
         QCOMPARE(json(rig.query("acl list")).value(u"providerAcls").toArray().size(), 2);
-        VERIFY_REFUSED("--grant read", rig.plan("acl remove", {{"principal", "bob"}, {"topic", "logs-"}, {"prefixed", "true"}}));
+        VERIFY_REFUSED("--grant read",
+                       rig.plan("acl remove", {{"principal", "bob"}, {"topic", "logs-"}, {"prefixed", "true"}}));
         VERIFY_SEEN(rig.run("acl remove", {{"principal", "bob"}, {"all", "true"}}));
         QCOMPARE(aiven.simpleAcls().size(), 1);
         VERIFY_SEEN(rig.undo());
         QCOMPARE(aiven.simpleAcls().last()[u"topic"].toString(), u"logs-*"_s);
         QVERIFY(aiven.nativeAcls().isEmpty());
         auto context = rig.context();
-        QCOMPARE(providers::providerOf(context).resourceIds().value().simpleAcls.last().second, aiven.simpleAcls().last()[u"id"].toString());
-        VERIFY_REFUSED("Aiven or OVHcloud", m_cluster->admin->plan("acl add", {{"principal", "bob"}, {"topic", "a"}, {"grant", "read"}}));
+        QCOMPARE(providers::providerOf(context).resourceIds().value().simpleAcls.last().second,
+                 aiven.simpleAcls().last()[u"id"].toString());
+        VERIFY_REFUSED("Aiven or OVHcloud",
+                       m_cluster->admin->plan("acl add", {{"principal", "bob"}, {"topic", "a"}, {"grant", "read"}}));
     }
 
     void aivenUsers() {
@@ -234,10 +260,12 @@ private slots:
         QCOMPARE(ovh.requests(u"PUT"_s).last().json, (QJsonObject{{u"retentionHours"_s, 5}}));
         VERIFY_SEEN(rig.undo());
         VERIFY_REFUSED("steps", rig.plan("topic set", {{"topic", "o1"}, {"setting", "retention.ms=90min"}}));
-        VERIFY_REFUSED("cannot set cleanup.policy", rig.plan("topic set", {{"topic", "o1"}, {"setting", "cleanup.policy=compact"}}));
+        VERIFY_REFUSED("cannot set cleanup.policy",
+                       rig.plan("topic set", {{"topic", "o1"}, {"setting", "cleanup.policy=compact"}}));
         VERIFY_SEEN(rig.run("topic add-partitions", {{"topic", "o1"}, {"total", "2"}}));
 
-        VERIFY_REFUSED("grant more", rig.plan("acl add", {{"principal", "dave"}, {"topic", "o1"}, {"operation", "Read"}}));
+        VERIFY_REFUSED("grant more",
+                       rig.plan("acl add", {{"principal", "dave"}, {"topic", "o1"}, {"operation", "Read"}}));
         VERIFY_SEEN(rig.run("acl add", {{"principal", "dave"}, {"topic", "o1"}, {"grant", "read"}}));
         VERIFY_SEEN(rig.run("acl add", {{"principal", "dave"}, {"topic", "o2"}, {"operation", "Read"}}));
         QCOMPARE(ovh.objects(u"topicAcl"_s).size(), 2);

@@ -48,7 +48,9 @@ struct ProviderWindow {
     }
     bool press(const QString& text) {
         bool done = false;
-        return QTest::qWaitFor([&] { return done = done || (dialogOver(window) != nullptr && tests::press(*dialogOver(window), text)); }, kPatienceMs);
+        return QTest::qWaitFor(
+            [&] { return done = done || (dialogOver(window) != nullptr && tests::press(*dialogOver(window), text)); },
+            kPatienceMs);
     }
     QLineEdit* field(const QString& name) {
         return dialogOver(window) != nullptr ? fieldNamed<QLineEdit>(*dialogOver(window), name) : nullptr;
