@@ -1,7 +1,9 @@
 #include "models/access/access_service.h"
 
 #include "models/base/task.h"
+#include "models/providers/provider_admin.h"
 #include "models/wire/access_client.h"
+#include "models/wire/admin_client.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -28,20 +30,20 @@ PartState stateOf(const Error& error) {
 
 /// One question under way: the thread that asks keeps it alive.
 struct AccessService::Round {
-    std::mutex mutex; ///< guards the client's pointer
-    std::shared_ptr<wire::AccessClient> client;
+    std::mutex mutex; ///< Guards the members below.
+    std::function<void()> stopClient;
     bool cancelled = false;
 
     void cancel() {
         const std::lock_guard lock(mutex);
         cancelled = true;
-        if (client)
-            client->cancel();
+        if (stopClient)
+            stopClient();
     }
     /// False when nobody wants the answer any more.
-    bool use(std::shared_ptr<wire::AccessClient> fresh) {
+    bool use(std::function<void()> stop) {
         const std::lock_guard lock(mutex);
-        client = std::move(fresh);
+        stopClient = std::move(stop);
         return !cancelled;
     }
 };
@@ -60,6 +62,10 @@ AccessService::AccessService(session::ClusterSession* session, QObject* parent) 
 AccessService::~AccessService() {
     if (m_round)
         m_round->cancel();
+}
+
+QString AccessService::providerName() const {
+    return providers::providerAdminName(m_session->config().client);
 }
 
 void AccessService::setSource(Source source) {
@@ -126,8 +132,11 @@ void AccessService::ask() {
         return;
     }
     task::startThread("access", [config, answer, round = m_round] {
-        auto client = std::make_shared<wire::AccessClient>(config);
-        if (!round->use(client))
+        // Without a provider, the access client alone is enough, and it never opens librdkafka.
+        const auto admin = providers::hasProviderAdmin(config) ? providers::openAdmin(config) : nullptr;
+        const auto client = admin ? std::shared_ptr<wire::AccessClient>(admin, &admin->access())
+                                  : std::make_shared<wire::AccessClient>(config);
+        if (!round->use([admin, client] { admin ? admin->cancel() : client->cancel(); }))
             return;
         auto rules = client->acls(kAnswerTimeout);
         auto users = client->scramUsers(kAnswerTimeout);
