@@ -1,0 +1,20 @@
+#pragma once
+
+#include "models/state/drift.h"
+
+namespace models::state {
+
+/// Makes a cluster match a state. The plan fails with NothingToDo if there is nothing to apply, and with Refused if a
+/// difference is impossible or unknown. The planned change is a batch: changes::partsOf() returns its steps, such as
+/// topics::CreateTopic and access::AlterAcls.
+///
+/// To start a local cluster like another one, read that one with readState(), start the local cluster, and apply
+/// ApplyState{state, {.fit = true}} to it. The plan's warnings say what was adapted.
+struct ApplyState {
+    ClusterState state;
+    ApplyOptions options = {};
+    QString fileName = {}; ///< For the equivalent command. Empty for "state.yaml".
+    SAMSA_CHANGE(ApplyState);
+};
+
+} // namespace models::state
