@@ -46,6 +46,7 @@ struct Topic {
 struct BrokerSettings {
     std::optional<Settings> cluster = {}; ///< What all brokers share.
     QMap<int, Settings> brokers = {};     ///< Only brokers that have settings of their own.
+    bool listsBrokers = true; ///< False if the settings of single brokers are not managed.
 };
 
 struct Subject {
@@ -66,6 +67,7 @@ struct Connector {
     connect::Config config = {}; ///< Without "name". Secrets from a cluster are masked (connect::kMask).
     connect::State state = connect::State::Running; ///< Running, Paused or Stopped
     int line = 0;
+    bool managesState = true; ///< If this is false, `state` applies only to a new connector.
 };
 using Connectors = QMap<QString, Connector>;
 
@@ -88,6 +90,8 @@ struct ClusterState {
     QList<Gap> gaps = {};
     /// Sentences about what was left out on purpose, such as the ACLs of a cluster without an authorizer.
     QStringList notes = {};
+    /// Where a file has what has no `line` of its own. lineKey() makes the keys.
+    QHash<QString, int> lines = {};
 
     [[nodiscard]] bool has(Kind kind) const;
     [[nodiscard]] bool hasGap(Kind kind) const;
@@ -95,5 +99,11 @@ struct ClusterState {
 
 /// Topics that Kafka, a schema registry, Kafka Connect or a vendor creates and manages by itself.
 bool isInternalTopic(const QString& name);
+/// Whether a state can hold this setting of a broker or a topic. Secrets, replication throttles, and the listeners
+/// and files of a machine belong to one cluster at one time.
+bool isPortableSetting(const QString& name);
+
+/// `owner` is a topic's name, a subject's name, a broker's ID, or empty for the whole cluster.
+QString lineKey(Kind kind, const QString& owner, const QString& property = {});
 
 } // namespace models::state
