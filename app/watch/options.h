@@ -24,9 +24,18 @@ struct Options {
     std::string headersFile;
     std::string heartbeat;
     std::string stateInterval = "10s";
+    std::string metrics;                   ///< [HOST:]PORT
+    std::vector<std::string> metricsLabels; ///< NAME=VALUE
+    bool noAlerts = false;
     bool state = false;
     bool testWebhook = false;
     bool once = false;
+};
+
+struct MetricsSettings {
+    std::string host;
+    std::uint16_t port = 0;
+    QMap<QString, QString> labels = {}; ///< They are added to every series.
 };
 
 struct Settings {
@@ -36,6 +45,7 @@ struct Settings {
     QMap<QString, qint64> silenceMs; ///< by rule id
     std::optional<models::alerts::Webhook> webhook;
     qint64 stateIntervalMs = 0; ///< 0 = the state is not printed
+    std::optional<MetricsSettings> metrics;
 };
 
 /// Checks the options that do not depend on the cluster. It takes SAMSA_WEBHOOK_URL and SAMSA_WEBHOOK_HEADERS out of
