@@ -145,6 +145,11 @@ int runCluster(int argc, char** argv) {
     CLI::App* command = add("up", "start a cluster, creating it if it is new; returns when it is ready", up);
     addName(command, options);
     addShape(command, options);
+    command
+        ->add_option("--state", options.stateFile,
+                     "create the topics, schemas and settings of a file from 'samsa state export', fitted to this "
+                     "cluster; schemas imply --registry")
+        ->type_name("FILE");
     command = add("down", "stop a cluster cleanly; its data, name and ports are kept", down);
     addName(command, options);
     command->add_flag("--delete", options.remove, "also delete the cluster and all its data");

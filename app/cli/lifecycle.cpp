@@ -3,6 +3,7 @@
 #include "app/cli/audit_note.h"
 #include "app/cli/log_command.h"
 #include "app/cli/output.h"
+#include "app/cli/state_option.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/cluster/changed_settings.h"
 
@@ -141,6 +142,13 @@ int up(const Options& options) {
         report(spec.error());
         return kUsage;
     }
+    StateOption state;
+    if (options.stateFile) {
+        if (const int code = state.load(*options.stateFile); code != kOk)
+            return code;
+        if (state.hasSchemas() && !spec->registry)
+            spec->registry = true;
+    }
     if (const int code = confirmOpenAccess(*spec); code != kOk)
         return code;
     const auto start = [&] {
@@ -155,7 +163,9 @@ int up(const Options& options) {
         return started;
     };
     const bool configures = !options.settings.empty() || !options.listen.empty();
-    return configures ? changeCluster(options, "ConfigureCluster", {}, commandLine(options.words), start) : start();
+    const int code =
+        configures ? changeCluster(options, "ConfigureCluster", {}, commandLine(options.words), start) : start();
+    return code == kOk && options.stateFile ? state.apply(options.name, options.json) : code;
 }
 
 int list(const Options& options) {

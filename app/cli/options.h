@@ -33,6 +33,7 @@ struct Options {
     bool all = false;
     bool follow = false;
     int lines = 100;
+    std::optional<std::string> stateFile;
     std::string from; ///< "NAME@TAG"
     bool chaos = false;
     std::string chaosFile; ///< Empty for the default chaos.

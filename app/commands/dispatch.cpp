@@ -12,8 +12,6 @@
 #include "app/mcp/server.h"
 #include "models/workbench/all_operations.h"
 
-#include <QLocale>
-
 namespace app::commands {
 namespace {
 
@@ -87,7 +85,6 @@ int dispatch(int argc, char** argv) {
         return runReplay(argc - 1, argv + 1);
     if (command == "import")
         return runImport(argc - 1, argv + 1);
-    QLocale::setDefault(QLocale(QLocale::English));
     if (command == "watch")
         return runWatch(argc - 1, argv + 1);
     if (command == "undo")

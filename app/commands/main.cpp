@@ -2,9 +2,9 @@
 #include "app/commands/dispatch.h"
 #include "app/common/interrupts.h"
 #include "embedded-broker/base/no_dump.h"
+#include "models/base/language.h"
 
 #include <QCoreApplication>
-#include <QTranslator>
 #include <csignal>
 
 int main(int argc, char** argv) {
@@ -14,8 +14,7 @@ int main(int argc, char** argv) {
     int qtArguments = 1; // Qt would remove the arguments that it recognizes.
     const QCoreApplication application(qtArguments, argv);
     Q_INIT_RESOURCE(samsa_translations);
-    QTranslator plurals;
-    if (plurals.load(QStringLiteral(":/samsa/translations/samsa_en.qm")))
-        QCoreApplication::installTranslator(&plurals);
+    models::language::ignoreSystemLocale();
+    const models::language::Translation plurals(QStringLiteral("en"));
     return app::commands::dispatch(argc, argv);
 }

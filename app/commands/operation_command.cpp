@@ -12,6 +12,8 @@
 #include "models/serdes/decode.h"
 #include "models/workbench/local_settings.h"
 
+#include <QFileInfo>
+#include <QSaveFile>
 #include <unistd.h>
 
 namespace app::commands {
@@ -25,6 +27,24 @@ int printNothingToDo(const models::Error& reason, bool json) {
                             : models::serdes::safeText(Text::tr("Nothing to change: %1.").arg(reason.why)) + u'\n');
 }
 
+/// An existing file is replaced only by a complete one.
+models::Result<void> writeOutputFile(const QString& path, const QString& text) {
+    const QByteArray bytes = text.toUtf8();
+    const auto failure = [&path](const QIODevice& file) {
+        return models::fail(models::ErrorCode::Storage, Text::tr("write %1").arg(path), file.errorString());
+    };
+    if (const QFileInfo info(path); info.exists() && !info.isFile()) { // A pipe or a device cannot be replaced.
+        QFile stream(path);
+        if (!stream.open(QIODevice::WriteOnly) || stream.write(bytes) != bytes.size() || !stream.flush())
+            return failure(stream);
+        return {};
+    }
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
+        return failure(file);
+    return {};
+}
+
 /// NAME means a local cluster, even if a saved connection has the same name. Snapshots and files also work while the
 /// cluster is stopped.
 models::workbench::ClusterAddress localAddress(const QString& given) {
@@ -36,6 +56,9 @@ models::workbench::ClusterAddress localAddress(const QString& given) {
 models::Result<int> runParsed(const models::operations::Operation& operation, const Syntax& syntax,
                               const Parsed& parsed) {
     const Arguments arguments = TRY(check(operation, TRY(withInputs(syntax, parsed))));
+    const QString output = parsed.builtIn.text(QStringLiteral("output"));
+    if (parsed.builtIn.has(QStringLiteral("output")) && output.isEmpty())
+        return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs a value"));
     models::workbench::Workbench workbench(common::commandLineOptions());
     auto address = parsed.address();
     address.onlyIdentity = !operation.needs.cluster() || operation.needs.onlySavedSettings();
@@ -70,10 +93,13 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         (void)cluster->lock();
     auto context = cluster->context();
     const auto answer = TRY(operation.query(arguments, context));
+    const bool writesFile = !output.isEmpty() && output != u"-";
+    if (writesFile)
+        TRY(writeOutputFile(output, answer.sections.first().table.rows.first().cells.first().text));
     if (!parsed.json() && answer.sections.size() == 1 && isBareText(answer.sections.first())) {
         for (const auto& note : answer.notes) // Standard output may be going to a file.
             common::printToStderr(note);
-        return printOutput(answerText({answer.sections}), answer.ok ? kOk : kNotOk);
+        return printOutput(writesFile ? QString() : answerText({answer.sections}), answer.ok ? kOk : kNotOk);
     }
     return printOutput(parsed.json() ? jsonText(toJson(answer)) : answerText(answer), answer.ok ? kOk : kNotOk);
 }

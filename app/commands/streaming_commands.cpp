@@ -349,12 +349,19 @@ int runWatch(int argc, char** argv) {
     auto* interval =
         cli.add_option("--state-interval", options.stateInterval, "how often to print the state (default: 10s)")
             ->needs(state);
+    auto* metrics = cli.add_option("--metrics", options.metrics,
+                                   "serve the cluster's metrics to Prometheus at http://HOST:PORT/metrics: localhost:9308, "
+                                   "0.0.0.0:9308")
+                        ->type_name("HOST:PORT");
+    cli.add_option("--metrics-label", options.metricsLabels, "a label for every metric: cluster=prod; may be repeated")
+        ->needs(metrics);
+    cli.add_flag("--no-alerts", options.noAlerts, "check no alerts, and only serve metrics")->needs(metrics);
     auto* test = cli.add_flag("--test-webhook", options.testWebhook, "post a test message and exit");
     auto* once = cli.add_flag("--once", options.once,
                               "print the status of each alert and exit, with code 3 unless all are ok; posts nothing");
     if (const auto code = parseOrExit(cli, argc, argv))
         return *code;
-    for (const auto* option : {durations, silences, file, headers, heartbeat, interval, test}) {
+    for (const auto* option : {durations, silences, file, headers, heartbeat, interval, metrics, test}) {
         if (options.once && option->count() > 0) {
             cli.exit(CLI::ExcludesError(once->get_name(), option->get_name()));
             return kUsage;

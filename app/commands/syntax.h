@@ -49,6 +49,10 @@ struct Syntax {
 /// `samsa send` is the short name of this operation.
 inline constexpr QStringView kSendOperation = u"message send";
 
+/// The command line can write the text of this operation to a file. The operation itself knows no files, because
+/// assistants can run it.
+inline constexpr QStringView kExportOperation = u"state export";
+
 /// The lab's operations share this noun, and its manners, with the commands of app/cli.
 inline constexpr QStringView kClusterNoun = u"cluster";
 

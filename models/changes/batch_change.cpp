@@ -1,5 +1,6 @@
 #include "models/changes/batch_change.h"
 
+#include "models/changes/bulk_batch.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/text.h"
 #include "models/operations/operation.h"
@@ -8,6 +9,8 @@
 #include <QLocale>
 #include <QSet>
 #include <algorithm>
+#include <atomic>
+#include <future>
 
 namespace models::changes {
 namespace {
@@ -20,20 +23,63 @@ using operations::Plan;
 using operations::Verified;
 
 constexpr int kNamesMax = 8;
+constexpr qsizetype kBatchThreadsMax = 24;
+constexpr qsizetype kChangesPerThread = 16;
 
 struct Batch {
     QList<Change> changes;
     QList<Plan> plans = {}; ///< One for each change, once the batch is planned.
+    std::shared_ptr<const BulkRunner> runner = {};
+    QStringList command = {};
 
     static ChangeType type() { return {{{u"Together"_s, Text::tr("Several changes")}}, {}}; }
     [[nodiscard]] ChangeType combinedType() const;
-    [[nodiscard]] QString auditKind() const { return changes.isEmpty() ? u"Together"_s : changes.first()->auditKind(); }
+    [[nodiscard]] QString auditKind() const {
+        return runner || changes.isEmpty() ? storedKind().name : changes.first()->auditKind();
+    }
+    [[nodiscard]] operations::StoredKind storedKind() const { return runner ? runner->kind() : type().kinds.first(); }
     [[nodiscard]] QJsonObject toJson() const;
     [[nodiscard]] QList<QStringList> commands() const;
     Result<Plan> plan(Context& context) const;
     Result<QString> apply(const client::ApprovedPlan& approved, Context& context) const;
     Result<Verified> verify(const Plan& plan, Context& context) const;
 };
+
+/// Calls `step` with the index of each change, until one fails. In a bulk batch, the first change of each kind runs
+/// alone, so that the copies of the context remember what all of them ask.
+Result<void> forEachChange(const Batch& batch, Context& context,
+                           const std::function<Result<void>(qsizetype, Context&)>& step) {
+    const bool isConcurrent =
+        batch.runner && batch.changes.size() > kChangesPerThread && batch.runner->isConcurrent(context);
+    QSet<QString> kinds;
+    QList<qsizetype> rest;
+    for (qsizetype i = 0; i < batch.changes.size(); ++i) {
+        const Change& change = batch.changes.at(i);
+        if (isConcurrent && kinds.contains(change->auditKind()) && change->type().needs.kafka) {
+            rest.append(i);
+            continue;
+        }
+        kinds.insert(change->auditKind());
+        TRY(step(i, context));
+    }
+    std::atomic<qsizetype> next = 0;
+    const auto work = [&](Context own) -> Result<void> { // NOLINT(performance-unnecessary-value-param)
+        for (qsizetype i = next++; i < rest.size(); i = next++)
+            if (auto done = step(rest.at(i), own); !done) {
+                next = rest.size();
+                return done;
+            }
+        return {};
+    };
+    const qsizetype threads = std::min(kBatchThreadsMax, (rest.size() + kChangesPerThread - 1) / kChangesPerThread);
+    std::vector<std::future<Result<void>>> workers; // Destroying them waits for their threads.
+    workers.reserve(static_cast<std::size_t>(threads));
+    for (qsizetype i = 0; i < threads; ++i)
+        workers.push_back(std::async(std::launch::async, work, context));
+    for (auto& worker : workers)
+        TRY(worker.get());
+    return {};
+}
 
 /// Returns each sentence once, with the targets of which it is true.
 QStringList sentencesOf(const QList<Plan>& plans, const std::function<QStringList(const Plan&)>& read) {
@@ -102,8 +148,8 @@ void addState(Plan& batch, const QList<Plan>& plans) {
     batch.expectation = operations::fingerprint(expectations);
 }
 
-void addUndo(Plan& batch, const QList<Plan>& plans) {
-    Batch undo;
+void addUndo(Plan& batch, const QList<Plan>& plans, const std::shared_ptr<const BulkRunner>& runner) {
+    Batch undo{.changes = {}, .runner = runner};
     QList<Plan> settled;
     QStringList permanent;
     for (const auto& plan : plans) {
@@ -113,6 +159,10 @@ void addUndo(Plan& batch, const QList<Plan>& plans) {
             permanent.append(plan.target);
         if (plan.settledUndo)
             settled.append(*plan.settledUndo);
+    }
+    if (runner) {
+        std::ranges::reverse(undo.changes);
+        std::ranges::reverse(settled);
     }
     const QString& first = plans.first().undoText;
     if (!permanent.isEmpty() && !undo.changes.isEmpty())
@@ -131,7 +181,7 @@ void addUndo(Plan& batch, const QList<Plan>& plans) {
 }
 
 ChangeType Batch::combinedType() const {
-    ChangeType all = type();
+    ChangeType all{{storedKind()}, {}};
     for (const auto& change : changes) {
         const ChangeType one = change->type();
         all.needs.kafka |= one.needs.kafka;
@@ -148,10 +198,12 @@ QJsonObject Batch::toJson() const {
     QJsonArray all;
     for (const auto& change : changes)
         all.append(change->toJson());
-    return {{u"kind"_s, u"Together"_s}, {u"changes"_s, all}};
+    return {{u"kind"_s, storedKind().name}, {u"changes"_s, all}};
 }
 
 QList<QStringList> Batch::commands() const {
+    if (!command.isEmpty())
+        return {command};
     QList<QStringList> all;
     for (const auto& change : changes) {
         const auto some = change->commands();
@@ -165,28 +217,31 @@ QList<QStringList> Batch::commands() const {
 Result<Plan> Batch::plan(Context& context) const {
     if (changes.isEmpty())
         return fail(ErrorCode::Invalid, {}, Text::tr("there is nothing to change"));
-    Batch planned;
+    Batch planned{{}, QList<Plan>(changes.size()), runner, command};
+    Plan* const results = planned.plans.data();
+    TRY(forEachChange(*this, context, [&](qsizetype i, Context& own) -> Result<void> {
+        results[i] = TRY(changes[i]->plan(own));
+        if (!results[i].change)
+            results[i].change = changes[i];
+        return {};
+    }));
     Plan batch;
     QStringList targets;
     QStringList subjects;
     QStringList commands;
-    for (const auto& change : changes) {
-        Plan one = TRY(change->plan(context));
-        if (!one.change)
-            one.change = change;
+    for (const auto& one : std::as_const(planned.plans)) {
         batch.safety = std::max(batch.safety, one.safety);
         targets.append(one.target);
         subjects.append(one.subject);
         commands.append(one.command);
         planned.changes.append(one.change);
-        planned.plans.append(std::move(one));
     }
     const QList<Plan>& all = planned.plans;
     targets.removeDuplicates();
     subjects.removeDuplicates();
     batch.title = batch.action = batchTitle(all);
     batch.doneText = batchDoneText(all, targets);
-    batch.target = targets.join(u", ");
+    batch.target = runner ? someOf(targets) : targets.join(u", ");
     if (subjects.size() == 1)
         batch.subject = subjects.first();
     if (!commands.contains(QString()))
@@ -196,17 +251,28 @@ Result<Plan> Batch::plan(Context& context) const {
     batch.warnings = sentencesOf(all, &Plan::warnings);
     batch.hasSteps = true;
     addState(batch, all);
-    addUndo(batch, all);
+    addUndo(batch, all, runner);
     batch.change = planned;
     return batch;
 }
 
 Result<QString> Batch::apply(const client::ApprovedPlan& approved, Context& context) const {
-    for (qsizetype i = 0; i < changes.size(); ++i) {
-        const auto done = changes[i]->apply(approved, context);
-        if (done)
+    for (qsizetype i = 0; i < changes.size();) {
+        const auto some = runner ? runner->applySome(changes, i, approved, context) : Result<qsizetype>(0);
+        if (!some) {
+            Error error = some.error();
+            error.why = Text::tr("%1 of %2 changes were applied, and then a request for several failed: %3")
+                            .arg(QString::number(i), QString::number(changes.size()), error.toString());
+            return std::unexpected(error);
+        }
+        const auto done = *some > 0 ? QString() : changes[i]->apply(approved, context);
+        if (done) {
+            i += std::max<qsizetype>(*some, 1);
             continue;
+        }
         Error error = done.error();
+        if (i == 0 && runner && changes.size() > 1)
+            error.why = u"%1: %2"_s.arg(plans.value(i).target, error.why);
         if (i > 0)
             error.why = Text::tr("%1 of %2 changes were applied, then the one to %3 failed: %4")
                             .arg(QString::number(i), QString::number(changes.size()), plans.value(i).target, error.why);
@@ -216,12 +282,18 @@ Result<QString> Batch::apply(const client::ApprovedPlan& approved, Context& cont
 }
 
 Result<Verified> Batch::verify(const Plan&, Context& context) const {
+    std::vector<Verified> results(static_cast<std::size_t>(plans.size()));
+    if (!plans.isEmpty())
+        TRY(forEachChange(*this, context, [&](qsizetype i, Context& own) -> Result<void> {
+            results[static_cast<std::size_t>(i)] = TRY(changes[i]->verify(plans[i], own));
+            return {};
+        }));
     QStringList seen;
     QStringList missing;
-    for (const auto& one : plans) {
-        const Verified verified = TRY(one.change->verify(one, context));
+    for (qsizetype i = 0; i < plans.size(); ++i) {
+        const Verified& verified = results[static_cast<std::size_t>(i)];
         if (!verified.seen)
-            missing.append(one.target);
+            missing.append(plans[i].target);
         else if (!verified.text.isEmpty())
             seen.append(verified.text);
     }
@@ -233,15 +305,24 @@ Result<Verified> Batch::verify(const Plan&, Context& context) const {
 }
 
 Result<Change> readBatch(const QJsonObject& json, const operations::Registry& registry) {
-    Batch batch;
-    for (const QJsonValue part : json[u"changes"].toArray())
-        batch.changes.append(TRY(registry.changeFromJson(part.toObject())));
-    if (batch.changes.isEmpty())
-        return fail(ErrorCode::Corrupt, {}, Text::tr("the batch contains no changes"));
-    return Change(batch);
+    return readBulkBatch(json, registry, nullptr);
 }
 
 } // namespace
+
+Change makeBulkBatch(const QList<Change>& changes, std::shared_ptr<const BulkRunner> runner, const QStringList& command) {
+    return Batch{changes, {}, std::move(runner), command};
+}
+
+Result<Change> readBulkBatch(const QJsonObject& json, const operations::Registry& registry,
+                             std::shared_ptr<const BulkRunner> runner) {
+    QList<Change> changes;
+    for (const QJsonValue part : json[u"changes"].toArray())
+        changes.append(TRY(registry.changeFromJson(part.toObject())));
+    if (changes.isEmpty())
+        return fail(ErrorCode::Corrupt, {}, Text::tr("the batch contains no changes"));
+    return makeBulkBatch(changes, std::move(runner));
+}
 
 Change makeBatch(const QList<Change>& changes) {
     return changes.size() == 1 ? changes.first() : Change(Batch{changes});

@@ -1,0 +1,165 @@
+#include "models/changes/cluster_reads.h"
+#include "models/state/comparison.h"
+#include "models/state/text.h"
+#include "models/topics/add_partitions.h"
+#include "models/topics/alter_config.h"
+#include "models/topics/create_topic.h"
+#include "models/topics/delete_topic.h"
+#include "models/wire/admin_client.h"
+
+namespace models::state {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+/// Kafka Streams creates these by itself and keeps an application's state in them.
+bool isStreamsTopic(const QString& name) {
+    return name.endsWith(u"-changelog") || name.endsWith(u"-repartition") ||
+           name.endsWith(u"-subscription-registration-topic") || name.endsWith(u"-subscription-response-topic") ||
+           (name.contains(u"-KTABLE-FK-JOIN-") && name.endsWith(u"-topic"));
+}
+
+/// "6 partitions, 3 replicas"
+QString shapeOfTopic(int partitions, int replicas) {
+    QStringList parts;
+    if (partitions > 0)
+        parts.append(changes::partitionCount(partitions));
+    if (replicas > 0)
+        parts.append(Text::tr("%n replica(s)", nullptr, replicas));
+    return parts.isEmpty() ? Text::tr("the broker's defaults") : parts.join(u", ");
+}
+
+/// Kafka treats dots and underscores in names as the same.
+QString metricNameOf(QString topic) {
+    return topic.replace(u'.', u'_');
+}
+
+class TopicComparer {
+public:
+    explicit TopicComparer(Comparison& comparison)
+        : m_comparison(comparison)
+        , m_declared(*comparison.declared.topics)
+        , m_actual(*comparison.actual.state.topics)
+        , m_brokers(static_cast<int>(comparison.actual.metadata.brokers.size())) {
+        for (const auto& topic : comparison.actual.metadata.topics)
+            m_byMetricName.insert(metricNameOf(topic.name), topic.name);
+    }
+
+    Result<void> compare() {
+        const QSet<QString> hidden = TRY(hiddenTopics());
+        for (const auto& [name, topic] : m_declared.asKeyValueRange()) {
+            if (!m_comparison.manages(name))
+                continue;
+            const auto present = m_actual.constFind(name);
+            const bool needsSettings = present == m_actual.cend() || topic.config.has_value();
+            if (needsSettings && m_comparison.isUnreadable(Kind::Topics, name, topic.line))
+                continue;
+            if (hidden.contains(name))
+                m_comparison.add({.action = Difference::Action::Unknown,
+                                  .name = name,
+                                  .note = Text::tr("This login may not describe the topic."),
+                                  .line = topic.line});
+            else if (present == m_actual.cend())
+                create(name, topic);
+            else
+                update(name, topic, *present);
+        }
+        for (const auto& [name, topic] : m_actual.asKeyValueRange()) {
+            if (m_declared.contains(name) || !m_comparison.manages(name))
+                continue;
+            Difference difference{.name = name, .actual = shapeOfTopic(topic.partitions, topic.replicas)};
+            if (isStreamsTopic(name))
+                difference.note = Text::tr("Kafka Streams may keep state in it, so it is never pruned.");
+            if (m_comparison.unlisted(difference))
+                m_comparison.addChange(Stage::OldTopics, topics::DeleteTopic{name});
+        }
+        return {};
+    }
+
+private:
+    /// The declared topics that are not listed because the login may not describe them.
+    Result<QSet<QString>> hiddenTopics() {
+        QList<client::OffsetQuery> queries;
+        if (m_comparison.actual.mayHideTopics)
+            for (const auto& name : m_declared.keys())
+                if (m_comparison.manages(name) && !m_actual.contains(name))
+                    queries.append({{name, 0}});
+        QSet<QString> hidden;
+        if (queries.isEmpty())
+            return hidden;
+        auto* admin = TRY(m_comparison.context.backend<wire::AdminClient>());
+        const auto answers = TRY(admin->offsetsQuickly(queries));
+        for (const auto& answer : answers)
+            if (answer.error && answer.error->code == ErrorCode::NotAuthorized)
+                hidden.insert(answer.partition.topic);
+        return hidden;
+    }
+
+    [[nodiscard]] Difference countDifference(const QString& name, const QString& property, int actual, int declared) const {
+        return {.name = name,
+                .property = property,
+                .actual = actual > 0 ? QString::number(actual) : QString(),
+                .declared = QString::number(declared),
+                .line = m_comparison.lineOf(Kind::Topics, name, property)};
+    }
+
+    void create(const QString& name, const Topic& topic) {
+        if (const QString other = m_byMetricName.value(metricNameOf(name)); !other.isEmpty()) {
+            m_comparison.impossible({.name = name, .line = topic.line},
+                                    Text::tr("Kafka refuses a name that differs from %1 only in dots and underscores.").arg(other),
+                                    {}, name);
+            return;
+        }
+        m_byMetricName.insert(metricNameOf(name), name);
+        client::NewTopic created{name, topic.partitions, std::min(topic.replicas, m_brokers), {}};
+        if (topic.replicas > m_brokers)
+            m_comparison.impossible(countDifference(name, u"replicas"_s, 0, topic.replicas),
+                                    Text::tr("The cluster has only %n running broker(s).", nullptr, m_brokers),
+                                    Text::tr("Replicas are lowered to the number of brokers for %1."), name);
+        QStringList parts{shapeOfTopic(topic.partitions, m_comparison.options.fit ? created.replicationFactor : topic.replicas)};
+        const auto settings =
+            compareOverrides(m_comparison, {client::ResourceKind::Topic, name}, topic.config.value_or(Settings()), nullptr,
+                             created.replicationFactor > 0 ? created.replicationFactor : m_brokers);
+        for (const auto& setting : settings) {
+            created.configs.insert(setting.name, setting.value);
+            parts.append(setting.name + u'=' + setting.value);
+        }
+        m_comparison.add({.action = Difference::Action::Create, .name = name, .declared = parts.join(u", "), .line = topic.line});
+        m_comparison.addChange(Stage::NewTopics, topics::CreateTopic{created});
+    }
+
+    void update(const QString& name, const Topic& topic, const Topic& present) {
+        const Difference partitions = countDifference(name, u"partitions"_s, present.partitions, topic.partitions);
+        if (topic.partitions > present.partitions) {
+            m_comparison.add(partitions);
+            m_comparison.addChange(Stage::Partitions, topics::AddPartitions{name, topic.partitions});
+        } else if (topic.partitions > 0 && topic.partitions < present.partitions) {
+            m_comparison.impossible(partitions, Text::tr("Kafka cannot remove partitions."),
+                                    Text::tr("These topics keep their additional partitions: %1."), name);
+        }
+        if (topic.replicas > 0 && topic.replicas != present.replicas)
+            m_comparison.impossible(countDifference(name, u"replicas"_s, present.replicas, topic.replicas),
+                                    Text::tr("This would move data. Assign the topic's partitions first."),
+                                    Text::tr("These topics keep their number of replicas: %1."), name);
+        if (!topic.config || !present.config)
+            return;
+        const client::ConfigResource resource{client::ResourceKind::Topic, name};
+        const auto settings = compareOverrides(m_comparison, resource, *topic.config, &*present.config, present.replicas);
+        if (!settings.isEmpty())
+            m_comparison.addChange(Stage::TopicSettings, topics::AlterConfig{resource, settings});
+    }
+
+    Comparison& m_comparison;
+    const QMap<QString, Topic>& m_declared;
+    const QMap<QString, Topic>& m_actual;
+    int m_brokers;
+    QHash<QString, QString> m_byMetricName;
+};
+
+} // namespace
+
+Result<void> compareTopics(Comparison& comparison) {
+    return TopicComparer(comparison).compare();
+}
+
+} // namespace models::state
