@@ -48,9 +48,11 @@ struct StateAnswer {
 };
 
 /// Runs `samsa state VERB - --json OPTIONS` with the content as its input. The command prints its own errors.
-StateAnswer runStateCommand(const std::string& verb, const std::vector<std::string>& options, const std::string& content) {
+StateAnswer runStateCommand(const std::string& verb, const std::vector<std::string>& options,
+                            const std::string& content) {
     std::error_code ignored;
-    const std::string program = std::filesystem::read_symlink("/proc/self/exe", ignored).replace_filename("samsa-commands");
+    const std::string program =
+        std::filesystem::read_symlink("/proc/self/exe", ignored).replace_filename("samsa-commands");
     std::vector<std::string> words{"samsa", "state", verb, "-", "--json"};
     words.insert(words.end(), options.begin(), options.end());
     std::vector<char*> argv;
@@ -63,7 +65,8 @@ StateAnswer runStateCommand(const std::string& verb, const std::vector<std::stri
     const MemoryFile output;
     if (output.descriptor < 0 ||
         ::pwrite(input.descriptor, content.data(), content.size(), 0) != static_cast<ssize_t>(content.size()))
-        return {report({broker::ErrorCode::Unavailable, fmt::format("cannot pass the file on: {}", std::strerror(errno))})};
+        return {
+            report({broker::ErrorCode::Unavailable, fmt::format("cannot pass the file on: {}", std::strerror(errno))})};
     posix_spawn_file_actions_t actions;
     ::posix_spawn_file_actions_init(&actions);
     ::posix_spawn_file_actions_adddup2(&actions, input.descriptor, STDIN_FILENO);
@@ -112,7 +115,8 @@ int StateOption::apply(const std::string& cluster, bool json) const {
     if (const auto& reason = applied.json["nothingToDo"]; reason.is_string()) {
         lines.push_back(fmt::format("State: nothing to change: {}.", reason.get<std::string>()));
     } else if (auto& plan = applied.json["plan"]; plan.is_object()) {
-        lines.push_back(fmt::format("State: applied {} change{}.", plan["lines"].size(), plan["lines"].size() == 1 ? "" : "s"));
+        lines.push_back(
+            fmt::format("State: applied {} change{}.", plan["lines"].size(), plan["lines"].size() == 1 ? "" : "s"));
         for (const auto& warning : plan["warnings"])
             lines.push_back(warning.get<std::string>());
         for (const auto& loss : plan["losses"])

@@ -349,10 +349,11 @@ int runWatch(int argc, char** argv) {
     auto* interval =
         cli.add_option("--state-interval", options.stateInterval, "how often to print the state (default: 10s)")
             ->needs(state);
-    auto* metrics = cli.add_option("--metrics", options.metrics,
-                                   "serve the cluster's metrics to Prometheus at http://HOST:PORT/metrics: localhost:9308, "
-                                   "0.0.0.0:9308")
-                        ->type_name("HOST:PORT");
+    auto* metrics =
+        cli.add_option("--metrics", options.metrics,
+                       "serve the cluster's metrics to Prometheus at http://HOST:PORT/metrics: localhost:9308, "
+                       "0.0.0.0:9308")
+            ->type_name("HOST:PORT");
     cli.add_option("--metrics-label", options.metricsLabels, "a label for every metric: cluster=prod; may be repeated")
         ->needs(metrics);
     cli.add_flag("--no-alerts", options.noAlerts, "check no alerts, and only serve metrics")->needs(metrics);

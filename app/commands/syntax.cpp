@@ -243,9 +243,10 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
             syntax.options.last().spellings.prepend(u"-t"_s);
     }
     if (operation.id == kExportOperation)
-        syntax.options.append({{.name = u"output"_s, .help = Text::tr("Write to this file instead of standard output.")},
-                               {u"-o"_s, u"--output"_s},
-                               true});
+        syntax.options.append(
+            {{.name = u"output"_s, .help = Text::tr("Write to this file instead of standard output.")},
+             {u"-o"_s, u"--output"_s},
+             true});
     if (operation.noun() == kClusterNoun)
         syntax.addClusterName(operation.change || std::ranges::any_of(operation.parameters, &Parameter::positional));
     else

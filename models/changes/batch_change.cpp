@@ -310,7 +310,8 @@ Result<Change> readBatch(const QJsonObject& json, const operations::Registry& re
 
 } // namespace
 
-Change makeBulkBatch(const QList<Change>& changes, std::shared_ptr<const BulkRunner> runner, const QStringList& command) {
+Change makeBulkBatch(const QList<Change>& changes, std::shared_ptr<const BulkRunner> runner,
+                     const QStringList& command) {
     return Batch{changes, {}, std::move(runner), command};
 }
 

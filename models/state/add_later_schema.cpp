@@ -21,7 +21,8 @@ QJsonObject AddLaterSchema::toJson() const {
 }
 
 Result<AddLaterSchema> AddLaterSchema::fromJson(const QJsonObject& json) {
-    return AddLaterSchema{TRY(registry::AddSchema::fromJson(json)), json[u"version"].toInt(), json[u"history"].toBool()};
+    return AddLaterSchema{TRY(registry::AddSchema::fromJson(json)), json[u"version"].toInt(),
+                          json[u"history"].toBool()};
 }
 
 QList<QStringList> AddLaterSchema::commands() const {
@@ -31,7 +32,8 @@ QList<QStringList> AddLaterSchema::commands() const {
 Result<operations::Plan> AddLaterSchema::plan(operations::Context& context) const {
     const QString& subject = schema.subject;
     auto* client = TRY(registry::registryOf(context, subject));
-    const auto all = TRY(context.once(u"state/versions:"_s + subject, [&] { return registry::versionsOf(*client, subject, true); }));
+    const auto all =
+        TRY(context.once(u"state/versions:"_s + subject, [&] { return registry::versionsOf(*client, subject, true); }));
     operations::Plan plan;
     plan.title = Text::tr("Register schema for %1").arg(subject);
     plan.action = Text::tr("Register schema");
@@ -40,7 +42,8 @@ Result<operations::Plan> AddLaterSchema::plan(operations::Context& context) cons
     plan.lines.append({registry::versionText(version), {}, schema.schema.type});
     plan.linesOmitTarget = true;
     if (!isHistory) {
-        plan.warnings.append(Text::tr("The registry can check its new version only when the earlier steps are applied."));
+        plan.warnings.append(
+            Text::tr("The registry can check its new version only when the earlier steps are applied."));
         plan.safety = operations::Safety::Disruptive;
     }
     plan.undo = registry::DeleteSchemas{subject, {version}, false};
@@ -59,12 +62,14 @@ Result<QString> AddLaterSchema::apply(const client::ApprovedPlan& approved, oper
         added = client->add(approved, subject, schema.schema);
         if (const auto restored = client->setLevel(approved, subject, level); !restored)
             return fail(restored.error().code, subject,
-                        Text::tr("its compatibility is still NONE, because it could not be restored: %1").arg(restored.error().why));
+                        Text::tr("its compatibility is still NONE, because it could not be restored: %1")
+                            .arg(restored.error().why));
     }
     TRY(added);
     if (const int number = TRY(client->find(subject, schema.schema)); number > 0 && number != version)
-        return fail(ErrorCode::ChangedMeanwhile, subject,
-                    Text::tr("the schema became version %1 instead of %2; apply the file again").arg(number).arg(version));
+        return fail(
+            ErrorCode::ChangedMeanwhile, subject,
+            Text::tr("the schema became version %1 instead of %2; apply the file again").arg(number).arg(version));
     return QString();
 }
 

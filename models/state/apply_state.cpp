@@ -21,10 +21,11 @@ constexpr qsizetype kDetailedStepsMax = 10;
 
 /// "Topic orders: retention.ms"
 QString labelOfDifference(const Difference& difference) {
-    const QStringList patterns{Text::tr("Settings of %1"), Text::tr("Topic %1"),   Text::tr("ACL of %1"),
+    const QStringList patterns{Text::tr("Settings of %1"), Text::tr("Topic %1"),     Text::tr("ACL of %1"),
                                Text::tr("Quota of %1"),    Text::tr("Schema of %1"), Text::tr("Connector %1")};
-    const QString label = difference.name.isEmpty() ? titleOf(difference.kind)
-                                                    : patterns.at(static_cast<int>(difference.kind)).arg(difference.name);
+    const QString label = difference.name.isEmpty()
+                              ? titleOf(difference.kind)
+                              : patterns.at(static_cast<int>(difference.kind)).arg(difference.name);
     return difference.property.isEmpty() ? label : u"%1, %2"_s.arg(label, difference.property);
 }
 
@@ -52,8 +53,10 @@ QStringList keptSentences(const Drift& drift) {
             byNote[each.note].append(each.property.isEmpty() ? each.name : u"%1 (%2)"_s.arg(each.name, each.property));
     QStringList sentences;
     for (const auto& [note, names] : byNote.asKeyValueRange())
-        sentences.append(note.isEmpty() ? Text::tr("These are not in the file, and only pruning deletes them: %1.").arg(changes::someOf(names))
-                                        : u"%1: %2"_s.arg(changes::someOf(names), note));
+        sentences.append(
+            note.isEmpty()
+                ? Text::tr("These are not in the file, and only pruning deletes them: %1.").arg(changes::someOf(names))
+                : u"%1: %2"_s.arg(changes::someOf(names), note));
     return sentences;
 }
 
@@ -101,7 +104,8 @@ Result<ApplyState> ApplyState::fromJson(const QJsonObject& json) {
 }
 
 QList<QStringList> ApplyState::commands() const {
-    return {QStringList{u"state"_s, u"apply"_s, fileName.isEmpty() ? u"state.yaml"_s : fileName} + optionWords(options)};
+    return {QStringList{u"state"_s, u"apply"_s, fileName.isEmpty() ? u"state.yaml"_s : fileName} +
+            optionWords(options)};
 }
 
 Result<operations::Plan> ApplyState::plan(operations::Context& context) const {
@@ -112,11 +116,13 @@ Result<operations::Plan> ApplyState::plan(operations::Context& context) const {
         notes.append(gap.text);
     const QStringList kept = keptSentences(drift);
     if (drift.changes.isEmpty()) {
-        const QString reason = (QStringList{Text::tr("the cluster has what the file declares.")} + kept + notes).join(u' ');
+        const QString reason =
+            (QStringList{Text::tr("the cluster has what the file declares.")} + kept + notes).join(u' ');
         return fail(ErrorCode::NothingToDo, {}, reason.endsWith(u'.') ? reason.chopped(1) : reason);
     }
 
-    operations::Plan plan = TRY(changes::makeBulkBatch(drift.changes, stateRunner(), commands().first())->plan(context));
+    operations::Plan plan =
+        TRY(changes::makeBulkBatch(drift.changes, stateRunner(), commands().first())->plan(context));
     plan.title = plan.action = Text::tr("Apply state");
     plan.doneText = Text::tr("Applied the state: %1").arg(summaryOfDrift(drift));
     plan.subject.clear(); // The user confirms a loss with the cluster's name.
@@ -149,17 +155,18 @@ Result<operations::Verified> ApplyState::verify(const operations::Plan&, operati
 
 void declareApplyState(operations::Registry& registry) {
     registry.addNestingKind(ApplyState::type().kinds.first(), readApplyState);
-    registry.add({.id = u"state apply"_s,
-                  .title = Text::tr("Make a cluster match a state file"),
-                  .description = Text::tr("It creates and updates, and deletes only with --prune. A section that the "
-                                          "file omits is not managed. If the file has a mistake, or asks for something "
-                                          "impossible, nothing is applied."),
-                  .parameters = applyParameters(),
-                  .examples = {{u"state.yaml"_s}, {u"state.yaml"_s, u"--kind"_s, u"acls"_s, u"--prune"_s}},
-                  .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
-                      const ApplyOptions options = TRY(applyOptionsIn(arguments));
-                      return ApplyState{TRY(fromYaml(arguments.fileText(u"file"_s))), options};
-                  }});
+    registry.add(
+        {.id = u"state apply"_s,
+         .title = Text::tr("Make a cluster match a state file"),
+         .description = Text::tr("It creates and updates, and deletes only with --prune. A section that the "
+                                 "file omits is not managed. If the file has a mistake, or asks for something "
+                                 "impossible, nothing is applied."),
+         .parameters = applyParameters(),
+         .examples = {{u"state.yaml"_s}, {u"state.yaml"_s, u"--kind"_s, u"acls"_s, u"--prune"_s}},
+         .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
+             const ApplyOptions options = TRY(applyOptionsIn(arguments));
+             return ApplyState{TRY(fromYaml(arguments.fileText(u"file"_s))), options};
+         }});
 }
 
 } // namespace models::state

@@ -20,7 +20,8 @@ constexpr qsizetype kTopicsPerRequest = 500;
 constexpr int kAssumedPartitions = 16;
 
 qsizetype recordsOf(const topics::CreateTopic& change) {
-    return 1 + (change.topic.partitions > 0 ? change.topic.partitions : kAssumedPartitions) + change.topic.configs.size();
+    return 1 + (change.topic.partitions > 0 ? change.topic.partitions : kAssumedPartitions) +
+           change.topic.configs.size();
 }
 qsizetype recordsOf(const topics::AddPartitions& change) {
     return change.totalCount;

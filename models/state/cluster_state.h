@@ -46,7 +46,7 @@ struct Topic {
 struct BrokerSettings {
     std::optional<Settings> cluster = {}; ///< What all brokers share.
     QMap<int, Settings> brokers = {};     ///< Only brokers that have settings of their own.
-    bool listsBrokers = true; ///< False if the settings of single brokers are not managed.
+    bool listsBrokers = true;             ///< False if the settings of single brokers are not managed.
 };
 
 struct Subject {

@@ -22,9 +22,12 @@ Difference differenceOfAcls(const QList<client::AclRule>& rules, bool isDeclared
                         .arg(operations.join(u", "));
     if (first.host != access::kWildcard)
         grant = Text::tr("%1 from %2").arg(grant, first.host);
-    return {Difference::Action::Create,   Kind::Acls,
-            first.principal,              access::resourceText(first),
-            isDeclared ? QString() : grant, isDeclared ? grant : QString()};
+    return {Difference::Action::Create,
+            Kind::Acls,
+            first.principal,
+            access::resourceText(first),
+            isDeclared ? QString() : grant,
+            isDeclared ? grant : QString()};
 }
 
 /// The rules of `these` that `those` lacks.
@@ -49,7 +52,9 @@ void warnOfOwnAccess(Comparison& comparison, const access::AlterAcls& change) {
     collect(change.remove, client::AclPermission::Allow);
     collect(change.add, client::AclPermission::Deny);
     if (!resources.isEmpty())
-        comparison.adaptations[Text::tr("The login that you are using loses access to %1, unless it is a super user.")] += resources;
+        comparison
+            .adaptations[Text::tr("The login that you are using loses access to %1, unless it is a super user.")] +=
+            resources;
 }
 
 } // namespace
@@ -100,14 +105,22 @@ void compareQuotas(Comparison& comparison) {
             const bool exists = limits.actual.contains(limit);
             if (exists && limits.actual.value(limit) == value)
                 continue;
-            comparison.add({exists ? Difference::Action::Update : Difference::Action::Create, Kind::Quotas, name, limit,
+            comparison.add({exists ? Difference::Action::Update : Difference::Action::Create,
+                            Kind::Quotas,
+                            name,
+                            limit,
                             exists ? maintenance::limitText(limit, limits.actual.value(limit)) : QString(),
-                            maintenance::limitText(limit, value), {}, comparison.lineOf(Kind::Quotas, key)});
+                            maintenance::limitText(limit, value),
+                            {},
+                            comparison.lineOf(Kind::Quotas, key)});
             change.limits.insert(limit, value);
         }
         for (const auto& [limit, value] : limits.actual.asKeyValueRange())
             if (!limits.declared.contains(limit) &&
-                comparison.unlisted({.kind = Kind::Quotas, .name = name, .property = limit, .actual = maintenance::limitText(limit, value)}))
+                comparison.unlisted({.kind = Kind::Quotas,
+                                     .name = name,
+                                     .property = limit,
+                                     .actual = maintenance::limitText(limit, value)}))
                 change.limits.insert(limit, std::nullopt);
         if (!change.limits.isEmpty())
             comparison.addChange(Stage::Quotas, change);

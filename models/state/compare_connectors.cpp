@@ -40,7 +40,8 @@ Result<void> updateConnector(Comparison& comparison, const QString& cluster, con
                              const Connector& declared, const Connector& actual) {
     connect::EditConnector edit{cluster, name};
     const auto differenceOf = [&](const QString& property, const QString& before, const QString& after) {
-        return Difference{Difference::Action::Update, Kind::Connectors, name, property, before, after, {}, declared.line};
+        return Difference{
+            Difference::Action::Update, Kind::Connectors, name, property, before, after, {}, declared.line};
     };
     if (declared.config != actual.config) {
         auto* client = TRY(connect::clientOf(comparison.context, cluster));
@@ -87,9 +88,11 @@ Result<void> compareConnectors(Comparison& comparison) {
         if (comparison.isUnreadable(Kind::Connectors, cluster))
             continue;
         if (!clusters.contains(cluster)) {
-            if (std::any_of(declared.keyBegin(), declared.keyEnd(), [&](const QString& name) { return comparison.manages(name); }))
-                comparison.impossible({.kind = Kind::Connectors, .name = cluster, .line = comparison.lineOf(Kind::Connectors, cluster)},
-                                      Text::tr("The connection has no Connect cluster of this name."), {}, cluster);
+            if (std::any_of(declared.keyBegin(), declared.keyEnd(),
+                            [&](const QString& name) { return comparison.manages(name); }))
+                comparison.impossible(
+                    {.kind = Kind::Connectors, .name = cluster, .line = comparison.lineOf(Kind::Connectors, cluster)},
+                    Text::tr("The connection has no Connect cluster of this name."), {}, cluster);
             continue;
         }
         const Connectors actual = clusters.value(cluster);

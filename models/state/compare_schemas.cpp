@@ -58,7 +58,8 @@ public:
     Result<void> compare() {
         const QString& global = m_comparison.declared.schemas->compatibility;
         if (!global.isEmpty() && m_comparison.managesWholeCluster())
-            compareLevel({}, global, m_comparison.actual.state.schemas->compatibility, m_comparison.lineOf(Kind::Schemas, {}));
+            compareLevel({}, global, m_comparison.actual.state.schemas->compatibility,
+                         m_comparison.lineOf(Kind::Schemas, {}));
         if (!m_comparison.declared.schemas->subjects)
             return {};
         for (const auto& [name, subject] : m_declared.asKeyValueRange())
@@ -66,7 +67,8 @@ public:
                 m_managed.insert(name);
                 compareLevel(name, subject.compatibility, TRY(levelOf(name)), subject.line);
             }
-        const auto order = inDependencyOrder(m_declared, [](const Subject&, qsizetype i) { return static_cast<int>(i) + 1; });
+        const auto order =
+            inDependencyOrder(m_declared, [](const Subject&, qsizetype i) { return static_cast<int>(i) + 1; });
         for (const auto& key : order)
             TRY(findRegistered(key));
         for (const auto& key : order)
@@ -86,8 +88,14 @@ private:
     void compareLevel(const QString& name, const QString& declared, const QString& actual, int line) {
         if (declared == actual)
             return;
-        const Difference difference{Difference::Action::Update, Kind::Schemas, name.isEmpty() ? Text::tr("all subjects") : name,
-                                    u"compatibility"_s, actual, declared, {}, line};
+        const Difference difference{Difference::Action::Update,
+                                    Kind::Schemas,
+                                    name.isEmpty() ? Text::tr("all subjects") : name,
+                                    u"compatibility"_s,
+                                    actual,
+                                    declared,
+                                    {},
+                                    line};
         if (!declared.isEmpty())
             m_comparison.add(difference);
         else if (!m_comparison.unlisted(difference))
@@ -120,7 +128,8 @@ private:
             return {};
         int number = 0;
         for (qsizetype i = 0; i < subject->versions.size() && number == 0; ++i) {
-            const qsizetype place = (i + key.second - 1) % subject->versions.size(); // It is probably in the same place.
+            const qsizetype place =
+                (i + key.second - 1) % subject->versions.size(); // It is probably in the same place.
             if (compactSchema(subject->versions[place]) == *draft)
                 number = subject->numbers[place];
         }
@@ -146,14 +155,16 @@ private:
                               .line = m_comparison.lineOf(Kind::Schemas, name, QString::number(key.second))};
         const auto draft = resolved(key);
         if (!draft) {
-            m_comparison.impossible(difference, draft.error().why,
-                                    Text::tr("Versions of these subjects are skipped, because what they refer to is missing: %1."), name);
+            m_comparison.impossible(
+                difference, draft.error().why,
+                Text::tr("Versions of these subjects are skipped, because what they refer to is missing: %1."), name);
             return {};
         }
-        const bool followsStep = m_newest.contains(name) || m_changedLevels.contains(name) || m_changedLevels.contains({}) ||
-                                 std::ranges::any_of(draft->references, [this](const registry::SchemaReference& reference) {
-                                     return m_added.contains({reference.subject, reference.version});
-                                 });
+        const bool followsStep =
+            m_newest.contains(name) || m_changedLevels.contains(name) || m_changedLevels.contains(QString()) ||
+            std::ranges::any_of(draft->references, [this](const registry::SchemaReference& reference) {
+                return m_added.contains({reference.subject, reference.version});
+            });
         if (!m_newest.contains(name)) {
             const auto all = TRY(registry::versionsOf(m_client, name, true));
             m_newest.insert(name, all.isEmpty() ? 0 : std::ranges::max(all));
@@ -171,8 +182,9 @@ private:
         }
         m_comparison.add(difference);
         const registry::AddSchema change{name, *draft};
-        m_comparison.addChange(Stage::Schemas, followsStep ? operations::Change(AddLaterSchema{change, number, !m_actual.contains(name)})
-                                                           : operations::Change(change));
+        m_comparison.addChange(
+            Stage::Schemas, followsStep ? operations::Change(AddLaterSchema{change, number, !m_actual.contains(name)})
+                                        : operations::Change(change));
         return {};
     }
 
@@ -203,7 +215,8 @@ private:
     }
 
     void prune() {
-        auto order = inDependencyOrder(m_actual, [](const Subject& subject, qsizetype i) { return subject.numbers[i]; });
+        auto order =
+            inDependencyOrder(m_actual, [](const Subject& subject, qsizetype i) { return subject.numbers[i]; });
         std::ranges::reverse(order); // The registry deletes no version that another one refers to.
         const auto unlisted = unlistedVersions();
         QHash<QString, QString> keptFor; // By subject, a subject that stays and refers to one of its unlisted versions.
@@ -216,11 +229,14 @@ private:
             for (int position = 1; position <= subject.versions.size(); ++position)
                 noteReferences(name, resolved({name, position}).value_or(registry::SchemaDraft()));
         for (const auto& [name, number] : std::as_const(order))
-            if (const Subject subject = m_actual.value(name); keptFor.contains(name) || !unlisted.value(name).contains(number))
+            if (const Subject subject = m_actual.value(name);
+                keptFor.contains(name) || !unlisted.value(name).contains(number))
                 noteReferences(name, subject.versions[subject.numbers.indexOf(number)]);
         QSet<QString> deleted;
         for (const auto& [name, numbers] : unlisted.asKeyValueRange()) {
-            Difference difference{.kind = Kind::Schemas, .name = name, .actual = Text::tr("version %1").arg(registry::versionsText(numbers))};
+            Difference difference{.kind = Kind::Schemas,
+                                  .name = name,
+                                  .actual = Text::tr("version %1").arg(registry::versionsText(numbers))};
             if (keptFor.contains(name))
                 difference.note = Text::tr("It is kept, because %1 refers to it.").arg(keptFor.value(name));
             if (m_comparison.unlisted(difference))

@@ -22,8 +22,9 @@ QString problemOfSettingName(const QString& name, table::Scope scope, const QSet
         return {};
     if (setting != nullptr && scope == table::Scope::Broker && setting->update == table::Update::ReadOnly)
         return Text::tr("This setting cannot be changed while brokers run.");
-    const QString closest = known.isEmpty() ? QString::fromStdString(std::string(table::nearest(scope, name.toStdString())))
-                                            : compose::closestName(name, known.values());
+    const QString closest = known.isEmpty()
+                                ? QString::fromStdString(std::string(table::nearest(scope, name.toStdString())))
+                                : compose::closestName(name, known.values());
     if (!closest.isEmpty() && setting == nullptr)
         return Text::tr("The cluster does not know this setting. Did you mean %1?").arg(closest);
     // A cluster without topics may still know the settings of its vendor.
@@ -59,21 +60,29 @@ QList<client::ConfigChange> compareOverrides(Comparison& comparison, const clien
         Difference difference{Difference::Action::Update, kind, owner, name, present.value(name), given};
         difference.line = comparison.lineOf(kind, resource.name, name);
         if (const QString problem = problemOfSettingName(name, scope, known, fit); !problem.isEmpty()) {
-            comparison.impossible(difference, problem, Text::tr("This cluster does not have these settings, so they are skipped: %1."), name);
+            comparison.impossible(difference, problem,
+                                  Text::tr("This cluster does not have these settings, so they are skipped: %1."),
+                                  name);
             continue;
         }
         auto value = canonicalValue(name, scope, given);
         if (!value) {
-            comparison.impossible(difference, value.error(), Text::tr("This cluster does not take the values of these settings, so they are skipped: %1."), name);
+            comparison.impossible(
+                difference, value.error(),
+                Text::tr("This cluster does not take the values of these settings, so they are skipped: %1."), name);
             continue;
         }
-        if (fit && (name.startsWith(u"remote.") || name.startsWith(u"local.retention.") || name == u"metric.reporters")) {
-            comparison.adaptations[Text::tr("These settings need plugins, such as tiered storage, so they are skipped: %1.")].append(name);
+        if (fit &&
+            (name.startsWith(u"remote.") || name.startsWith(u"local.retention.") || name == u"metric.reporters")) {
+            comparison
+                .adaptations[Text::tr("These settings need plugins, such as tiered storage, so they are skipped: %1.")]
+                .append(name);
             continue;
         }
         if (fit && name == kMinInSync && value->toInt() > replicas) {
             value = QString::number(replicas);
-            comparison.adaptations[Text::tr("min.insync.replicas is lowered to the number of replicas for %1.")].append(owner);
+            comparison.adaptations[Text::tr("min.insync.replicas is lowered to the number of replicas for %1.")].append(
+                owner);
         }
         if (before != present.cend() && canonicalValue(name, scope, *before) == value)
             continue;
@@ -114,12 +123,13 @@ void compareBrokers(Comparison& comparison) {
         if (std::ranges::count(brokers, id, &client::Node::id) > 0)
             compare(resource, declared.brokers.value(id), actual.brokers.value(id));
         else
-            comparison.impossible({.kind = Kind::Settings,
-                                   .name = topics::resourceText(resource),
-                                   .line = comparison.lineOf(Kind::Settings, resource.name)},
-                                  Text::tr("The cluster has no running broker with this ID."),
-                                  Text::tr("This cluster does not have these brokers, so their settings are skipped: %1."),
-                                  resource.name);
+            comparison.impossible(
+                {.kind = Kind::Settings,
+                 .name = topics::resourceText(resource),
+                 .line = comparison.lineOf(Kind::Settings, resource.name)},
+                Text::tr("The cluster has no running broker with this ID."),
+                Text::tr("This cluster does not have these brokers, so their settings are skipped: %1."),
+                resource.name);
     }
 }
 

@@ -83,7 +83,7 @@ private:
         if (m_comparison.actual.mayHideTopics)
             for (const auto& name : m_declared.keys())
                 if (m_comparison.manages(name) && !m_actual.contains(name))
-                    queries.append({{name, 0}});
+                    queries.append({{name, 0}, client::OffsetAt::Latest});
         QSet<QString> hidden;
         if (queries.isEmpty())
             return hidden;
@@ -95,7 +95,8 @@ private:
         return hidden;
     }
 
-    [[nodiscard]] Difference countDifference(const QString& name, const QString& property, int actual, int declared) const {
+    [[nodiscard]] Difference countDifference(const QString& name, const QString& property, int actual,
+                                             int declared) const {
         return {.name = name,
                 .property = property,
                 .actual = actual > 0 ? QString::number(actual) : QString(),
@@ -105,9 +106,10 @@ private:
 
     void create(const QString& name, const Topic& topic) {
         if (const QString other = m_byMetricName.value(metricNameOf(name)); !other.isEmpty()) {
-            m_comparison.impossible({.name = name, .line = topic.line},
-                                    Text::tr("Kafka refuses a name that differs from %1 only in dots and underscores.").arg(other),
-                                    {}, name);
+            m_comparison.impossible(
+                {.name = name, .line = topic.line},
+                Text::tr("Kafka refuses a name that differs from %1 only in dots and underscores.").arg(other), {},
+                name);
             return;
         }
         m_byMetricName.insert(metricNameOf(name), name);
@@ -116,15 +118,17 @@ private:
             m_comparison.impossible(countDifference(name, u"replicas"_s, 0, topic.replicas),
                                     Text::tr("The cluster has only %n running broker(s).", nullptr, m_brokers),
                                     Text::tr("Replicas are lowered to the number of brokers for %1."), name);
-        QStringList parts{shapeOfTopic(topic.partitions, m_comparison.options.fit ? created.replicationFactor : topic.replicas)};
+        QStringList parts{
+            shapeOfTopic(topic.partitions, m_comparison.options.fit ? created.replicationFactor : topic.replicas)};
         const auto settings =
-            compareOverrides(m_comparison, {client::ResourceKind::Topic, name}, topic.config.value_or(Settings()), nullptr,
-                             created.replicationFactor > 0 ? created.replicationFactor : m_brokers);
+            compareOverrides(m_comparison, {client::ResourceKind::Topic, name}, topic.config.value_or(Settings()),
+                             nullptr, created.replicationFactor > 0 ? created.replicationFactor : m_brokers);
         for (const auto& setting : settings) {
             created.configs.insert(setting.name, setting.value);
             parts.append(setting.name + u'=' + setting.value);
         }
-        m_comparison.add({.action = Difference::Action::Create, .name = name, .declared = parts.join(u", "), .line = topic.line});
+        m_comparison.add(
+            {.action = Difference::Action::Create, .name = name, .declared = parts.join(u", "), .line = topic.line});
         m_comparison.addChange(Stage::NewTopics, topics::CreateTopic{created});
     }
 
@@ -144,7 +148,8 @@ private:
         if (!topic.config || !present.config)
             return;
         const client::ConfigResource resource{client::ResourceKind::Topic, name};
-        const auto settings = compareOverrides(m_comparison, resource, *topic.config, &*present.config, present.replicas);
+        const auto settings =
+            compareOverrides(m_comparison, resource, *topic.config, &*present.config, present.replicas);
         if (!settings.isEmpty())
             m_comparison.addChange(Stage::TopicSettings, topics::AlterConfig{resource, settings});
     }

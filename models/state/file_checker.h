@@ -20,7 +20,8 @@ public:
     std::span<const yaml::Entry> entries(const yaml::Node& node, const QString& name);
     std::span<const yaml::Node> items(const yaml::Node& node, const QString& name);
     /// Checks that the node is a map with only these keys, and with those that are `required`.
-    bool hasKeys(const yaml::Node& node, const QString& name, const QStringList& keys, const QStringList& required = {});
+    bool hasKeys(const yaml::Node& node, const QString& name, const QStringList& keys,
+                 const QStringList& required = {});
 
     QString text(const yaml::Node& node, const QString& name);
     /// Like text(), but it must not be empty.

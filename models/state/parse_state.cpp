@@ -79,7 +79,8 @@ private:
     template <class Item>
     void requirePrefix(const Item& item, int line) {
         if (!Scope{{}, m_state.prefixes}.includes(item))
-            m_check.report(line, Text::tr("This is outside the file's prefixes (%1).").arg(m_state.prefixes.join(u", ")));
+            m_check.report(line,
+                           Text::tr("This is outside the file's prefixes (%1).").arg(m_state.prefixes.join(u", ")));
     }
 
     /// Turns "7d" into milliseconds. Ranges differ between versions of Kafka, so the comparison checks those.
@@ -109,9 +110,10 @@ private:
             if (isPortableSetting(entry.key))
                 settings.insert(entry.key, settingValue(kind, entry));
             else
-                m_check.report(entry.line, Text::tr("A state file cannot hold %1, because it is a secret, a throttle or "
-                                                    "a setting of one machine.")
-                                               .arg(entry.key));
+                m_check.report(entry.line,
+                               Text::tr("A state file cannot hold %1, because it is a secret, a throttle or "
+                                        "a setting of one machine.")
+                                   .arg(entry.key));
         }
         return settings;
     }
@@ -172,7 +174,8 @@ private:
         client::AclRule rule;
         const auto& principal = *node.find(u"principal"_s);
         rule.principal = m_check.word(principal, u"principal"_s);
-        if (!rule.principal.isEmpty() && (rule.principal.indexOf(u':') < 1 || rule.principal.section(u':', 1).isEmpty()))
+        if (!rule.principal.isEmpty() &&
+            (rule.principal.indexOf(u':') < 1 || rule.principal.section(u':', 1).isEmpty()))
             m_check.report(principal.line, Text::tr("A principal has a type and a name, such as User:alice."));
         const QString resource = m_check.choice(*node.find(u"resource"_s), u"resource"_s, aclResourceWords().keys());
         rule.resource = aclResourceWords().value(resource, client::AclResource::Topic);
@@ -274,7 +277,8 @@ private:
             if (const int first = m_state.lines.value(lineKey(Kind::Quotas, key)); first > 0 && !entity.isEmpty())
                 m_check.report(item.line, Text::tr("Line %1 already has this quota.").arg(first));
             m_state.lines.insert(lineKey(Kind::Quotas, key), item.line);
-            sorted.insert(key, {entity, parseLimits(*item.find(u"limits"_s), entity.contains(maintenance::kQuotaAddress))});
+            sorted.insert(key,
+                          {entity, parseLimits(*item.find(u"limits"_s), entity.contains(maintenance::kQuotaAddress))});
         }
         m_state.quotas = sorted.values();
     }
@@ -284,7 +288,8 @@ private:
         QList<registry::SchemaReference> references;
         for (const auto& item : m_check.items(node, u"references"_s))
             if (m_check.hasKeys(item, Text::tr("The reference"), keys, keys)) {
-                references.append({m_check.word(*item.find(keys[0]), keys[0]), m_check.word(*item.find(keys[1]), keys[1]),
+                references.append({m_check.word(*item.find(keys[0]), keys[0]),
+                                   m_check.word(*item.find(keys[1]), keys[1]),
                                    m_check.count(*item.find(keys[2]), keys[2], std::numeric_limits<int>::max())});
                 m_references.append({item.line, references.last()});
             }
@@ -343,7 +348,8 @@ private:
                 }
             places.insert(draft.text, subject.versions.size());
             subject.versions.append(draft);
-            m_state.lines.insert(lineKey(Kind::Schemas, entry.key, QString::number(subject.versions.size())), item.line);
+            m_state.lines.insert(lineKey(Kind::Schemas, entry.key, QString::number(subject.versions.size())),
+                                 item.line);
         }
         return subject;
     }
@@ -388,7 +394,8 @@ private:
             if (setting.key != u"name")
                 connector.config.insert(setting.key, value);
             else if (value != entry.key)
-                m_check.report(setting.line, Text::tr("This name differs from the connector's key, %1.").arg(entry.key));
+                m_check.report(setting.line,
+                               Text::tr("This name differs from the connector's key, %1.").arg(entry.key));
         }
         if (!connector.config.contains(u"connector.class"_s))
             m_check.report(entry.line, Text::tr("The config of %1 needs connector.class.").arg(entry.key));

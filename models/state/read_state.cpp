@@ -49,7 +49,8 @@ public:
         m_read.state.prefixes.sort();
         m_read.state.prefixes.removeDuplicates();
         // Without Kafka, a state would consist of gaps.
-        if (std::ranges::any_of(allKinds(), [this](Kind kind) { return kind < Kind::Schemas && m_scope.includes(kind); })) {
+        if (std::ranges::any_of(allKinds(),
+                                [this](Kind kind) { return kind < Kind::Schemas && m_scope.includes(kind); })) {
             m_admin = TRY(m_context.backend<wire::AdminClient>());
             m_read.metadata = TRY(changes::metadataOf(m_context));
         }
@@ -114,7 +115,8 @@ private:
         for (const auto& broker : std::as_const(m_read.metadata.brokers)) {
             const client::ConfigResource resource{client::ResourceKind::Broker, QString::number(broker.id)};
             const auto entries = m_admin->configs(resource);
-            if (!entries && (entries.error().code == ErrorCode::NotAuthorized || entries.error().code == ErrorCode::Cancelled))
+            if (!entries &&
+                (entries.error().code == ErrorCode::NotAuthorized || entries.error().code == ErrorCode::Cancelled))
                 return std::unexpected(entries.error());
             if (!entries) {
                 failed.insert(resource.name, entries.error().why);
@@ -163,7 +165,8 @@ private:
         for (const auto& topic : std::as_const(m_read.metadata.topics)) {
             if (!m_scope.includes(topic.name))
                 continue;
-            const bool isDeclared = m_declared != nullptr && m_declared->topics && m_declared->topics->contains(topic.name);
+            const bool isDeclared =
+                m_declared != nullptr && m_declared->topics && m_declared->topics->contains(topic.name);
             if ((topic.internal || isInternalTopic(topic.name)) && !isDeclared) {
                 if (!topic.name.startsWith(u'_'))
                     internal.append(topic.name);
@@ -181,7 +184,8 @@ private:
             names.append(m_read.metadata.topics.constFirst().name); // Any topic tells which settings there are.
         const auto configs = TRY(topicConfigs(names));
         for (const auto& name : std::as_const(names)) {
-            const auto entries = configs.value(name, fail(ErrorCode::Corrupt, {}, Text::tr("the broker did not answer")));
+            const auto entries =
+                configs.value(name, fail(ErrorCode::Corrupt, {}, Text::tr("the broker did not answer")));
             if (entries && m_read.topicSettings.isEmpty())
                 for (const auto& entry : *entries)
                     m_read.topicSettings.insert(entry.name);
@@ -196,9 +200,11 @@ private:
         const Certainty visibility = changes::topicVisibility(m_context);
         m_read.mayHideTopics = !visibility.isExact();
         if (m_read.mayHideTopics)
-            m_read.state.gaps.append({Kind::Topics, Text::tr("Topics may be missing, because %1.").arg(visibility.reason)});
+            m_read.state.gaps.append(
+                {Kind::Topics, Text::tr("Topics may be missing, because %1.").arg(visibility.reason)});
         if (!internal.isEmpty())
-            m_read.state.notes.append(Text::tr("These internal topics are left out: %1.").arg(changes::someOf(internal)));
+            m_read.state.notes.append(
+                Text::tr("These internal topics are left out: %1.").arg(changes::someOf(internal)));
         m_read.state.topics = all;
         return {};
     }
@@ -213,7 +219,8 @@ private:
         all.removeIf([this](const client::AclRule& rule) { return !m_scope.includes(rule); });
         if (const auto unknown = static_cast<int>(all.removeIf(std::not_fn(hasWords))); unknown > 0)
             m_read.state.gaps.append(
-                {Kind::Acls, Text::tr("The cluster has %n ACL(s) of a kind that Samsa does not know.", nullptr, unknown)});
+                {Kind::Acls,
+                 Text::tr("The cluster has %n ACL(s) of a kind that Samsa does not know.", nullptr, unknown)});
         std::sort(all.begin(), all.end());
         all.erase(std::unique(all.begin(), all.end()), all.end());
         m_read.state.acls = all;
@@ -289,7 +296,8 @@ private:
                 continue;
             // Only a description also masks what the plugin declares to be a password.
             const auto described = client->cluster().isCloud ? each : TRY(client->describe(each.name));
-            const bool isIdle = described.ownState == connect::State::Paused || described.ownState == connect::State::Stopped;
+            const bool isIdle =
+                described.ownState == connect::State::Paused || described.ownState == connect::State::Stopped;
             Connector connector{described.config, isIdle ? described.ownState : connect::State::Running};
             connector.config.remove(u"name"_s);
             all.insert(each.name, connector);

@@ -18,11 +18,12 @@ QList<operations::Parameter> scopeParameters() {
     QStringList kinds;
     for (const Kind kind : allKinds())
         kinds.append(idOf(kind));
-    return {{.name = u"kind"_s, .help = Text::tr("Only this kind."), .repeated = true, .choices = kinds},
-            {.name = u"prefix"_s,
-             .help = Text::tr("Only names that start like this: those of topics, subjects and connectors, the resources "
-                              "of ACLs, and the users and client IDs of quotas."),
-             .repeated = true}};
+    return {
+        {.name = u"kind"_s, .help = Text::tr("Only this kind."), .repeated = true, .choices = kinds},
+        {.name = u"prefix"_s,
+         .help = Text::tr("Only names that start like this: those of topics, subjects and connectors, the resources "
+                          "of ACLs, and the users and client IDs of quotas."),
+         .repeated = true}};
 }
 
 QList<operations::Parameter> applyParameters() {
@@ -30,7 +31,8 @@ QList<operations::Parameter> applyParameters() {
     return QList<Parameter>{stateFileParameter()} + scopeParameters()
            << Parameter{.name = u"prune"_s,
                         .type = Parameter::Type::Flag,
-                        .help = Text::tr("Delete what the file's sections do not list. Internal topics are always kept.")}
+                        .help =
+                            Text::tr("Delete what the file's sections do not list. Internal topics are always kept.")}
            << Parameter{.name = u"fit"_s,
                         .type = Parameter::Type::Flag,
                         .help = Text::tr("Adapt the file to a development cluster: lower replicas to the number of "

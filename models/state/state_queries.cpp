@@ -34,7 +34,8 @@ Result<operations::Answer> exportQuery(const operations::Arguments& arguments, o
     const Exported exported = TRY(format == u"strimzi"     ? toStrimzi(state, options, context)
                                   : format == u"terraform" ? toTerraform(state, options, context)
                                                            : Result<Exported>(Exported{toYaml(state)}));
-    operations::Section section{u"state"_s, Text::tr("State"), {{{u"text"_s, Text::tr("Text")}}, {{u"state"_s, {{exported.text}}}}}};
+    operations::Section section{
+        u"state"_s, Text::tr("State"), {{{u"text"_s, Text::tr("Text")}}, {{u"state"_s, {{exported.text}}}}}};
     section.isRecord = true;
     QStringList notes;
     for (const auto& gap : state.gaps)
@@ -94,14 +95,15 @@ void declareStateQueries(operations::Registry& registry) {
                            .help = Text::tr("Samsa's YAML, Strimzi's resources or Terraform's."),
                            .choices = {u"yaml"_s, u"strimzi"_s, u"terraform"_s},
                            .defaultValue = u"yaml"_s};
-    registry.add({.id = u"state export"_s,
-                  .title = Text::tr("Write a cluster's state as code"),
-                  .description = Text::tr("The state consists of broker settings, topics, ACLs, quotas, schemas and "
-                                          "connectors, without secrets. If something could not be read, the export says "
-                                          "so and the exit code is 3."),
-                  .parameters = (scopeParameters() << format) + strimziParameters() + terraformParameters(),
-                  .examples = {{}, {u"--kind"_s, u"topics"_s, u"--prefix"_s, u"shop."_s}, {u"--format"_s, u"strimzi"_s}},
-                  .query = exportQuery});
+    registry.add(
+        {.id = u"state export"_s,
+         .title = Text::tr("Write a cluster's state as code"),
+         .description = Text::tr("The state consists of broker settings, topics, ACLs, quotas, schemas and "
+                                 "connectors, without secrets. If something could not be read, the export says "
+                                 "so and the exit code is 3."),
+         .parameters = (scopeParameters() << format) + strimziParameters() + terraformParameters(),
+         .examples = {{}, {u"--kind"_s, u"topics"_s, u"--prefix"_s, u"shop."_s}, {u"--format"_s, u"strimzi"_s}},
+         .query = exportQuery});
     const Parameter ignoreUnlisted{.name = u"ignore-unlisted"_s,
                                    .type = Parameter::Type::Flag,
                                    .help = Text::tr("Do not count what only the cluster has as drift.")};

@@ -63,7 +63,8 @@ Result<void> BulkTopicClient::create(const client::ApprovedPlan&, const QList<cl
         if (topic.partitions < 0 || topic.replicationFactor < 0)
             allowed.first = 4; // Kafka 2.4 introduced the broker's defaults.
     }
-    return sendForTopics(*m_router, request, &protocol::CreateTopicsResponse::topics, QStringLiteral("create %1"), allowed);
+    return sendForTopics(*m_router, request, &protocol::CreateTopicsResponse::topics, QStringLiteral("create %1"),
+                         allowed);
 }
 
 Result<void> BulkTopicClient::remove(const client::ApprovedPlan&, const QStringList& topics) {

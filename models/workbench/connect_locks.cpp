@@ -99,9 +99,12 @@ void provideConnectGuard(operations::Backends& backends, const Profile& profile,
 }
 
 QString connectClusterOf(const operations::Change& change) {
-    if (!change || !change->type().needs.service)
+    if (!change)
         return {};
-    return changes::partsOf(change).first()->toJson().value(u"connect").toString();
+    for (const auto& part : changes::partsOf(change))
+        if (part->type().needs.service)
+            return part->toJson().value(u"connect").toString();
+    return {};
 }
 
 } // namespace models::workbench

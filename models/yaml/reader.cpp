@@ -213,9 +213,10 @@ Result<Node> read(const QString& text) {
         constexpr int kDocumentsMax = 8;
         for (int documents = 0; parser.HandleNextDocument(builder); ++documents)
             if (documents == kDocumentsMax)
-                return fail(ErrorCode::Invalid, {},
-                            atLine(static_cast<int>(lines.trimmed().count(u'\n')) + 1,
-                                   Text::tr("This is not valid YAML: there is a stray character in or before this line.")));
+                return fail(
+                    ErrorCode::Invalid, {},
+                    atLine(static_cast<int>(lines.trimmed().count(u'\n')) + 1,
+                           Text::tr("This is not valid YAML: there is a stray character in or before this line.")));
     } catch (const Refusal& refusal) {
         return fail(ErrorCode::Invalid, {}, atLine(refusal.line, refusal.reason));
     } catch (const YAML::Exception& error) {

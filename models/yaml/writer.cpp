@@ -28,7 +28,8 @@ bool canBePlain(const QString& text, bool isInFlow) {
     if (!text[0].isLetter() && text[0] != u'/' && !isName)
         return false;
     const QStringView punctuation = isInFlow ? QStringView(u" _-./") : QStringView(u" _-./:,=@+*()$;");
-    return std::ranges::all_of(text, [punctuation](QChar c) { return c.isLetterOrNumber() || punctuation.contains(c); });
+    return std::ranges::all_of(text,
+                               [punctuation](QChar c) { return c.isLetterOrNumber() || punctuation.contains(c); });
 }
 
 QString doubleQuoted(const QString& text) {

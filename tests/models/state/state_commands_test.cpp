@@ -1,0 +1,203 @@
+// `samsa state` and `samsa cluster up --state`, with real clusters and a stand-in for Kafka Connect.
+#include "tests/support/cluster_home.h"
+#include "tests/support/command.h"
+#include "tests/support/fake_connect.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+#define VERIFY_EXIT(outcome, expected)                                                                                 \
+    if (const tests::Outcome& ended = (outcome); true)                                                                 \
+    QVERIFY2(ended.code == (expected), (ended.out + ended.err).constData())
+
+class StateCommandsTest : public QObject {
+    Q_OBJECT
+    static constexpr int kPatienceMs = 60'000;
+    tests::ClusterHome m_home;
+    tests::FakeConnect m_worker;
+    QJsonObject m_dev;
+
+    static tests::Outcome samsa(const QString& line, const QByteArray& input = {}) {
+        return tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' ', Qt::SkipEmptyParts), input);
+    }
+    static tests::Outcome apply(const QByteArray& file, const QString& options = {}) {
+        return samsa(u"state apply - -c dev --yes --json "_s + options, file);
+    }
+    /// "create orders", "update orders retention.ms"
+    static QString drift(const QByteArray& file, const QString& options = u"-c dev"_s) {
+        const auto outcome = samsa(u"state plan - --json "_s + options, file);
+        QStringList rows;
+        for (const QJsonValue row : outcome.json().value(u"drift").toArray())
+            rows.append(
+                u"%1 %2 %3"_s.arg(row[u"action"].toString(), row[u"name"].toString(), row[u"property"].toString())
+                    .trimmed());
+        return outcome.code == (rows.isEmpty() ? 0 : 3) ? rows.join(u"; ")
+                                                        : QString::fromUtf8(outcome.err + "wrong exit code");
+    }
+    static tests::Outcome undo(const tests::Outcome& applied) {
+        return samsa(u"undo %1 -c dev --yes"_s.arg(applied.json().value(u"auditId").toInt()));
+    }
+    static QString up(const QString& options) {
+        return u"cluster up %1 --port %2"_s.arg(options).arg(tests::ClusterHome::freePorts());
+    }
+    static QByteArray shop() {
+        return "prefixes: [shop.]\n"
+               "topics:\n"
+               "  shop.orders: {partitions: 3, replicas: 2, config: {retention.ms: 7d, min.insync.replicas: 2}}\n"
+               "  shop.prices: {partitions: 1, replicas: 1, config: {cleanup.policy: compact}}\n"
+               "acls:\n  - {principal: 'User:bob', resource: topic, name: shop., pattern: prefixed, operations: "
+               "[Read]}\n"
+               "quotas:\n  - {client-id: shop.web, limits: {producer_byte_rate: 1MB/s}}\n"
+               "schemas:\n  subjects:\n"
+               "    shop.a:\n      compatibility: FULL\n      versions:\n"
+               "        - schema: '{\"type\": \"array\", \"items\": \"Z\"}'\n"
+               "          references: [{name: Z, subject: shop.z, version: 2}]\n"
+               "    shop.z:\n      versions:\n"
+               "        - schema: '{\"type\": \"fixed\", \"name\": \"Z\", \"size\": 1}'\n"
+               "        - schema: '{\"type\": \"fixed\", \"name\": \"Z\", \"size\": 2}'\n";
+    }
+
+private slots:
+    void initTestCase() {
+        qputenv("SAMSA_BROKER", SAMSA_BROKER_PATH);
+        const auto started = samsa(up(u"dev --brokers 2 --secure --registry --json"_s));
+        VERIFY_EXIT(started, 0);
+        m_dev = started.json();
+        m_worker.setKafkaClusterId(m_dev.value(u"clusterId").toString());
+        VERIFY_EXIT(samsa(u"connection set-services -c dev --yes --connect-url main="_s + m_worker.url()), 0);
+    }
+
+    void aFileIsAppliedUndoneAndAppliedAgain() {
+        const QString missing = drift(shop());
+        QVERIFY2(missing.startsWith(u"create shop.orders; create shop.prices; create User:bob"), qPrintable(missing));
+        VERIFY_EXIT(samsa(u"state apply - -c dev"_s, shop()), 3);
+        const auto applied = apply(shop());
+        VERIFY_EXIT(applied, 0);
+        QCOMPARE(applied.json().value(u"plan")[u"kind"].toString(), u"ApplyState");
+        QTRY_COMPARE_WITH_TIMEOUT(drift(shop()), QString(), kPatienceMs);
+        QVERIFY(apply(shop()).json().contains(u"nothingToDo"));
+        VERIFY_EXIT(undo(applied), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(drift(shop()).count(u"create"), missing.count(u"create"), kPatienceMs);
+        // The registry now counts from 3, so the file's reference to version 2 means its version 4.
+        VERIFY_EXIT(apply(shop()), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(drift(shop()), QString(), kPatienceMs);
+        QCOMPARE(drift(samsa(u"state export -c dev"_s).out), QString());
+    }
+
+    void onlyPruningDeletesAndOnlyWithinTheScope() {
+        VERIFY_EXIT(
+            apply(
+                "topics:\n  p.keep: {config: {retention.ms: 9d}}\n  p.old: {}\n  p.app-store-changelog: {}\n  q: {}\n"),
+            0);
+        const QByteArray file = "topics:\n  p.keep: {config: {}}\n";
+        const QString unlisted = u"unlisted p.keep retention.ms; unlisted p.app-store-changelog; unlisted p.old"_s;
+        QTRY_COMPARE_WITH_TIMEOUT(drift(file, u"-c dev --prefix p."_s), unlisted, kPatienceMs);
+        QCOMPARE(drift(file, u"-c dev --ignore-unlisted"_s), QString());
+        QVERIFY(apply(file).json().contains(u"nothingToDo"));
+        QVERIFY(apply("incomplete: [topics]\n" + file, u"--prune"_s).json().contains(u"nothingToDo"));
+        VERIFY_EXIT(apply(file, u"--prune --kind acls"_s), 2);
+        QVERIFY(!drift(file, u"-c dev --prune"_s).contains(u" _"));
+        VERIFY_EXIT(apply(file, u"--prune --prefix p."_s), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(drift(file, u"-c dev --prefix p."_s), u"unlisted p.app-store-changelog"_s,
+                                  kPatienceMs);
+        QCOMPARE(drift("topics: {q: {}}\n", u"-c dev --prefix q"_s), QString());
+    }
+
+    void whatIsImpossibleStopsEverything() {
+        const QByteArray file =
+            "topics:\n  fresh: {}\n  shop.orders:\n    partitions: 2\n    config: {retention.sm: 1}\n"
+            "  wide: {replicas: 3}\n";
+        const auto refused = apply(file);
+        VERIFY_EXIT(refused, 3);
+        for (const char* words : {"line 4: ", "cannot remove partitions", "line 5: ", "mean retention.ms?", "line 6: "})
+            QVERIFY2(refused.err.contains(words), refused.err.constData());
+        const auto mistaken = apply("topics:\n  fresh: {}\n  other: {partitions: -1}\n");
+        VERIFY_EXIT(mistaken, 2);
+        QVERIFY(mistaken.err.contains("line 3: "));
+        QCOMPARE(drift(file, u"-c dev --prefix fresh"_s), u"create fresh");
+    }
+
+    void theLoginIsWarnedBeforeItLosesAccess() {
+        const auto plan = samsa(
+            u"state apply - -c dev --plan"_s,
+            "acls:\n  - {principal: 'User:admin', resource: group, name: g, operations: [Read], permission: deny}\n");
+        VERIFY_EXIT(plan, 0);
+        QVERIFY2(plan.out.contains("The login that you are using loses access"), plan.out.constData());
+    }
+
+    void whatCannotBeReadIsNeverEmpty() {
+        const QString alice = u"-F %1/clusters/dev/security/alice.properties"_s.arg(m_home.path());
+        const auto partial = samsa(u"state export "_s + alice);
+        VERIFY_EXIT(partial, 3);
+        QVERIFY2(partial.out.contains("incomplete: [settings, topics, acls, quotas]"), partial.out.constData());
+        QVERIFY(!partial.out.contains("acls:") && partial.err.contains("ACLs could not be read"));
+        QVERIFY(apply(partial.out, u"--prune"_s).json().contains(u"nothingToDo"));
+        QCOMPARE(drift("topics: {shop.orders: {}}\nacls: []\n", alice), u"unknown shop.orders; unknown");
+
+        m_worker.setTrouble(tests::FakeConnect::Trouble::Unreachable);
+        const auto down = samsa(u"state export -c dev --kind topics --kind connectors"_s);
+        const auto refused = apply("connectors: {main: {}}\n", u"--prune"_s);
+        m_worker.setTrouble(tests::FakeConnect::Trouble::None);
+        VERIFY_EXIT(down, 3);
+        QVERIFY(!down.out.contains("connectors:"));
+        VERIFY_EXIT(refused, 3);
+    }
+
+    void aMaskedSecretIsKept() {
+        m_worker.addConnector(u"db"_s, {{u"connector.class"_s, QString::fromLatin1(tests::FakeConnect::kDatabaseClass)},
+                                        {u"database.hostname"_s, u"old"_s},
+                                        {u"database.handshake"_s, u"horse"_s},
+                                        {u"topic.prefix"_s, u"db"_s}});
+        const QString path = m_home.path() + u"/connectors.yaml"_s;
+        VERIFY_EXIT(samsa(u"state export -c dev --kind connectors -o "_s + path), 0);
+        QFile saved(path);
+        QVERIFY(saved.open(QIODevice::ReadOnly));
+        const QByteArray file = saved.readAll();
+        QVERIFY(file.contains("database.handshake: \"********\"") && !file.contains("horse"));
+        VERIFY_EXIT(apply(QByteArray(file).replace("hostname: old", "hostname: new").replace("running", "paused")), 0);
+        QCOMPARE(m_worker.config(u"db"_s).value(u"database.hostname"_s), u"new");
+        QCOMPARE(m_worker.config(u"db"_s).value(u"database.handshake"_s), u"horse");
+        QCOMPARE(m_worker.state(u"db"_s), u"PAUSED");
+        const auto changed = apply(QByteArray(file).replace("********", "zebra"));
+        VERIFY_EXIT(changed, 0);
+        QVERIFY(!changed.out.contains("zebra") && !samsa(u"audit list --json"_s).out.contains("zebra"));
+        QCOMPARE(m_worker.config(u"db"_s).value(u"database.handshake"_s), u"zebra");
+        QVERIFY(drift(QByteArray(file).replace("    db:", "    copy:")).startsWith(u"impossible copy"));
+    }
+
+    void manyTopicsAreCreatedChangedAndDeleted() {
+        const auto file = [](int partitions, const char* retention) {
+            QByteArray text = "prefixes: [many.]\ntopics:\n";
+            for (int i = 0; i < 60; ++i)
+                text += "  many." + QByteArray::number(i) +
+                        ": {replicas: 1, partitions: " + QByteArray::number(partitions) +
+                        ", config: {retention.ms: " + retention + "}}\n";
+            return text;
+        };
+        for (const auto& text : {file(1, "7d"), file(2, "8d"), QByteArray("prefixes: [many.]\ntopics: {}\n")}) {
+            VERIFY_EXIT(apply(text, u"--prune"_s), 0);
+            QTRY_COMPARE_WITH_TIMEOUT(drift(text), QString(), kPatienceMs);
+        }
+    }
+
+    void aLocalClusterGetsTheLayoutOfAnother() {
+        VERIFY_EXIT(samsa(up(u"broken --state -"_s), "topics: [\n"), 2);
+        VERIFY_EXIT(samsa(u"cluster status broken"_s), 3);
+        const QByteArray file = samsa(u"state export -c dev"_s)
+                                    .out.replace("      cleanup.policy: compact\n",
+                                                 "      cleanup.policy: compact\n      confluent.tier.enable: true\n");
+        const auto started = samsa(up(u"small --brokers 1 --state -"_s), file);
+        VERIFY_EXIT(started, 0);
+        for (const char* words : {"Replicas are lowered", "min.insync.replicas is lowered",
+                                  "skipped: confluent.tier.enable", "connectors are skipped: db", "no authorizer"})
+            QVERIFY2(started.out.contains(words), started.out.constData());
+        QTRY_COMPARE_WITH_TIMEOUT(drift(file, u"-c small --fit"_s), QString(), kPatienceMs);
+        QCOMPARE(samsa(u"state export -c small --kind schemas"_s).out,
+                 samsa(u"state export -c dev --kind schemas"_s).out);
+    }
+};
+
+SAMSA_TEST(StateCommandsTest)
+#include "state_commands_test.moc"
