@@ -2,6 +2,7 @@
 
 #include "app/commands/table_text.h"
 #include "app/common/text.h"
+#include "models/changes/operator_check.h"
 #include "models/serdes/decode.h"
 
 namespace app::commands {
@@ -44,6 +45,9 @@ QString planText(const models::operations::Plan& plan, const models::operations:
     text += u'\n';
     for (const auto& sentence : std::as_const(sentences))
         text += safeText(sentence) + u'\n';
+    if (models::changes::isKubectlCommand(plan.command)) // It is not indented, so that it can be pasted.
+        text += u'\n' + Text::tr("To make the change last, run this instead:") + u"\n\n" +
+                safeText(plan.command, true) + u"\n\n";
     return text;
 }
 

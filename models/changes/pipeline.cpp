@@ -1,7 +1,9 @@
 #include "models/changes/pipeline.h"
 
 #include "models/changes/command_notes.h"
+#include "models/changes/operator_check.h"
 #include "models/changes/principal.h"
+#include "models/changes/shown_once.h"
 #include "models/changes/state_check.h"
 #include "models/changes/text.h"
 #include "models/changes/undo_entry.h"
@@ -138,8 +140,14 @@ QString stateAfter(const Pipeline::Setup& setup, const Plan& plan) {
 Result<Plan> Pipeline::plan(const Change& change) const {
     if (!change)
         return fail(ErrorCode::Invalid, {}, Text::tr("there is nothing to change"));
-    const auto alone = lockIfExclusive(m_setup, change);
-    return makePlan(m_setup, change);
+    Plan plan = TRY([&] {
+        const auto alone = lockIfExclusive(m_setup, change);
+        return makePlan(m_setup, change);
+    }());
+    Context context(m_setup.cluster, m_setup.backends);
+    if (const auto operators = context.backend<OperatorCheck>())
+        addAdvice(plan, TRY((*operators)->check(plan.change, context)));
+    return plan;
 }
 
 Result<Plan> Pipeline::planUndo(const audit::AuditEntry& entry) const {
@@ -198,12 +206,16 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
 
     Applied applied = verifyChange(m_setup, plan);
     applied.auditRow = *row;
-    if (!report->isEmpty())
+    // A report with this mark holds a secret, which the user sees once and the log never does.
+    const bool isSecret = report->startsWith(kShownOnce);
+    if (!report->isEmpty() && !isSecret)
         applied.verified = *report;
     const QString detail =
         applied.seen ? applied.verified : Text::tr("accepted, but not visible yet: %1").arg(applied.verified);
     log.close(*row, audit::Outcome::Done, {}, detail).waitForFinished();
     applied.verified = applied.verified.section(u'\n', 0, 0); // Further lines, such as links, are only for the log.
+    if (isSecret)
+        applied.verified = report->sliced(1);
     if (plan.undo)
         log.noteLeftBehind(*row, stateAfter(m_setup, plan)).waitForFinished();
     return applied;

@@ -1,5 +1,6 @@
 #include "ui/changes/change_flow.h"
 
+#include "models/changes/operator_check.h"
 #include "models/changes/outcome_text.h"
 #include "ui/changes/plan_progress.h"
 #include "ui/changes/plan_view.h"
@@ -117,7 +118,7 @@ void ChangeFlow::begin(const Request& request, bool askIfSafe, const QString& ch
         const bool harmless = request.review.approved
                                   ? plan->warnings.isEmpty() && plan->losses.isEmpty() && plan->typeToConfirm.isEmpty()
                                   : plan->safety == models::operations::Safety::Safe;
-        if (!askIfSafe && harmless && !m_service->locked())
+        if (!askIfSafe && harmless && !m_service->locked() && models::changes::operatorWarnings(*plan).isEmpty())
             return apply(*plan, request, nullptr);
         if (!movedOn)
             return show(*plan, request, changed);

@@ -1,5 +1,9 @@
 #include "ui/changes/plan_view.h"
 
+#include "models/changes/operator_check.h"
+#include "ui/changes/operator_notice.h"
+
+#include <QBoxLayout>
 #include <QLineEdit>
 #include <QTimer>
 
@@ -39,7 +43,13 @@ widgets::PlanDialog* openPlan(const models::operations::Plan& plan, models::chan
             if (unlock)
                 unlock->trigger();
         };
+    const qsizetype operatorWarnings = models::changes::operatorWarnings(plan).size();
+    text.warnings.remove(0, operatorWarnings);
+    if (models::changes::isKubectlCommand(plan.command))
+        text.command.clear();
     auto* dialog = new widgets::PlanDialog(text, near);
+    if (operatorWarnings > 0) // It comes after the lock, and before everything else.
+        dialog->body()->insertWidget(1, new OperatorNotice(plan, dialog));
 
     const bool obeysLock = !plan.change || !plan.change->type().needs.onlySavedSettings();
     const auto followLock = [dialog, service = QPointer(service), obeysLock] {

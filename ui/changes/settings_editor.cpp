@@ -1,5 +1,7 @@
 #include "ui/changes/settings_editor.h"
 
+#include "models/changes/operator_check.h"
+#include "ui/changes/operator_notice.h"
 #include "models/changes/change_service.h"
 #include "models/topics/alter_config.h"
 #include "ui/changes/change_flow.h"
@@ -232,6 +234,9 @@ void SettingsEditor::showPlan() {
     } else if (!m_plan) {
         say(tr("Preparing the plan…"), theme::Face::Text, theme::Ink::Secondary);
     } else {
+        const qsizetype operatorWarnings = models::changes::operatorWarnings(*m_plan).size();
+        if (operatorWarnings > 0)
+            m_planLines->addWidget(new OperatorNotice(*m_plan, m_planBody));
         for (const auto& line : m_plan->lines.mid(0, kLinesShown)) {
             say(QStringLiteral("\u2212 %1 = %2").arg(line.what, line.before), theme::Face::Mono, theme::Ink::Bad);
             say(QStringLiteral("+ %1 = %2").arg(line.what, line.after), theme::Face::Mono,
@@ -243,11 +248,11 @@ void SettingsEditor::showPlan() {
             say(text, theme::Face::Text, theme::Ink::Bad);
         for (const auto& text : m_plan->consequences + m_consequences)
             say(text, theme::Face::Text, theme::Ink::Primary);
-        for (const auto& text : m_plan->warnings)
+        for (const auto& text : m_plan->warnings.mid(operatorWarnings))
             say(text, theme::Face::Text, theme::Ink::Warn);
         say(m_plan->undoText, theme::Face::Text, theme::Ink::Secondary);
         for (const auto& command : {m_plan->samsaCommand, m_plan->command})
-            if (!command.isEmpty())
+            if (!command.isEmpty() && !models::changes::isKubectlCommand(command))
                 m_planLines->addWidget(new widgets::CommandBox(command, m_planBody));
         say(tr("Will be recorded in the audit log with the previous values."), theme::Face::Small,
             theme::Ink::Secondary);

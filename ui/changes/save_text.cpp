@@ -1,0 +1,32 @@
+#include "ui/changes/save_text.h"
+
+#include "models/base/task.h"
+
+#include <QCoreApplication>
+#include <QFileDialog>
+#include <QSaveFile>
+
+namespace ui::changes {
+
+void saveText(QWidget* parent, const QString& title, const QString& suggestedName, const QString& text,
+              const std::function<void(bool, const QString&)>& done) {
+    auto* dialog = new QFileDialog(parent, title);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->selectFile(suggestedName);
+    QObject::connect(dialog, &QFileDialog::fileSelected, parent, [parent, text, done](const QString& path) {
+        const auto write = [path, text]() -> std::pair<bool, QString> {
+            const QByteArray bytes = text.toUtf8();
+            QSaveFile file(path);
+            if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit())
+                return {true, QCoreApplication::translate("SaveText", "Saved as %1.").arg(path)};
+            return {false,
+                    QCoreApplication::translate("SaveText", "%1 cannot be written: %2").arg(path, file.errorString())};
+        };
+        models::task::run(parent, write,
+                          [done](const std::pair<bool, QString>& outcome) { done(outcome.first, outcome.second); });
+    });
+    dialog->open();
+}
+
+} // namespace ui::changes

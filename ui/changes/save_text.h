@@ -1,0 +1,16 @@
+#pragma once
+// Asks for a file name, and writes a text there on another thread.
+
+#include <QString>
+#include <functional>
+
+class QWidget;
+
+namespace ui::changes {
+
+/// `done` gets a sentence that says where the text was saved, or why it was not. It is not called if the user cancels,
+/// or after `parent` has been destroyed.
+void saveText(QWidget* parent, const QString& title, const QString& suggestedName, const QString& text,
+              const std::function<void(bool saved, const QString& sentence)>& done);
+
+} // namespace ui::changes
