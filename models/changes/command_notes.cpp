@@ -1,5 +1,6 @@
 #include "models/changes/command_notes.h"
 
+#include "models/base/language.h"
 #include "models/changes/state_check.h"
 #include "models/changes/text.h"
 #include "models/changes/undo_record.h"
@@ -57,6 +58,7 @@ void describeBrokerChange(audit::AuditEntry& entry, const BrokerNote& note, int 
 }
 
 audit::AuditEntry entryOf(const QJsonObject& begun, const QJsonObject& ended) {
+    const language::InEnglish english;
     audit::AuditEntry entry;
     entry.startedMs = begun[u"startedMs"].toInteger();
     entry.endedMs = ended[u"endedMs"].toInteger();

@@ -1,5 +1,6 @@
 #include "models/changes/pipeline.h"
 
+#include "models/base/language.h"
 #include "models/changes/command_notes.h"
 #include "models/changes/operator_check.h"
 #include "models/changes/principal.h"
@@ -63,6 +64,19 @@ Result<Plan> makePlan(const Pipeline::Setup& setup, const Change& change) {
     return plan;
 }
 
+/// Commands and scripts read the audit log, so what it records of a plan is worded in English.
+Plan forAuditLog(const Pipeline::Setup& setup, Plan plan) {
+    if (!language::differsFromEnglish())
+        return plan;
+    const language::InEnglish english;
+    if (const auto worded = makePlan(setup, plan.change)) {
+        plan.target = worded->target;
+        plan.lines = worded->lines;
+        plan.undoText = worded->undoText;
+    }
+    return plan;
+}
+
 QString linesText(const QList<operations::PlanLine>& lines, bool after) {
     QStringList texts;
     for (const auto& line : lines)
@@ -118,6 +132,19 @@ Applied verifyChange(const Pipeline::Setup& setup, const Plan& plan) {
             break;
     }
     return applied;
+}
+
+/// What the audit log says of the outcome, in English. The text of `applied` is verified again if it is translated.
+QString auditDetail(const Pipeline::Setup& setup, const Plan& recorded, const Applied& applied, bool isReported) {
+    const bool isTranslated = language::differsFromEnglish() && !isReported;
+    const language::InEnglish english;
+    QString detail = applied.verified;
+    if (isTranslated) {
+        Context context(setup.cluster, setup.backends);
+        if (const auto verified = recorded.change->verify(recorded, context); verified && verified->seen == applied.seen)
+            detail = verified->text;
+    }
+    return applied.seen ? detail : Text::tr("accepted, but not visible yet: %1").arg(detail);
 }
 
 /// Returns what the undo finds now, which is the state that the change left. Empty if the undo cannot be planned.
@@ -181,15 +208,16 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     audit::AuditLog& log = *m_setup.audit;
 
     const auto alone = lockIfExclusive(m_setup, plan.change);
+    const Plan recorded = forAuditLog(m_setup, plan);
     const auto again = makePlan(m_setup, plan.change);
     if (!again)
-        return refuse(m_setup, plan, again.error());
+        return refuse(m_setup, recorded, again.error());
     if (const QString difference = changedSincePlan(plan, *again); !difference.isEmpty())
-        return refuse(m_setup, plan, {ErrorCode::ChangedMeanwhile, {}, difference});
+        return refuse(m_setup, recorded, {ErrorCode::ChangedMeanwhile, {}, difference});
 
-    const auto row = log.intend(entryFor(m_setup, plan)).result();
+    const auto row = log.intend(entryFor(m_setup, recorded)).result();
     if (!row && row.error().code == ErrorCode::ChangedMeanwhile)
-        return refuse(m_setup, plan, row.error());
+        return refuse(m_setup, recorded, row.error());
     if (!row)
         return fail(ErrorCode::Storage, plan.title,
                     Text::tr("the audit log cannot be written: %1").arg(row.error().why));
@@ -210,8 +238,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     const bool isSecret = report->startsWith(kShownOnce);
     if (!report->isEmpty() && !isSecret)
         applied.verified = *report;
-    const QString detail =
-        applied.seen ? applied.verified : Text::tr("accepted, but not visible yet: %1").arg(applied.verified);
+    const QString detail = auditDetail(m_setup, recorded, applied, !report->isEmpty() && !isSecret);
     log.close(*row, audit::Outcome::Done, {}, detail).waitForFinished();
     applied.verified = applied.verified.section(u'\n', 0, 0); // Further lines, such as links, are only for the log.
     if (isSecret)
@@ -224,6 +251,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
 Result<void> Pipeline::recordUnlock(const QString& duration) const {
     if (m_setup.audit == nullptr)
         return fail(ErrorCode::Storage, m_setup.cluster.name, Text::tr("there is no audit log to write to"));
+    const language::InEnglish english;
     auto entry = audit::newEntry(m_setup.cluster.key, m_setup.cluster.name, audit::kUnlockKind, m_setup.cluster.name);
     entry.endedMs = entry.startedMs;
     entry.outcome = audit::Outcome::Done;

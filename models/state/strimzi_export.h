@@ -13,4 +13,21 @@ QList<operations::Parameter> strimziParameters();
 /// block.
 Result<Exported> toStrimzi(const ClusterState& state, const FormatOptions& options, operations::Context& context);
 
+/// What an export knows besides the state.
+struct StrimziTarget {
+    QString cluster = {}; ///< The name of the Kafka resource.
+    bool isClusterGuessed = false;
+    QString apiVersion = QStringLiteral("kafka.strimzi.io/v1");
+    QString topicNamespace = {}; ///< If a namespace is empty, the resources name none.
+    QString userNamespace = {};
+    QString connectNamespace = {};
+    QMap<QString, QStringList> connectUrls = {};     ///< By the name of the Connect cluster.
+    Result<QList<client::ScramUser>> scramUsers = {}; ///< The state has no users.
+    /// The resources that exist. Their names and logins are kept, so that applying the export does not replace them.
+    QList<QJsonObject> existing = {};
+    QString problemOfExisting = {}; ///< Why they could not be read.
+};
+/// Pure.
+Exported writeStrimzi(const ClusterState& state, const StrimziTarget& target);
+
 } // namespace models::state
