@@ -141,7 +141,8 @@ QString auditDetail(const Pipeline::Setup& setup, const Plan& recorded, const Ap
     QString detail = applied.verified;
     if (isTranslated) {
         Context context(setup.cluster, setup.backends);
-        if (const auto verified = recorded.change->verify(recorded, context); verified && verified->seen == applied.seen)
+        if (const auto verified = recorded.change->verify(recorded, context);
+            verified && verified->seen == applied.seen)
             detail = verified->text;
     }
     return applied.seen ? detail : Text::tr("accepted, but not visible yet: %1").arg(detail);

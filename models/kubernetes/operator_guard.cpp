@@ -42,8 +42,8 @@ QJsonObject mergePatch(const QJsonObject& before, const QJsonObject& after, bool
     for (const auto& key : before.keys())
         if (!after.contains(key)) {
             // Only the keys that were seen are removed from a map, so that the patch does no more than the plan.
-            patch.insert(key, key == u"config" ? QJsonValue(mergePatch(before[key].toObject(), {}, removes))
-                                               : QJsonValue());
+            patch.insert(key,
+                         key == u"config" ? QJsonValue(mergePatch(before[key].toObject(), {}, removes)) : QJsonValue());
             removes = true;
         }
     for (const auto& key : after.keys())
@@ -136,7 +136,8 @@ Declared* Review::entities(const QString& resource, const QString& entityOperato
 }
 
 Declared* Review::readDeclared(const QString& resource, const strimzi::Place& place, const QString& entityOperator) {
-    const auto [entry, isNew] = m_declared.try_emplace(QStringList{resource, place.nameSpace, place.cluster}.join(u' '));
+    const auto [entry, isNew] =
+        m_declared.try_emplace(QStringList{resource, place.nameSpace, place.cluster}.join(u' '));
     std::optional<Declared>& declared = entry->second;
     if (!isNew)
         return declared ? &*declared : nullptr;
@@ -146,13 +147,13 @@ Declared* Review::readDeclared(const QString& resource, const strimzi::Place& pl
         return nullptr;
     }
     declared.emplace(Declared{place});
-    declared->isCertain = entityOperator.isEmpty() ||
-                          (kafka() != nullptr &&
-                           valueAt(kafka()->found, u"spec/entityOperator/"_s + entityOperator).isObject());
+    declared->isCertain =
+        entityOperator.isEmpty() ||
+        (kafka() != nullptr && valueAt(kafka()->found, u"spec/entityOperator/"_s + entityOperator).isObject());
     declared->isOperated = declared->isCertain;
     for (const auto& found : listed.value_or(QList<QJsonObject>())) {
-        Draft& draft = declared->drafts[resource == kKafkaTopicResource ? strimzi::topicNameOf(found)
-                                                                        : strimzi::nameOf(found)];
+        Draft& draft =
+            declared->drafts[resource == kKafkaTopicResource ? strimzi::topicNameOf(found) : strimzi::nameOf(found)];
         if (takesPrecedence(found, draft.found))
             draft = {found, found};
         // An operator that is deployed on its own leaves a status in the resources.
@@ -192,7 +193,8 @@ void Review::warnOfRevert(const QString& sentence, const QString& name, const De
 void Review::couldNotCheck(const Error& error) {
     if (error.code == ErrorCode::Cancelled)
         m_cancelled = error;
-    m_failures.append(tr("Samsa could not check whether Strimzi's operators will revert this change. %1").arg(error.why));
+    m_failures.append(
+        tr("Samsa could not check whether Strimzi's operators will revert this change. %1").arg(error.why));
 }
 
 void Review::review(const operations::Change& change) {

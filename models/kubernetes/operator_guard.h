@@ -10,7 +10,8 @@ namespace models::kubernetes {
 /// The calls of network::Kubectl that the guard makes.
 struct ResourceReader {
     std::function<Result<QJsonObject>(const QString& resource, const QString& nameSpace, const QString& name)> get;
-    std::function<Result<QList<QJsonObject>>(const QString& resource, const QString& nameSpace, const QString& selector)>
+    std::function<Result<QList<QJsonObject>>(const QString& resource, const QString& nameSpace,
+                                             const QString& selector)>
         list;
 };
 

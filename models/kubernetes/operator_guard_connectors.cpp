@@ -27,7 +27,8 @@ Declared* connectorsOf(const QString& connectCluster, Review& review) {
                     service->name);
         return nullptr;
     }
-    const QString nameSpace = service && !service->nameSpace.isEmpty() ? service->nameSpace : review.cluster().nameSpace;
+    const QString nameSpace =
+        service && !service->nameSpace.isEmpty() ? service->nameSpace : review.cluster().nameSpace;
     const auto* clusters = review.connectClusters(nameSpace);
     if (clusters == nullptr)
         return nullptr;

@@ -116,7 +116,8 @@ void reviewAcl(const client::AclRule& rule, bool isAdded, Review& review) {
         strimzi::addAcls(user.draft->wanted, {rule});
     else
         strimzi::removeAcl(user.draft->wanted, rule);
-    offerUser(Review::tr("Strimzi's User Operator will revert the ACLs of %1 to what the KafkaUser says."), user, review);
+    offerUser(Review::tr("Strimzi's User Operator will revert the ACLs of %1 to what the KafkaUser says."), user,
+              review);
 }
 
 /// Makes the changes in the quotas at `path`. Returns whether they said something else.
@@ -182,7 +183,8 @@ void reviewPassword(const client::ScramUpsert& credential, Review& review) {
                                     "KafkaUser asks for one."),
                          user, review);
     }
-    const QString reverts = Review::tr("Strimzi's User Operator will revert the password of %1 to what the KafkaUser says.");
+    const QString reverts =
+        Review::tr("Strimzi's User Operator will revert the password of %1 to what the KafkaUser says.");
     if (const QJsonValue secret = authentication[u"password"][u"valueFrom"][u"secretKeyRef"]; secret.isObject()) {
         review.warnOfRevert(reverts, user.name, *review.users());
         return review.warn(Review::tr("Change the password in the Secret %1 instead."),

@@ -79,7 +79,8 @@ QString derivedName(const QString& name) {
         return name;
     static const QRegularExpression separators(u"[^a-z0-9]+"_s);
     QStringList words = name.toLower().left(kDerivedStemMax).split(separators, Qt::SkipEmptyParts);
-    words.append(QString::fromLatin1(QCryptographicHash::hash(name.toUtf8(), QCryptographicHash::Sha256).toHex().left(8)));
+    words.append(
+        QString::fromLatin1(QCryptographicHash::hash(name.toUtf8(), QCryptographicHash::Sha256).toHex().left(8)));
     return words.join(u'-');
 }
 
@@ -175,7 +176,9 @@ void setConnectorSetting(QJsonObject& kafkaConnector, const QString& name, const
     const bool isField = field == u"class" || tasks > 0;
     if (!field.isEmpty())
         setValueAt(kafkaConnector, u"spec/"_s + field,
-                   tasks > 0 ? QJsonValue(tasks) : isField ? written : QJsonValue(QJsonValue::Undefined));
+                   tasks > 0 ? QJsonValue(tasks)
+                   : isField ? written
+                             : QJsonValue(QJsonValue::Undefined));
     config.insert(name, isField ? QJsonValue(QJsonValue::Undefined) : written);
     setValueAt(kafkaConnector, u"spec/config"_s, config.isEmpty() ? QJsonValue(QJsonValue::Undefined) : config);
 }
@@ -187,7 +190,7 @@ QString connectorSecret(const QString& connector) {
 connect::State connectorState(const QJsonObject& kafkaConnector) {
     const bool isPaused = valueAt(kafkaConnector, u"spec/pause"_s).toBool(); // Only v1beta2 has this field.
     const QString state = valueAt(kafkaConnector, u"spec/state"_s).toString(isPaused ? u"paused"_s : u"running"_s);
-    return state == u"paused" ? connect::State::Paused
+    return state == u"paused"    ? connect::State::Paused
            : state == u"stopped" ? connect::State::Stopped
                                  : connect::State::Running;
 }

@@ -18,11 +18,16 @@ constexpr QLatin1String kAclsPath("spec/authorization/acls");
 
 QString aclResourceType(AclResource resource) {
     switch (resource) {
-    case AclResource::Topic: return u"topic"_s;
-    case AclResource::Group: return u"group"_s;
-    case AclResource::Cluster: return u"cluster"_s;
-    case AclResource::TransactionalId: return u"transactionalId"_s;
-    default: return {};
+    case AclResource::Topic:
+        return u"topic"_s;
+    case AclResource::Group:
+        return u"group"_s;
+    case AclResource::Cluster:
+        return u"cluster"_s;
+    case AclResource::TransactionalId:
+        return u"transactionalId"_s;
+    default:
+        return {};
     }
 }
 

@@ -43,7 +43,8 @@ void ExportNotes::add(const QString& sentence, const QString& name) {
 void ExportNotes::leaveOutBrokerSettings(const ClusterState& state) {
     if (!state.settings)
         return;
-    const QString sentence = tr("These broker settings are left out, because they belong to the cluster's own resource:");
+    const QString sentence =
+        tr("These broker settings are left out, because they belong to the cluster's own resource:");
     for (const auto& name : state.settings->cluster.value_or(Settings()).keys())
         add(sentence, name);
     for (const auto& [id, settings] : state.settings->brokers.asKeyValueRange())

@@ -47,8 +47,8 @@ public:
             for (const auto& subject : m_state.schemas->subjects.value_or(QMap<QString, Subject>()).keys())
                 m_notes.add(tr("Strimzi has no resource for schemas, so these subjects are left out:"), subject);
         if (m_state.schemas && !m_state.schemas->compatibility.isEmpty())
-            m_notes.add(tr("The schema registry's compatibility level, %1, is left out.")
-                            .arg(m_state.schemas->compatibility));
+            m_notes.add(
+                tr("The schema registry's compatibility level, %1, is left out.").arg(m_state.schemas->compatibility));
         return m_notes.finish(tr("Strimzi resources, exported by Samsa."), m_state,
                               m_documents.isEmpty() ? QString() : yaml::writeAll(m_documents));
     }
@@ -114,7 +114,8 @@ private:
             if (rule.principal.startsWith(u"User:") && strimzi::canExpress(rule))
                 users[rule.principal.sliced(5)].acls.append(rule);
             else
-                m_notes.add(tr("A KafkaUser cannot express these ACLs, so they are left out:"), access::sentenceOf(rule));
+                m_notes.add(tr("A KafkaUser cannot express these ACLs, so they are left out:"),
+                            access::sentenceOf(rule));
         for (const auto& quota : m_state.quotas.value_or(QList<client::Quota>())) {
             const auto user = quota.entity.size() == 1 ? quota.entity.value(u"user"_s) : std::nullopt;
             for (const auto& [limit, value] : quota.limits.asKeyValueRange())
@@ -163,7 +164,8 @@ private:
                             principal);
                 continue;
             }
-            QJsonObject resource = strimzi::newResource(u"KafkaUser"_s, name->resource, placeIn(m_target.userNamespace));
+            QJsonObject resource =
+                strimzi::newResource(u"KafkaUser"_s, name->resource, placeIn(m_target.userNamespace));
             if (found != existing.cend()) {
                 for (const auto& path : {u"spec/authentication"_s, u"spec/template"_s})
                     strimzi::setValueAt(resource, path, strimzi::valueAt(*found, path));
@@ -171,9 +173,10 @@ private:
                 strimzi::setValueAt(resource, u"spec/authentication/type"_s, u"tls-external"_s);
             } else if (user.hasScram) {
                 strimzi::setValueAt(resource, u"spec/authentication"_s, strimzi::scramAuthentication(principal));
-                m_notes.add(tr("Passwords cannot be exported. Create these Secrets with the key \"password\", or remove "
-                               "spec.authentication.password so that Strimzi generates new passwords:"),
-                            strimzi::passwordSecret(principal));
+                m_notes.add(
+                    tr("Passwords cannot be exported. Create these Secrets with the key \"password\", or remove "
+                       "spec.authentication.password so that Strimzi generates new passwords:"),
+                    strimzi::passwordSecret(principal));
             }
             if (!user.acls.isEmpty())
                 strimzi::addAcls(resource, user.acls);
@@ -198,12 +201,14 @@ private:
         QSet<QString> taken;
         for (const auto& [cluster, connectors] : clusters.asKeyValueRange()) {
             const auto service = strimzi::connectNameOf(m_target.connectUrls.value(cluster));
-            const strimzi::Place place{
-                m_target.apiVersion, service && !service->nameSpace.isEmpty() ? service->nameSpace : m_target.connectNamespace,
-                service ? service->name : strimzi::derivedName(cluster)};
+            const strimzi::Place place{m_target.apiVersion,
+                                       service && !service->nameSpace.isEmpty() ? service->nameSpace
+                                                                                : m_target.connectNamespace,
+                                       service ? service->name : strimzi::derivedName(cluster)};
             for (const auto& [name, connector] : connectors.asKeyValueRange()) {
                 if (service && service->isMirrorMaker) {
-                    m_notes.add(tr("These connectors are left out, because a KafkaMirrorMaker2 resource declares them:"), name);
+                    m_notes.add(
+                        tr("These connectors are left out, because a KafkaMirrorMaker2 resource declares them:"), name);
                     continue;
                 }
                 if (!strimzi::isResourceName(name) || taken.contains(place.nameSpace + u'/' + name)) {
@@ -223,7 +228,8 @@ private:
                                    "that the settings refer to, and give Connect Strimzi's "
                                    "KubernetesSecretConfigProvider under the name \"secrets\":"),
                                 strimzi::connectorSecret(name));
-                m_documents.append(strimzi::toNode(strimzi::newConnector(name, place, connector.config, connector.state)));
+                m_documents.append(
+                    strimzi::toNode(strimzi::newConnector(name, place, connector.config, connector.state)));
             }
         }
     }

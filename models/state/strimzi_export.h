@@ -21,7 +21,7 @@ struct StrimziTarget {
     QString topicNamespace = {}; ///< If a namespace is empty, the resources name none.
     QString userNamespace = {};
     QString connectNamespace = {};
-    QMap<QString, QStringList> connectUrls = {};     ///< By the name of the Connect cluster.
+    QMap<QString, QStringList> connectUrls = {};      ///< By the name of the Connect cluster.
     Result<QList<client::ScramUser>> scramUsers = {}; ///< The state has no users.
     /// The resources that exist. Their names and logins are kept, so that applying the export does not replace them.
     QList<QJsonObject> existing = {};

@@ -141,13 +141,14 @@ private:
 
     void writeSchemas(const Schemas& schemas) {
         if (!schemas.compatibility.isEmpty())
-            m_writer.addResource(u"global"_s,
-                                 block(u"schema_configuration"_s).setText(u"compatibility_level"_s, schemas.compatibility),
-                                 pathOf(m_service));
+            m_writer.addResource(
+                u"global"_s, block(u"schema_configuration"_s).setText(u"compatibility_level"_s, schemas.compatibility),
+                pathOf(m_service));
         const auto subjects = schemas.subjects.value_or(QMap<QString, Subject>());
         for (const auto& [name, subject] : subjects.asKeyValueRange()) {
             if (!subject.versions.isEmpty() && !subject.versions.last().references.isEmpty()) {
-                m_writer.notes.add(Writer::tr("These subjects are left out, because their schemas have references:"), name);
+                m_writer.notes.add(Writer::tr("These subjects are left out, because their schemas have references:"),
+                                   name);
                 continue;
             }
             const auto* schema = m_writer.latestSchema(name, subject);
@@ -164,7 +165,8 @@ private:
 
     void writeConnector(const QString& name, const Connector& connector) {
         if (connector.state != connect::State::Running)
-            m_writer.notes.add(Writer::tr("The provider cannot express that these connectors are paused or stopped:"), name);
+            m_writer.notes.add(Writer::tr("The provider cannot express that these connectors are paused or stopped:"),
+                               name);
         m_writer.addResource(name,
                              block(u"connector"_s)
                                  .setText(u"connector_name"_s, name)

@@ -144,10 +144,10 @@ private:
             .set(u"schema_registry_rest_endpoint"_s, m_writer.variable(u"schema_registry_rest_endpoint"_s));
         addLogin(u"schema_registry"_s);
         if (!schemas.compatibility.isEmpty())
-            m_writer.addResource(
-                u"global"_s,
-                Block(u"confluent_schema_registry_cluster_config"_s).setText(u"compatibility_level"_s, schemas.compatibility),
-                registry);
+            m_writer.addResource(u"global"_s,
+                                 Block(u"confluent_schema_registry_cluster_config"_s)
+                                     .setText(u"compatibility_level"_s, schemas.compatibility),
+                                 registry);
         const auto subjects = schemas.subjects.value_or(QMap<QString, Subject>());
         for (const auto& [name, subject] : subjects.asKeyValueRange()) {
             if (const auto* schema = m_writer.latestSchema(name, subject)) {

@@ -20,14 +20,16 @@ QStringList terraformProviders() {
 } // namespace
 
 QList<operations::Parameter> terraformParameters() {
-    return {{.name = kTerraformProviderOption,
-             .help = ExportNotes::tr("For Terraform: the provider. The default is that of the connection's service, "
-                                     "or else kafka."),
-             .choices = terraformProviders()},
-            {.name = kTerraformProjectOption,
-             .help = ExportNotes::tr("For Terraform: the project at Aiven or OVHcloud, or Confluent's environment ID.")},
-            {.name = kTerraformServiceOption,
-             .help = ExportNotes::tr("For Terraform: Aiven's service name, or the cluster's ID at OVHcloud or Confluent.")}};
+    return {
+        {.name = kTerraformProviderOption,
+         .help = ExportNotes::tr("For Terraform: the provider. The default is that of the connection's service, "
+                                 "or else kafka."),
+         .choices = terraformProviders()},
+        {.name = kTerraformProjectOption,
+         .help = ExportNotes::tr("For Terraform: the project at Aiven or OVHcloud, or Confluent's environment ID.")},
+        {.name = kTerraformServiceOption,
+         .help =
+             ExportNotes::tr("For Terraform: Aiven's service name, or the cluster's ID at OVHcloud or Confluent.")}};
 }
 
 QString defaultTerraformProvider(const client::ClientConfig& config) {
@@ -64,8 +66,7 @@ Result<Exported> toTerraform(const ClusterState& state, const FormatOptions& opt
     target.isSource = isOwn && target.project == project && target.service == service;
     target.servers = config.servers();
     target.securityProtocol = config.properties.value(u"security.protocol"_s);
-    target.saslMechanism =
-        config.properties.value(u"sasl.mechanism"_s, config.properties.value(u"sasl.mechanisms"_s));
+    target.saslMechanism = config.properties.value(u"sasl.mechanism"_s, config.properties.value(u"sasl.mechanisms"_s));
 
     const auto hasSimpleAcls = [](const QString& provider) { return provider == u"aiven" || provider == u"ovh"; };
     if (hasSimpleAcls(target.provider) && hasSimpleAcls(defaultTerraformProvider(config)) &&

@@ -22,7 +22,8 @@ void writeKafkaProvider(Writer& writer) {
         provider.set(u"sasl_password"_s, writer.secretVariable(u"sasl_password"_s));
     }
     if (protocol.endsWith(u"SSL") || (protocol.startsWith(u"SASL") && !hasPassword))
-        writer.notes.add(Writer::tr("The provider block has no certificates or tokens. Add those that the cluster needs."));
+        writer.notes.add(
+            Writer::tr("The provider block has no certificates or tokens. Add those that the cluster needs."));
     writer.setProvider(u"Mongey/kafka"_s, provider);
 }
 

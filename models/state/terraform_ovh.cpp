@@ -41,7 +41,8 @@ void writeForOvh(Writer& writer) {
             .set(u"partitions"_s, number(topic.partitions))
             .set(u"replication"_s, number(topic.replicas));
         setOvhSettings(writer, name, topic, resource);
-        writer.addResource(name, resource, writer.opaqueId(service, ids.topics.value(name), Writer::tr("topic %1").arg(name)),
+        writer.addResource(name, resource,
+                           writer.opaqueId(service, ids.topics.value(name), Writer::tr("topic %1").arg(name)),
                            Writer::Protection::PreventDestroy);
     }
     const auto users = writer.users();

@@ -129,7 +129,8 @@ QString Writer::variable(const QString& name, const QString& value) {
     if (!value.isEmpty())
         m_variables.last().setText(u"default"_s, value);
     else
-        notes.add(tr("Terraform asks for these variables, whose values Samsa does not know or does not export:"), label);
+        notes.add(tr("Terraform asks for these variables, whose values Samsa does not know or does not export:"),
+                  label);
     return u"var."_s + label;
 }
 
@@ -224,8 +225,9 @@ const registry::SchemaDraft* Writer::latestSchema(const QString& name, const Sub
         return nullptr;
     }
     if (subject.versions.size() > 1)
-        notes.add(tr("A resource holds only the latest schema, so the earlier versions of these subjects are left out:"),
-                  name);
+        notes.add(
+            tr("A resource holds only the latest schema, so the earlier versions of these subjects are left out:"),
+            name);
     if (!subject.versions.last().contract.isEmpty())
         notes.add(tr("The metadata and rules of these subjects are left out:"), name);
     return &subject.versions.last();

@@ -52,7 +52,8 @@ public:
     enum class Protection { None, PreventDestroy };
     /// `body` is a block named after the resource's type. `importId` is an expression; without one, nothing is
     /// imported. Returns the resource's address.
-    QString addResource(const QString& name, Block body, const QString& importId, Protection protection = Protection::None);
+    QString addResource(const QString& name, Block body, const QString& importId,
+                        Protection protection = Protection::None);
     /// The import ID of something that only the provider's API identifies. If `id` is unknown, this returns an empty
     /// text and says so in the notes.
     QString opaqueId(const QStringList& variables, const QString& id, const QString& name);

@@ -1,8 +1,8 @@
 #include "ui/audit/entry_view.h"
 
-#include "models/changes/operator_check.h"
 #include "models/audit/entry_text.h"
 #include "models/base/format.h"
+#include "models/changes/operator_check.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/command_box.h"
 #include "ui/widgets/label.h"
@@ -119,7 +119,8 @@ void EntryView::show(const AuditEntry& entry) {
     addCommand(tr("With the samsa command"), entry.samsaCommand);
     if (entry.command != entry.samsaCommand)
         addCommand(models::changes::isKubectlCommand(entry.command) ? tr("With kubectl")
-                   : entry.samsaCommand.isEmpty() ? tr("Command-line equivalent") : tr("With Kafka's tools"),
+                   : entry.samsaCommand.isEmpty()                   ? tr("Command-line equivalent")
+                                                                    : tr("With Kafka's tools"),
                    entry.command);
     const QString refusal = undoRefusal(entry);
     say(refusal.isEmpty() ? tr("Can be undone unless it has been changed since.") : refusal, theme::Ink::Secondary);

@@ -1,10 +1,10 @@
 #include "ui/changes/settings_editor.h"
 
-#include "models/changes/operator_check.h"
-#include "ui/changes/operator_notice.h"
 #include "models/changes/change_service.h"
+#include "models/changes/operator_check.h"
 #include "models/topics/alter_config.h"
 #include "ui/changes/change_flow.h"
+#include "ui/changes/operator_notice.h"
 #include "ui/changes/setting_dialog.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"

@@ -1,0 +1,60 @@
+#pragma once
+// Compares a cluster with a state file. It shows the drift, or the file's mistakes with their lines.
+
+#include "models/changes/poller.h"
+#include "models/state/apply_state.h"
+
+#include <QWidget>
+
+class QCheckBox;
+
+namespace ui::widgets {
+class PlainLabel;
+class PlainTableView;
+class StateStack;
+} // namespace ui::widgets
+
+namespace ui::state {
+
+class CompareView : public QWidget {
+    Q_OBJECT
+public:
+    CompareView(models::changes::ChangeService* changes, QAction* open, QAction* reload, QWidget* parent);
+
+    [[nodiscard]] const QString& path() const { return m_path; }
+    /// Another file never inherits the choice to delete.
+    void setPath(const QString& path);
+    /// Drops the comparison that is shown, because it no longer fits the choices.
+    void invalidate();
+    /// Reads the file and the cluster.
+    void load(const models::state::Scope& scope);
+    /// Why nothing can be applied now, or an empty text.
+    [[nodiscard]] const QString& refusal() const { return m_refusal; }
+    /// Applies the content that was compared, whatever the file holds by now. It is empty while there is a refusal.
+    [[nodiscard]] const models::operations::Change& change() const { return m_change; }
+
+signals:
+    void choicesChanged();
+    void compared();
+
+private:
+    void showAnswer(const models::operations::Answer& answer);
+    void showFailure(const models::Error& error);
+    void setNotes(const QString& text, bool isWarning);
+
+    models::changes::ChangeService* m_changes;
+    QAction* m_open;
+    QAction* m_reload;
+    models::changes::Poller* m_query;
+    widgets::PlainLabel* m_file;
+    QCheckBox* m_prune;
+    widgets::PlainLabel* m_notes;
+    widgets::PlainTableView* m_drift = nullptr;
+    widgets::PlainTableView* m_mistakes = nullptr;
+    widgets::StateStack* m_stack = nullptr;
+    QString m_path;
+    QString m_refusal;
+    models::operations::Change m_change;
+};
+
+} // namespace ui::state
