@@ -46,8 +46,8 @@ QString planText(const models::operations::Plan& plan, const models::operations:
     for (const auto& sentence : std::as_const(sentences))
         text += safeText(sentence) + u'\n';
     if (models::changes::isKubectlCommand(plan.command)) // It is not indented, so that it can be pasted.
-        text += u'\n' + Text::tr("To make the change last, run this instead:") + u"\n\n" +
-                safeText(plan.command, true) + u"\n\n";
+        text += u'\n' + Text::tr("To make the change last, run this instead:") + u"\n\n"_s +
+                safeText(plan.command, true) + u"\n\n"_s;
     return text;
 }
 
