@@ -1,15 +1,10 @@
 #include "app/registry/http_server.h"
 
+#include "app/common/http_listener.h"
 #include "embedded-broker/security/crypto.h"
 
-#include <algorithm>
-#include <cerrno>
 #include <cstring>
 #include <fmt/format.h>
-#include <microhttpd.h>
-#include <netdb.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
 namespace app::registry {
 
@@ -19,8 +14,6 @@ using broker::fail;
 namespace {
 
 constexpr std::size_t kBodyBytesMax = 20'000'000;
-constexpr unsigned kConnectionsMax = 1000;
-constexpr unsigned kIdleSeconds = 120;
 constexpr const char* kJson = "application/json";
 constexpr const char* kOwnJson = "application/vnd.schemaregistry.v1+json";
 
@@ -88,41 +81,6 @@ void forget(void*, MHD_Connection*, void** arriving, MHD_RequestTerminationCode)
     *arriving = nullptr;
 }
 
-broker::Result<std::vector<int>> listenOn(const std::string& host, std::uint16_t port) {
-    addrinfo wanted{};
-    wanted.ai_socktype = SOCK_STREAM;
-    wanted.ai_flags = AI_PASSIVE;
-    addrinfo* found = nullptr;
-    if (const int error = ::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &found); error != 0)
-        return fail(ErrorCode::NotFound,
-                    fmt::format("{} is not an address of this machine: {}", host, ::gai_strerror(error)));
-    std::vector<int> sockets;
-    int why = 0;
-    for (const auto* each = found; each != nullptr; each = each->ai_next) {
-        const int fd = ::socket(each->ai_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-        const int yes = 1;
-        ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
-        if (each->ai_family == AF_INET6)
-            ::setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &yes, sizeof yes);
-        if (::bind(fd, each->ai_addr, each->ai_addrlen) == 0 && ::listen(fd, 128) == 0) {
-            sockets.push_back(fd);
-            continue;
-        }
-        why = errno;
-        ::close(fd);
-        if (why == EADDRINUSE)
-            break;
-    }
-    ::freeaddrinfo(found);
-    if (sockets.empty() || why == EADDRINUSE) {
-        for (const int fd : sockets)
-            ::close(fd);
-        return fail(why == EADDRINUSE ? ErrorCode::Busy : ErrorCode::IoError,
-                    fmt::format("cannot listen on {}:{}: {}", host, port, std::strerror(why)));
-    }
-    return sockets;
-}
-
 } // namespace
 
 struct HttpServer::Private {
@@ -171,16 +129,13 @@ struct HttpServer::Private {
 
     const ServerOptions options;
     Api& api;
-    std::vector<MHD_Daemon*> daemons; ///< one a socket
+    std::unique_ptr<common::HttpListener> listener; ///< It is last, so that it stops before the rest is destroyed.
 };
 
 HttpServer::HttpServer(std::unique_ptr<Private> from)
     : m_private(std::move(from)) {}
 
-HttpServer::~HttpServer() {
-    for (auto* daemon : m_private->daemons)
-        MHD_stop_daemon(daemon);
-}
+HttpServer::~HttpServer() = default;
 
 broker::Result<std::unique_ptr<HttpServer>> HttpServer::start(const ServerOptions& options, Api& api) {
     std::unique_ptr<HttpServer> server(new HttpServer(std::make_unique<Private>(options, api)));
@@ -188,33 +143,14 @@ broker::Result<std::unique_ptr<HttpServer>> HttpServer::start(const ServerOption
                             const char* data, std::size_t* size, void** state) {
         return static_cast<Private*>(self)->take(connection, url, method, data, size, state);
     };
-    const unsigned flags = MHD_USE_THREAD_PER_CONNECTION | MHD_USE_INTERNAL_POLLING_THREAD | MHD_USE_POLL;
-    const unsigned tls = options.certificate.empty() ? 0 : MHD_USE_TLS;
-    const bool everywhere = std::ranges::find(options.addresses, "0.0.0.0") != options.addresses.end();
-    for (const auto& address : options.addresses) {
-        if (everywhere && address != "0.0.0.0")
-            continue;
-        const auto sockets = TRY(listenOn(address, options.port));
-        for (const int fd : sockets) {
-            std::vector<MHD_OptionItem> more;
-            char* certificate = const_cast<char*>(options.certificate.c_str());
-            if (!options.certificate.empty()) {
-                more.push_back({MHD_OPTION_HTTPS_MEM_KEY, 0, certificate});
-                more.push_back({MHD_OPTION_HTTPS_MEM_CERT, 0, certificate});
-            }
-            more.push_back({MHD_OPTION_END, 0, nullptr});
-            auto* daemon = MHD_start_daemon(flags | tls, 0, nullptr, nullptr, handler, server->m_private.get(),
-                                            MHD_OPTION_LISTEN_SOCKET, fd, MHD_OPTION_CONNECTION_LIMIT, kConnectionsMax,
-                                            MHD_OPTION_CONNECTION_TIMEOUT, kIdleSeconds, MHD_OPTION_UNESCAPE_CALLBACK,
-                                            &untouched, nullptr, MHD_OPTION_NOTIFY_COMPLETED, &forget, nullptr,
-                                            MHD_OPTION_ARRAY, more.data(), MHD_OPTION_END);
-            if (daemon == nullptr) {
-                ::close(fd);
-                return fail(ErrorCode::IoError, "could not start the HTTP server");
-            }
-            server->m_private->daemons.push_back(daemon);
-        }
-    }
+    server->m_private->listener = TRY(common::HttpListener::start(
+        {.addresses = options.addresses,
+         .port = options.port,
+         .certificate = options.certificate,
+         .threadPerConnection = true,
+         .more = {{MHD_OPTION_UNESCAPE_CALLBACK, reinterpret_cast<std::intptr_t>(&untouched), nullptr},
+                  {MHD_OPTION_NOTIFY_COMPLETED, reinterpret_cast<std::intptr_t>(&forget), nullptr}}},
+        handler, server->m_private.get()));
     return server;
 }
 

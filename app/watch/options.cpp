@@ -1,10 +1,12 @@
 #include "app/watch/options.h"
 
+#include "app/watch/exposition.h"
 #include "models/base/moment.h"
 #include "models/connect/connect_settings.h"
 #include "models/wire/health_probe.h"
 
 #include <QFile>
+#include <QRegularExpression>
 
 namespace app::watch {
 
@@ -64,6 +66,11 @@ Result<void> applyToRules(const std::string& option, const std::vector<std::stri
 }
 
 Result<QList<Rule>> chosenRules(const Options& options, const client::ClientConfig& config) {
+    if (options.noAlerts) {
+        if (!options.only.empty() || !options.lags.empty() || !options.stalled.empty() || !options.stopped.empty())
+            return badOption("--no-alerts", u"it cannot be combined with --only, --lag, --stalled or --stopped"_s);
+        return {};
+    }
     const bool hasConnect = !connect::connectClustersOf(config).isEmpty();
     auto rules = options.only.empty() ? recommendedRules(wire::usesTls(config), hasConnect) : QList<Rule>();
     for (const auto& each : options.only) {
@@ -127,6 +134,35 @@ Result<std::optional<Webhook>> webhookOf(const Options& options) {
     return webhook;
 }
 
+Result<MetricsSettings> metricsSettingsOf(const Options& options) {
+    static const QRegularExpression address(uR"(^(?:(?:\[([^\]]+)\]|([^:\s]*)):)?(\d{1,5})\z)"_s);
+    static const QRegularExpression labelName(uR"(^(?!__)[a-zA-Z_][a-zA-Z0-9_]*\z)"_s);
+    const auto match = address.match(QString::fromStdString(options.metrics));
+    const auto port = match.captured(3).toUShort();
+    if (port == 0)
+        return badOption("--metrics", u"expected HOST:PORT, such as localhost:9308 or 0.0.0.0:9308"_s);
+    QString host = match.captured(1) + match.captured(2);
+    if (host.isEmpty()) // ":9308" means all addresses, as it does for Prometheus's exporters.
+        host = options.metrics.starts_with(':') ? u"0.0.0.0"_s : u"localhost"_s;
+    MetricsSettings settings{host.toStdString(), port};
+    for (const auto& argument : options.metricsLabels) {
+        const QString text = QString::fromStdString(argument);
+        const QString name = text.section(u'=', 0, 0);
+        const QString value = text.section(u'=', 1);
+        if (!labelName.match(name).hasMatch() || value.isEmpty())
+            return badOption(
+                "--metrics-label",
+                u"expected NAME=VALUE, such as cluster=prod; a name has letters, digits and underscores"_s);
+        if (isOwnLabel(name))
+            return badOption("--metrics-label",
+                             u"the metrics use the label '%1' themselves; choose another"_s.arg(name));
+        if (settings.labels.contains(name))
+            return badOption("--metrics-label", u"'%1' is given twice"_s.arg(name));
+        settings.labels.insert(name, value);
+    }
+    return settings;
+}
+
 } // namespace
 
 Result<Settings> settingsOf(const Options& options) {
@@ -135,6 +171,13 @@ Result<Settings> settingsOf(const Options& options) {
         return badOption("--connect",
                          u"expected a URL; the connection's own Connect clusters are watched without it"_s);
     settings.webhook = TRY(webhookOf(options));
+    if (options.noAlerts && settings.webhook)
+        return badOption("--no-alerts", u"a webhook is set, but without alerts nothing would be posted to it"_s);
+    if (!options.metrics.empty() || options.noAlerts || !options.metricsLabels.empty()) {
+        if (options.once || options.testWebhook)
+            return badOption("--metrics", u"it cannot be combined with --once or --test-webhook"_s);
+        settings.metrics = TRY(metricsSettingsOf(options));
+    }
     if (options.state) {
         settings.stateIntervalMs = parseDuration(QString::fromStdString(options.stateInterval)).value_or(0);
         if (settings.stateIntervalMs < 1000 || settings.stateIntervalMs > 86'400'000)

@@ -4,8 +4,10 @@
 #include "app/common/open_cluster.h"
 #include "app/common/quit_signals.h"
 #include "app/common/terminal.h"
+#include "app/watch/metrics_server.h"
 #include "models/alerts/monitor.h"
 #include "models/alerts/state_report.h"
+#include "models/metrics/metrics_store.h"
 #include "models/session/cluster_session.h"
 
 #include <QDateTime>
@@ -149,6 +151,20 @@ int watchUntilStopped(Monitor& monitor, qint64 stateIntervalMs) {
     return failed ? kFailure : kOk;
 }
 
+/// Keeps the server's observation current until `timer` is destroyed.
+void feed(MetricsServer& server, const Monitor& monitor, QTimer& timer) {
+    const auto publish = [&server, &monitor] { server.publish(observationOf(monitor)); };
+    QObject::connect(&timer, &QTimer::timeout, &timer, publish);
+    QObject::connect(&monitor, &Monitor::changed, &timer, publish);
+    // These also let go of the snapshots that the session has replaced.
+    const auto* cluster = &monitor.clusterSession();
+    QObject::connect(cluster, &session::ClusterSession::stateChanged, &timer, publish);
+    QObject::connect(cluster, &session::ClusterSession::topicsChanged, &timer, publish);
+    QObject::connect(cluster, &session::ClusterSession::groupsChanged, &timer, publish);
+    timer.start(std::chrono::seconds(1));
+    publish();
+}
+
 } // namespace
 
 int run(const Options& options) {
@@ -176,8 +192,17 @@ int run(const Options& options) {
     if (options.testWebhook)
         return testWebhook(*settings);
 
+    MetricsServer metricsServer;
+    if (const auto listening = settings->metrics ? metricsServer.listen(*settings->metrics) : Result<void>();
+        !listening) {
+        common::printToStderr(listening.error().toString());
+        return kFailure;
+    }
     session::ClusterSession cluster(
         {.key = u"watch"_s, .name = settings->name, .client = settings->client, .readOnly = true});
+    // Nothing draws charts here, and their series would grow to 400 kB for each group.
+    QObject::connect(cluster.metrics(), &metrics::MetricsStore::sampled, cluster.metrics(),
+                     &metrics::MetricsStore::clear);
     cluster.connectToCluster();
     if (cluster.state() == session::SessionState::Failed) { // unusable settings: it will not try again
         common::printToStderr(cluster.stateError().toString());
@@ -192,6 +217,9 @@ int run(const Options& options) {
     if (options.once)
         return checkOnce(monitor, options);
     monitor.webhookSender().setWebhook(settings->webhook);
+    QTimer metricsTimer;
+    if (settings->metrics)
+        feed(metricsServer, monitor, metricsTimer);
     return watchUntilStopped(monitor, settings->stateIntervalMs);
 }
 

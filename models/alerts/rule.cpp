@@ -181,7 +181,7 @@ Result<Rule> withThreshold(Rule rule, const QString& text) {
     if (rule.kind == Kind::Disk && digits.endsWith(u'%'))
         digits.chop(1);
     bool isNumber = false;
-    rule.threshold = QLocale(QLocale::English).toLongLong(digits, &isNumber);
+    rule.threshold = QLocale().toLongLong(digits, &isNumber);
     rule.measure = Rule::Measure::Messages;
     const auto within = [&](qint64 least, qint64 most, const QString& advice) -> Result<Rule> {
         if (isNumber && rule.threshold >= least && rule.threshold <= most)

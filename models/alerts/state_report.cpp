@@ -13,28 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString jsonName(session::GroupHealth health) {
-    switch (health) {
-    case session::GroupHealth::Unknown:
-        return u"unknown"_s;
-    case session::GroupHealth::Fine:
-        return u"fine"_s;
-    case session::GroupHealth::Recovering:
-        return u"recovering"_s;
-    case session::GroupHealth::Lagging:
-        return u"lagging"_s;
-    case session::GroupHealth::LagGrowing:
-        return u"lag-growing"_s;
-    case session::GroupHealth::Stalled:
-        return u"stalled"_s;
-    case session::GroupHealth::Stopped:
-        return u"stopped"_s;
-    case session::GroupHealth::Rewound:
-        return u"rewound"_s;
-    }
-    std::unreachable();
-}
-
 QJsonObject withText(QJsonObject json, const QString& field, const QString& text) {
     if (!text.isEmpty())
         json.insert(field, text);
@@ -68,7 +46,7 @@ QJsonArray groupsJson(const session::ClusterSession& session, qint64 nowMs) {
         groups.append(QJsonObject{{u"group"_s, group.id},
                                   {u"lag"_s, models::toJson(group.lagFigure())},
                                   {u"lagSeconds"_s, models::toJson(timeLag)},
-                                  {u"verdict"_s, jsonName(session::groupHealth(group))}});
+                                  {u"verdict"_s, verdictName(session::groupHealth(group))}});
     }
     return groups;
 }
@@ -91,6 +69,28 @@ QJsonArray alertsJson(const Monitor& monitor) {
 }
 
 } // namespace
+
+QString verdictName(session::GroupHealth health) {
+    switch (health) {
+    case session::GroupHealth::Unknown:
+        return u"unknown"_s;
+    case session::GroupHealth::Fine:
+        return u"fine"_s;
+    case session::GroupHealth::Recovering:
+        return u"recovering"_s;
+    case session::GroupHealth::Lagging:
+        return u"lagging"_s;
+    case session::GroupHealth::LagGrowing:
+        return u"lag-growing"_s;
+    case session::GroupHealth::Stalled:
+        return u"stalled"_s;
+    case session::GroupHealth::Stopped:
+        return u"stopped"_s;
+    case session::GroupHealth::Rewound:
+        return u"rewound"_s;
+    }
+    std::unreachable();
+}
 
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs) {
     const auto& session = monitor.clusterSession();

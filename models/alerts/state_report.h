@@ -3,10 +3,14 @@
 // snapshots through the same functions as the window, and adds no judgement of its own. No I/O.
 
 #include "models/alerts/monitor.h"
+#include "models/session/group_snapshot.h"
 
 #include <QJsonObject>
 
 namespace models::alerts {
+
+/// The word that programs read, such as "lag-growing".
+QString verdictName(session::GroupHealth health);
 
 /// docs/alerts.md describes the fields.
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs);

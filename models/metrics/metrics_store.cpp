@@ -1,5 +1,7 @@
 #include "models/metrics/metrics_store.h"
 
+#include "models/metrics/trace_loader.h"
+
 #include <QSet>
 #include <algorithm>
 
@@ -39,7 +41,11 @@ void MetricsStore::setPastExtent(qint64 firstMs, qint64 lastMs) {
     emit historyChanged();
 }
 
-qint64 MetricsStore::shownSinceMs(qint64 nowMs, qint64 spanMs) const { return m_pastLastMs > nowMs - spanMs ? m_pastFirstMs : m_liveSinceMs; }
+qint64 MetricsStore::shownSinceMs(qint64 nowMs, qint64 spanMs) const {
+    if (auto* outside = OutsideHistory::of(this); outside != nullptr && outside->generation() > 0)
+        return nowMs - spanMs;
+    return m_pastLastMs > nowMs - spanMs ? m_pastFirstMs : m_liveSinceMs;
+}
 
 void MetricsStore::addRound(qint64 timeMs, const QList<std::pair<SeriesKey, double>>& samples) {
     if (m_liveSinceMs == 0)

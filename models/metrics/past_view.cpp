@@ -10,7 +10,11 @@ namespace {
 constexpr qint64 kRetryMs = 5000; ///< after a failure
 } // namespace
 
-PastView::PastView(const MetricsStore* store, QObject* parent) : QObject(parent), m_store(store) {
+PastView::PastView(const MetricsStore* store, QObject* parent)
+    : QObject(parent)
+    , m_store(store)
+    , m_outside(new TraceLoader(this)) {
+    connect(m_outside, &TraceLoader::changed, this, &PastView::loaded);
     connect(store, &MetricsStore::historyChanged, this, [this] {
         m_past = {};
         m_keys.clear();
@@ -25,8 +29,78 @@ qint64 PastView::liveFromMs(const SeriesKey& key) const {
     return series == nullptr || series->isEmpty() ? std::numeric_limits<qint64>::max() : series->firstMs();
 }
 
+void PastView::take(const PastView& other) {
+    m_past = other.m_past;
+    m_keys = other.m_keys;
+    m_outside->copyResult(*other.m_outside);
+    m_isOnlyOutside = other.m_isOnlyOutside;
+    m_isCopy = true;
+}
+
+void PastView::readOnlyFrom(TraceReader reader) {
+    m_isOnlyOutside = true;
+    m_outside->setReader(std::move(reader));
+}
+
+qint64 PastView::outsideUntilMs() const {
+    return m_isOnlyOutside || m_store->liveSinceMs() == 0 ? QDateTime::currentMSecsSinceEpoch()
+                                                          : m_store->liveSinceMs();
+}
+
+void PastView::wantOutside(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs) {
+    if (m_isCopy)
+        return;
+    if (auto* history = m_isOnlyOutside ? nullptr : OutsideHistory::of(m_store)) {
+        const quint64 generation = history->generation();
+        const auto isKnown = [this](const SeriesKey& key) { return m_outsideKeys.contains(key); };
+        if (generation != m_outsideGeneration || !std::ranges::all_of(keys, isKnown)) {
+            const bool sameSource = generation == m_outsideGeneration && !m_outsideKeys.isEmpty() &&
+                                    keys.first().quantity == m_outsideKeys.first().quantity &&
+                                    keys.first().scope == m_outsideKeys.first().scope;
+            m_outside->setReader(generation == 0 || keys.isEmpty() ? TraceReader() : history->readerOf(keys),
+                                 sameSource);
+            m_outsideKeys = keys;
+            m_outsideGeneration = generation;
+        }
+    }
+    m_outside->want(fromMs, toMs, outsideUntilMs());
+}
+
+QString PastView::outsideNote(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs) const {
+    constexpr int kColumns = 256;
+    const auto& traces = m_outside->traces();
+    if (fromMs >= outsideUntilMs())
+        return {};
+    // A server that lacks a metric is no trouble for a chart that has its own measurements.
+    const bool isLacking = m_outside->problem() && m_outside->problem()->code == ErrorCode::NotFound;
+    if (QString trouble = m_outside->trouble(); !trouble.isEmpty() && (m_isOnlyOutside || !isLacking))
+        return trouble;
+    const auto isFilled = [&](const SeriesKey& key) {
+        const auto countOf = [](const QList<Bucket>& buckets) {
+            return buckets.size() - std::ranges::count_if(buckets, &Bucket::isGap);
+        };
+        return countOf(cut(key, fromMs, toMs, kColumns)) > countOf(ownCut(key, fromMs, toMs, kColumns));
+    };
+    if (traces.source.isEmpty() || (!m_isOnlyOutside && std::ranges::none_of(keys, isFilled)))
+        return {};
+    const QString note = (m_isOnlyOutside ? tr("From %1.") : tr("Earlier values are from %1.")).arg(traces.source);
+    return traces.missing.isEmpty() ? note : tr("%1 They may be incomplete because %2.").arg(note, traces.missing);
+}
+
+double PastView::newest(const SeriesKey& key) const {
+    constexpr qint64 kCurrentMs = 30'000;
+    if (!m_isOnlyOutside) {
+        const auto* series = m_store->series(key);
+        return series == nullptr ? kGap : series->last();
+    }
+    const auto& traces = m_outside->traces();
+    const bool isCurrent = QDateTime::currentMSecsSinceEpoch() - traces.grid.toMs <= traces.grid.stepMs + kCurrentMs;
+    return isCurrent ? traces.valueAt(key.entity, traces.grid.toMs) : kGap;
+}
+
 void PastView::want(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs, int columns) {
-    if (m_loading || m_store->history() == nullptr || columns <= 0 || keys.isEmpty())
+    wantOutside(keys, fromMs, toMs);
+    if (m_isOnlyOutside || m_loading || m_store->history() == nullptr || columns <= 0 || keys.isEmpty())
         return;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     if (!m_problem.why.isEmpty() && now >= m_answeredMs && now - m_answeredMs < kRetryMs)
@@ -65,7 +139,16 @@ void PastView::want(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs, in
 }
 
 QList<Bucket> PastView::cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const {
-    if (columns <= 0 || toMs <= fromMs)
+    const auto& traces = m_outside->traces();
+    auto outside = traces.cut(key.entity, fromMs, toMs, columns);
+    if (m_isOnlyOutside)
+        return outside;
+    auto own = ownCut(key, fromMs, toMs, columns);
+    return outside.isEmpty() ? own : withHolesFilled(own, outside, traces.grid.stepMs, outsideUntilMs());
+}
+
+QList<Bucket> PastView::ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const {
+    if (m_isOnlyOutside || columns <= 0 || toMs <= fromMs)
         return {};
     const auto* series = m_store->series(key);
     auto present = series == nullptr ? QList<Bucket>() : series->cut(fromMs, toMs, columns);
@@ -93,13 +176,13 @@ QList<Bucket> PastView::cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, in
 }
 
 double PastView::valueAt(const SeriesKey& key, qint64 timeMs, qint64 columnMs) const {
-    if (const auto* series = m_store->series(key))
+    if (const auto* series = m_isOnlyOutside ? nullptr : m_store->series(key))
         if (const double value = series->valueAt(timeMs); !std::isnan(value))
             return value;
-    for (const auto& bucket : cut(key, timeMs - 4 * columnMs, timeMs + 4 * columnMs, 1))
+    for (const auto& bucket : ownCut(key, timeMs - 4 * columnMs, timeMs + 4 * columnMs, 1))
         if (!bucket.isGap())
             return bucket.mean;
-    return kGap;
+    return timeMs < outsideUntilMs() ? m_outside->traces().valueAt(key.entity, timeMs) : kGap;
 }
 
 QList<Mark> PastView::marks(qint64 fromMs, qint64 toMs) const {

@@ -1,7 +1,9 @@
 #pragma once
-// What one chart shows of the time before this run: asks the history for it in the background, with some more around it, and keeps the last answer. Interface thread.
+// What one chart shows of the time before this run: asks the history for it in the background, with some more around
+// it, and keeps the last answer. Interface thread. Where the history has holes, the store's OutsideHistory fills them.
 
 #include "models/metrics/history.h"
+#include "models/metrics/trace_loader.h"
 
 #include <QObject>
 
@@ -16,10 +18,14 @@ public:
     /// Asks for what [fromMs, toMs) of these series needs and is not here yet. Cheap; to be called with every drawing. loaded() follows where something comes.
     void want(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs, int columns);
     /// What another one of the same store has loaded.
-    void take(const PastView& other) {
-        m_past = other.m_past;
-        m_keys = other.m_keys;
-    }
+    void take(const PastView& other);
+    /// From now on all lines come from this reader, and a key's entity names its trace. Only the marks are the store's.
+    void readOnlyFrom(TraceReader reader);
+    [[nodiscard]] const TraceLoader& outside() const { return *m_outside; }
+    /// A sentence that names the outside source if [fromMs, toMs) shows values from it, or says what is wrong with it.
+    [[nodiscard]] QString outsideNote(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs) const;
+    /// NaN if the line has no current value.
+    [[nodiscard]] double newest(const SeriesKey& key) const;
     [[nodiscard]] bool isLoading() const { return m_loading; }
     [[nodiscard]] const Error& problem() const { return m_problem; } ///< of the last answer
 
@@ -35,7 +41,17 @@ signals:
 
 private:
     [[nodiscard]] qint64 liveFromMs(const SeriesKey& key) const;
+    [[nodiscard]] QList<Bucket> ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const;
+    /// Outside values are shown only before this moment.
+    [[nodiscard]] qint64 outsideUntilMs() const;
+    void wantOutside(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs);
+
     const MetricsStore* m_store;
+    TraceLoader* m_outside;
+    QList<SeriesKey> m_outsideKeys;
+    quint64 m_outsideGeneration = 0;
+    bool m_isOnlyOutside = false;
+    bool m_isCopy = false; ///< It asks the outside source nothing.
     Past m_past;
     QList<SeriesKey> m_keys; ///< those that were asked for
     bool m_loading = false;

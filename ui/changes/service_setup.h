@@ -1,5 +1,5 @@
 #pragma once
-// Lets the user give a cluster the addresses of Kafka Connect and ksqlDB.
+// Lets the user give a cluster the addresses of Kafka Connect, ksqlDB and Prometheus.
 
 #include "ui/changes/change_flow.h"
 

@@ -54,6 +54,8 @@ Cut alignedCut(qint64 fromMs, qint64 toMs, int columns) {
 
 ValueScale scaleFor(double highest, Unit unit, const ValueScale& before) {
     static constexpr std::array<double, 9> kSteps{1, 1.5, 2, 2.5, 3, 4, 5, 6, 8};
+    if (unit == Unit::Percent && !(highest > 100))
+        return {100, 25};
     const double wanted = std::isnan(highest) || highest <= 0 ? 0 : highest * 1.04;
     // Messages are whole, and so is a byte; rates may be small.
     const double floor = unit == Unit::MessagesPerSecond && wanted > 0 ? 0.25 : isBytes(unit) ? 250 : 1;
@@ -74,6 +76,8 @@ QString axisLabel(double value, const ValueScale& scale, Unit unit, const QLocal
     static const std::array<const char*, 6> kBytes{"B", "kB", "MB", "GB", "TB", "PB"};
     if (value < scale.step / 2)
         return locale.toString(0);
+    if (unit == Unit::Milliseconds || unit == Unit::Percent)
+        return valueText(value, unit, locale);
     std::size_t power = 0;
     double factor = 1;
     while (power + 1 < kCounts.size() && scale.top >= factor * 1000) {
@@ -98,6 +102,10 @@ QString valueText(double value, Unit unit, const QLocale& locale) {
     case Unit::MessagesPerSecond: return models::format::rate(value, locale);
     case Unit::Bytes: return models::format::bytes(static_cast<qint64>(std::llround(value)), locale);
     case Unit::BytesPerSecond: return models::format::byteRate(value, locale);
+    case Unit::Milliseconds:
+        return Text::tr("%1 ms").arg(locale.toString(value, 'f', value < 10 && value != std::floor(value) ? 1 : 0));
+    case Unit::Percent:
+        return models::format::percent(value / 100, locale);
     }
     return {};
 }

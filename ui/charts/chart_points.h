@@ -10,7 +10,7 @@
 
 namespace ui::charts {
 
-enum class Unit { Messages, MessagesPerSecond, Bytes, BytesPerSecond };
+enum class Unit { Messages, MessagesPerSecond, Bytes, BytesPerSecond, Milliseconds, Percent };
 
 /// A point of a line: seconds since 1970, value; NaN = the line ends here and begins again after.
 struct ChartPoint {

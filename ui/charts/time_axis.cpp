@@ -14,7 +14,7 @@ void TimeAxis::tick(qint64 nowMs) {
         m_endMs = nowMs;
         if (!m_spanChosen) {
             const qint64 age = m_startMs > 0 ? nowMs - m_startMs : kSpanAtFirstMs;
-            m_spanMs = age < 60'000 ? 60'000 : age < 120'000 ? 120'000 : kSpanAtFirstMs;
+            m_spanMs = age < 60'000 ? 60'000 : age < 120'000 ? 120'000 : m_defaultSpanMs;
         }
     }
     emit moved();
@@ -32,11 +32,16 @@ void TimeAxis::setLive(bool live) {
 
 void TimeAxis::reset() {
     m_spanChosen = false;
-    m_spanMs = kSpanAtFirstMs;
+    m_spanMs = m_defaultSpanMs;
     if (m_live)
         tick(m_nowMs);
     else
         setLive(true);
+}
+
+void TimeAxis::setDefaultSpan(qint64 spanMs) {
+    m_defaultSpanMs = spanMs;
+    reset();
 }
 
 void TimeAxis::zoom(double factor, qint64 aroundMs) {

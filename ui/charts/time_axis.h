@@ -28,6 +28,8 @@ public:
     void reset();
     /// Wider (`factor` > 1) or narrower around a moment that keeps its place; between 20 s and 400 days. A live axis stays live.
     void zoom(double factor, qint64 aroundMs);
+    /// Shows this much time, and returns to it on reset().
+    void setDefaultSpan(qint64 spanMs);
     /// Moves what is seen; holds it, or goes live again where the present is reached.
     void pan(qint64 byMs);
 
@@ -48,6 +50,7 @@ private:
     qint64 m_nowMs = 0;
     qint64 m_endMs = 0;
     qint64 m_spanMs = kSpanAtFirstMs;
+    qint64 m_defaultSpanMs = kSpanAtFirstMs;
     qint64 m_cursorMs = -1;
     qint64 m_startMs = 0;
     bool m_live = true;

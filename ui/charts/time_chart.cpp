@@ -19,8 +19,6 @@
 
 namespace ui::charts {
 
-using models::metrics::Series;
-
 namespace {
 
 constexpr int kMarkRows = 2;
@@ -63,6 +61,7 @@ TimeChart::TimeChart(const QString& title, Unit unit, const models::metrics::Met
     connect(store, &models::metrics::MetricsStore::historyChanged, this, another);
     connect(store, &models::metrics::MetricsStore::markAdded, this, another);
     connect(m_past, &models::metrics::PastView::loaded, this, [this] {
+        emit tracesChanged();
         if (isVisible())
             refresh();
     });
@@ -159,11 +158,18 @@ void TimeChart::setEmptyText(const QString& text) {
     m_plot->updateOverlay();
 }
 
+void TimeChart::showTraces(models::metrics::TraceReader reader) {
+    m_paintsSourceNote = false;
+    m_past->readOnlyFrom(std::move(reader));
+    emit tracesChanged();
+    if (isVisible())
+        refresh();
+}
+
 QList<double> TimeChart::newest() const {
     QList<double> values;
     for (const auto& line : m_lines) {
-        const Series* series = m_store->series(line.key);
-        const double value = series ? series->last() : models::metrics::kGap;
+        const double value = m_past->newest(line.key);
         values.append(std::isnan(value) ? -1 : value);
     }
     return values;
@@ -200,6 +206,11 @@ void TimeChart::refresh() {
     for (const auto& line : m_lines)
         keys.append(line.key);
     m_past->want(keys, cut.fromMs, cut.toMs, cut.columns);
+    if (const QString note = m_past->outsideNote(keys, cut.fromMs, cut.toMs); note != m_sourceNote) {
+        m_sourceNote = note;
+        m_describedMs = 0;
+        emit sourceNoteChanged();
+    }
     QVector<ChartPlot::Line> lines;
     double highest = 0;
     bool any = false;
@@ -228,20 +239,20 @@ void TimeChart::refresh() {
     m_plot->draw();
     if (m_axis->nowMs() - m_describedMs > kDescribeEveryMs || m_axis->nowMs() < m_describedMs) {
         m_describedMs = m_axis->nowMs();
-        setAccessibleDescription(summary());
+        setAccessibleDescription(m_sourceNote.isEmpty() ? summary() : QString(summary() + u' ' + m_sourceNote));
     }
 }
 
 QString TimeChart::summary() const {
     QStringList parts;
     for (const auto& line : m_lines) {
-        const Series* series = m_store->series(line.key);
         double highest = models::metrics::kGap;
         for (const auto& bucket : m_past->cut(line.key, m_axis->fromMs(), m_axis->toMs(), 256))
             highest = std::isnan(highest) ? bucket.max : std::isnan(bucket.max) ? highest : std::max(highest, bucket.max);
         if (std::isnan(highest))
             continue;
-        parts.append(tr("%1 now %2, highest %3").arg(line.name, valueText(series ? series->last() : models::metrics::kGap, m_unit), valueText(highest, m_unit)));
+        parts.append(tr("%1 now %2, highest %3")
+                         .arg(line.name, valueText(m_past->newest(line.key), m_unit), valueText(highest, m_unit)));
     }
     const QString span = models::format::duration(m_axis->spanMs());
     if (parts.isEmpty())
@@ -278,7 +289,7 @@ void TimeChart::showAsTable() {
     QStringList names;
     for (const auto& line : m_lines)
         names.append(line.name);
-    showChartTable(m_title, summary(), names, m_unit, rows(), this);
+    showChartTable(m_title, QString(summary() + u' ' + m_sourceNote).trimmed(), names, m_unit, rows(), this);
 }
 
 // ---------------------------------------------------------------------------------------------------------------------
@@ -301,6 +312,8 @@ void TimeChart::paintOver(QPainter* painter) {
         painter->setPen(t.ink3);
         painter->drawText(plot.adjusted(8, 0, -8, -4), static_cast<int>(Qt::AlignLeft | Qt::AlignBottom),
                           tr("loading history…"));
+    } else if (m_paintsSourceNote && !m_sourceNote.isEmpty()) {
+        paintSourceNote(painter, plot);
     }
     if (m_axis && !m_axis->isLive() && !m_forPicture)
         widgets::drawPill(
@@ -313,6 +326,17 @@ void TimeChart::paintOver(QPainter* painter) {
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(QRectF(m_plot->rect()).adjusted(1, 1, -1, -1), theme::kControlRadius, theme::kControlRadius);
     }
+}
+
+void TimeChart::paintSourceNote(QPainter* painter, const QRect& plot) const {
+    const theme::Theme& t = theme::of(this);
+    painter->setFont(t.font(theme::Face::Small));
+    const QRect room = plot.adjusted(8, 0, -8, -4);
+    const QString text = painter->fontMetrics().elidedText(m_sourceNote, Qt::ElideRight, room.width());
+    const int flags = static_cast<int>(Qt::AlignLeft | Qt::AlignBottom) | Qt::TextSingleLine;
+    painter->fillRect(painter->boundingRect(room, flags, text).adjusted(-3, 0, 3, 0), t.panel);
+    painter->setPen(m_past->outside().trouble().isEmpty() ? t.ink2 : t.toneInk(theme::Tone::Warn));
+    painter->drawText(room, flags, text);
 }
 
 TimeChart::PlacedMarks TimeChart::placeMarks(const QRect& plot) const {

@@ -51,6 +51,13 @@ public:
     /// Text in the middle while there is nothing to draw.
     void setEmptyText(const QString& text);
 
+    /// From now on the lines are the reader's traces, named by the entities of their keys. tracesChanged() says when
+    /// to set them. The page then shows sourceNote() itself.
+    void showTraces(models::metrics::TraceReader reader);
+    [[nodiscard]] const models::metrics::TraceLoader& traces() const { return m_past->outside(); }
+    /// Which values come from outside Samsa, or why they do not arrive. It is empty if there is nothing to say.
+    [[nodiscard]] const QString& sourceNote() const { return m_sourceNote; }
+
     /// "Messages per second in the last 5 min: orders now 2,431/s, highest 2,800/s; ..."
     [[nodiscard]] QString summary() const;
     void showAsTable();
@@ -66,6 +73,8 @@ public:
 signals:
     void saved(const QString& path);
     void failed(const QString& sentence);
+    void tracesChanged();
+    void sourceNoteChanged();
 
 public:
     QSize sizeHint() const override { return {420, 180}; }
@@ -103,6 +112,7 @@ private:
     };
     [[nodiscard]] PlacedMarks placeMarks(const QRect& plot) const;
     void paintMarks(QPainter* painter, const QRect& plot) const;
+    void paintSourceNote(QPainter* painter, const QRect& plot) const;
     void paintCursor(QPainter* painter, const QRect& plot) const;
     void moveCursor(int steps);
 
@@ -117,6 +127,8 @@ private:
     QHash<QString, int> m_colours;
     ValueScale m_scale{0, 0};
     QString m_emptyText;
+    QString m_sourceNote;
+    bool m_paintsSourceNote = true;
     bool m_empty = true;
     Cut m_cut; ///< what is drawn, of an axis of m_spanMs
     qint64 m_spanMs = 0, m_drawnMs = 0;

@@ -1,0 +1,51 @@
+#include "models/prometheus/session_history.h"
+
+#include "models/metrics/trace_loader.h"
+#include "models/prometheus/prometheus_settings.h"
+#include "models/prometheus/read_measure.h"
+#include "models/session/cluster_session.h"
+
+namespace models::prometheus {
+namespace {
+
+class SessionHistory : public metrics::OutsideHistory {
+public:
+    explicit SessionHistory(session::ClusterSession* session)
+        : OutsideHistory(session->metrics())
+        , m_session(session) {}
+
+    quint64 generation() override {
+        const auto& config = m_session->config().client;
+        if (!isConfigured(config))
+            return 0;
+        if (config != m_config) {
+            m_config = config;
+            ++m_generation;
+        }
+        return m_generation;
+    }
+
+    /// Samsa's bytes are growth on disk, which is not what brokers count as bytes in, so they get no history.
+    [[nodiscard]] metrics::TraceReader readerOf(const QList<metrics::SeriesKey>& keys) const override {
+        const auto quantity = keys.first().quantity;
+        if (quantity != metrics::Quantity::MessagesPerSecond && quantity != metrics::Quantity::Lag)
+            return {};
+        Question question{quantity == metrics::Quantity::Lag ? Measure::Lag : Measure::MessagesIn, keys.first().scope};
+        for (const auto& key : keys)
+            question.names.append(key.entity);
+        return prometheus::readerOf(m_config, question);
+    }
+
+private:
+    const session::ClusterSession* m_session;
+    client::ClientConfig m_config;
+    quint64 m_generation = 0;
+};
+
+} // namespace
+
+void attachHistory(session::ClusterSession* session) {
+    new SessionHistory(session); // The session's store owns it.
+}
+
+} // namespace models::prometheus
