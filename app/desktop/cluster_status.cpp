@@ -68,7 +68,8 @@ SidebarCluster remoteRow(const models::session::ClusterSession& session) {
         break;
     case SessionState::Failed:
         row.note = ui::shell::errorText(session.stateError()).title;
-        if (row.note.size() > 1 && row.note[1].isLower()) // "TLS" keeps its capital.
+        // "TLS" keeps its capital, and so do German nouns.
+        if (row.note.size() > 1 && row.note[1].isLower() && QLocale().language() != QLocale::German)
             row.note[0] = row.note[0].toLower();
         break;
     }

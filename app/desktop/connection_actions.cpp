@@ -3,8 +3,12 @@
 #include "models/base/format.h"
 #include "models/connections/remove_connection.h"
 #include "models/connections/set_connection_access.h"
+#include "models/connections/stored_connections.h"
 #include "ui/changes/change_flow.h"
 #include "ui/connections/connection_dialog.h"
+#include "ui/connections/find_clusters_dialog.h"
+#include "ui/connections/new_key_dialog.h"
+#include "ui/connections/test_panel.h"
 #include "ui/connections/unlock_dialog.h"
 #include "ui/connections/vault_dialog.h"
 
@@ -51,6 +55,12 @@ ConnectionActions::ConnectionActions(Services& services, ui::shell::MainWindow& 
 void ConnectionActions::makeActions() {
     auto& actions = m_main.actions();
     const auto add = [&](ui::shell::ActionSpec spec) { return actions.add(std::move(spec), &m_main); };
+    add({.id = QStringLiteral("file.findClusters"),
+         .text = tr("Find clusters…"),
+         .icon = QStringLiteral("search"),
+         .menu = QStringLiteral("main"),
+         .explanation = tr("Pick a cluster in Kubernetes, Heroku, Aiven, OVHcloud, Confluent Cloud or Amazon MSK"),
+         .run = [this] { findClusters(nullptr); }});
     m_edit = add({.id = QStringLiteral("connection.edit"),
                   .text = tr("Edit this connection…"),
                   .key = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_E),
@@ -181,10 +191,57 @@ void ConnectionActions::edit(const QString& key) {
     const auto* known = m_services.connections->find(key);
     if (!key.isEmpty() && !known)
         return;
-    auto* dialog =
-        new ui::connections::ConnectionDialog(known ? *known : ConnectionProfile{}, m_services.secrets.get(), &m_main);
+    openForm(known ? *known : ConnectionProfile{});
+}
+
+ui::connections::ConnectionDialog* ConnectionActions::openForm(const ConnectionProfile& profile) {
+    auto* dialog = new ui::connections::ConnectionDialog(profile, m_services.secrets.get(), &m_main);
+    connect(dialog, &ui::connections::ConnectionDialog::findWanted, this, [this, dialog] { findClusters(dialog); });
     connect(dialog, &ui::connections::ConnectionDialog::saved, this, &ConnectionActions::save);
     connect(dialog, &ui::connections::ConnectionDialog::removed, this, &ConnectionActions::remove);
+    dialog->open();
+    return dialog;
+}
+
+void ConnectionActions::findClusters(ui::connections::ConnectionDialog* form) {
+    auto* dialog = new ui::connections::FindClustersDialog(m_services.secrets.get(), &m_main);
+    connect(dialog, &ui::connections::FindClustersDialog::found, this,
+            [this, replaced = QPointer(form)](const discovery::FoundConnection& found) {
+                if (replaced)
+                    replaced->dismiss();
+                if (!found.keys.isEmpty()) {
+                    addWithNewKey(found);
+                    return;
+                }
+                auto* filled = openForm(found.profile);
+                filled->presentFound(found.warnings);
+                filled->test()->start();
+            });
+    dialog->open();
+}
+
+void ConnectionActions::addWithNewKey(const discovery::FoundConnection& found) {
+    auto* dialog = new ui::connections::NewKeyDialog(found, m_services.secrets.get(), &m_main);
+    const auto add = [this, shown = QPointer(dialog)](discovery::FoundConnection wanted) {
+        wanted.profile.id = connections::newConnectionId();
+        const auto refused = [shown](const Error& error) {
+            if (shown)
+                shown->showProblem(error);
+        };
+        flow().startFrom(shown, discovery::changeToAdd(wanted), refused, [this, id = wanted.profile.id] {
+            const auto show = [this, id] {
+                emit changed();
+                if (m_services.connections->find(id) != nullptr)
+                    m_main.showCluster(id);
+            };
+            if (m_services.connections->find(id) != nullptr)
+                show();
+            else
+                connect(m_services.connections.get(), &connections::ConnectionStore::loaded, this, show,
+                        Qt::SingleShotConnection);
+        });
+    };
+    connect(dialog, &ui::connections::NewKeyDialog::requested, this, add);
     dialog->open();
 }
 

@@ -2,6 +2,7 @@
 // The window's commands for connections: adding, editing and removing them, using the vault, and locking and unlocking
 // protected clusters. Use it on the interface thread. It must not outlive the Window that creates it.
 
+#include "models/discovery/finder.h"
 #include "models/workbench/services.h"
 #include "ui/shell/main_window.h"
 
@@ -9,6 +10,10 @@
 
 namespace ui::changes {
 class ChangeFlow;
+}
+
+namespace ui::connections {
+class ConnectionDialog;
 }
 
 namespace app::desktop {
@@ -31,6 +36,10 @@ signals:
 
 private:
     void makeActions();
+    ui::connections::ConnectionDialog* openForm(const models::connections::ConnectionProfile& profile);
+    /// `form` may be null. It is closed once a cluster has been chosen.
+    void findClusters(ui::connections::ConnectionDialog* form);
+    void addWithNewKey(const models::discovery::FoundConnection& found);
     void refresh();
     [[nodiscard]] ui::shell::BandContent lockBand(const QString& key);
     void follow(models::session::ClusterSession* session);

@@ -2,6 +2,7 @@
 
 #include "app/cli/output.h"
 #include "app/desktop/rewind_watch.h"
+#include "app/desktop/start_local_cluster.h"
 #include "embedded-broker/cluster/path_values.h"
 #include "models/base/task.h"
 #include "models/localcluster/configure_cluster.h"
@@ -209,22 +210,12 @@ localcluster::Done LocalClusterActions::reportResult(const LocalCluster& cluster
 }
 
 void LocalClusterActions::promptForNewCluster() {
-    QSet<QString> taken;
-    for (const auto& cluster : m_services.local.clusters())
-        taken.insert(cluster.name);
-    auto* dialog = new StartClusterDialog(taken, &m_main);
-    connect(dialog, &StartClusterDialog::requested, this,
-            [this, shown = QPointer(dialog)](const StartOptions& options) {
-                m_services.local.start(options, [this, shown, name = options.name](const Outcome& problem) {
-                    if (shown)
-                        shown->finish(problem);
-                    else if (problem)
-                        m_main.notify({tr("Could not start the local cluster %1: %2").arg(name, *problem), Tone::Bad});
-                    if (!problem)
-                        emit started(name);
-                });
-            });
-    dialog->open();
+    StartOptions proposal;
+    proposal.name = u"dev"_s;
+    startLocalCluster(m_services, proposal, {}, &m_main, [self = QPointer(this)](const QString& name) {
+        if (self)
+            emit self->started(name);
+    });
 }
 
 void LocalClusterActions::start(const LocalCluster& cluster) {

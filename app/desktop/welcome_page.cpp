@@ -31,6 +31,8 @@ ui::shell::PageHeader WelcomePage::header() const {
     ui::shell::PageHeader header;
     header.title = tr("Welcome");
     header.actions = {context().actions().find(QStringLiteral("file.addConnection"))};
+    if (auto* find = context().actions().find(QStringLiteral("file.findClusters")))
+        header.actions.prepend(find);
     return header;
 }
 

@@ -1,6 +1,7 @@
 #include "models/connections/add_connection.h"
 
 #include "models/client/properties_file.h"
+#include "models/client/route_settings.h"
 #include "models/connections/connection_form.h"
 #include "models/connections/connection_operations.h"
 #include "models/connections/connection_settings.h"
@@ -47,10 +48,13 @@ Result<PastedConnection> readSettings(const operations::Arguments& arguments) {
                     Text::tr("give the bootstrap servers with --servers HOST:PORT, or a --file that has them"));
     if (arguments.has(u"registry-url"_s))
         pasted.config.set(u"schema.registry.url"_s, arguments.text(u"registry-url"_s));
+    if (arguments.has(u"route"_s))
+        pasted.config.set(client::kRouteSetting, TRY(parseRouteOption(arguments.text(u"route"_s))));
     pasted.config.properties.insert(TRY(serviceUrlsFrom(arguments)));
     // The connection will be used from other directories.
     for (auto it = pasted.config.properties.begin(); it != pasted.config.properties.end(); ++it)
-        if ((it.key().endsWith(u".location") || it.key().endsWith(u".keytab")) && QFileInfo::exists(it.value()))
+        if ((it.key().endsWith(u".location") || it.key().endsWith(u".keytab") || it.key() == u"google.key.file") &&
+            QFileInfo::exists(it.value()))
             it.value() = QFileInfo(it.value()).absoluteFilePath();
     return pasted;
 }
@@ -67,31 +71,10 @@ Error formRefusal(const FormProblem& problem, const ConnectionForm& form, const 
     return {ErrorCode::Invalid, name, why, 0};
 }
 
-Result<SecretStorage> storageFor(const operations::Arguments& arguments, const operations::Context& context) {
-    const QString wanted = arguments.text(u"secrets"_s);
-    if (wanted == u"none")
-        return SecretStorage::Session;
-    auto* secrets = TRY(context.backend<secrets::SecretClient>());
-    const auto status = TRY(secrets->status());
-    const bool keychain = wanted.isEmpty() ? status.hasKeychain : wanted == u"keychain";
-    if (keychain && !status.hasKeychain)
-        return fail(ErrorCode::Unsupported, u"--secrets"_s, Text::tr("this session has no keychain; use the vault"));
-    if (!keychain && status.vault == secrets::VaultState::Broken)
-        return fail(ErrorCode::Corrupt, u"--secrets"_s,
-                    Text::tr("the vault cannot be read, so it cannot keep secrets"));
-    return keychain ? SecretStorage::Keychain : SecretStorage::Vault;
-}
-
 Result<operations::Change> connectionToAdd(const operations::Arguments& arguments, const operations::Context& context) {
     AddConnection change;
     auto& profile = change.profile;
-    profile.name = arguments.text(u"name"_s).trimmed();
-    const bool printable = std::ranges::none_of(profile.name, [](QChar letter) {
-        return letter.category() == QChar::Other_Control || letter.category() == QChar::Other_Format;
-    });
-    if (profile.name.isEmpty() || !printable || profile.name.startsWith(u'-') || profile.name.startsWith(u"local:"))
-        return fail(ErrorCode::Invalid, u"NAME"_s,
-                    Text::tr("a connection needs a printable name that starts with neither \"-\" nor \"local:\""));
+    profile.name = TRY(connectionNameFrom(arguments.text(u"name"_s)));
 
     const auto pasted = TRY(readSettings(arguments));
     auto form = formOf(pasted.config);
@@ -119,6 +102,32 @@ Result<operations::Change> connectionToAdd(const operations::Arguments& argument
 
 } // namespace
 
+Result<QString> connectionNameFrom(const QString& text) {
+    QString name = text.trimmed();
+    const bool printable = std::ranges::none_of(name, [](QChar letter) {
+        return letter.category() == QChar::Other_Control || letter.category() == QChar::Other_Format;
+    });
+    if (name.isEmpty() || !printable || name.startsWith(u'-') || name.startsWith(u"local:"))
+        return fail(ErrorCode::Invalid, u"NAME"_s,
+                    Text::tr("a connection needs a printable name that starts with neither \"-\" nor \"local:\""));
+    return name;
+}
+
+Result<SecretStorage> storageFor(const operations::Arguments& arguments, const operations::Context& context) {
+    const QString wanted = arguments.text(u"secrets"_s);
+    if (wanted == u"none")
+        return SecretStorage::Session;
+    auto* secrets = TRY(context.backend<secrets::SecretClient>());
+    const auto status = TRY(secrets->status());
+    const bool keychain = wanted.isEmpty() ? status.hasKeychain : wanted == u"keychain";
+    if (keychain && !status.hasKeychain)
+        return fail(ErrorCode::Unsupported, u"--secrets"_s, Text::tr("this session has no keychain; use the vault"));
+    if (!keychain && status.vault == secrets::VaultState::Broken)
+        return fail(ErrorCode::Corrupt, u"--secrets"_s,
+                    Text::tr("the vault cannot be read, so it cannot keep secrets"));
+    return keychain ? SecretStorage::Keychain : SecretStorage::Vault;
+}
+
 operations::ChangeType AddConnection::type() {
     return {.kinds = {{u"AddConnection"_s, Text::tr("Add connection")}}, .needs = {}};
 }
@@ -142,6 +151,8 @@ QList<QStringList> AddConnection::commands() const {
     auto properties = profile.config.properties;
     if (const QString url = properties.take(u"schema.registry.url"_s); !url.isEmpty())
         words << u"--registry-url"_s << withoutUrlPassword(url);
+    if (const QString route = properties.take(client::kRouteSetting); !route.isEmpty())
+        words << u"--route"_s << route;
     words += takeServiceOptions(properties);
     if (!properties.isEmpty() || !profile.secretNames.isEmpty())
         words << u"--file"_s << u"client.properties"_s;
@@ -237,9 +248,12 @@ void declareAddConnection(operations::Registry& registry) {
                .type = Type::File,
                .help =
                    Text::tr("Client settings: a client.properties file, or anything else that the form can paste.")},
+              routeParameter(),
               {.name = u"registry-url"_s, .help = Text::tr("The address of its schema registry.")},
               connectUrlParameter(),
               ksqlUrlParameter(),
+              prometheusUrlParameter(),
+              prometheusSelectorParameter(),
               {.name = u"production"_s,
                .type = Type::Flag,
                .help = Text::tr("Mark the cluster as production, which locks it against changes.")},

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/connections/connection_profile.h"
-#include "models/operations/change.h"
+#include "models/operations/operation.h"
 
 namespace models::connections {
 
@@ -12,5 +12,10 @@ struct AddConnection {
     QStringList warnings = {}; ///< What the form would say about these settings.
     SAMSA_CHANGE(AddConnection);
 };
+
+/// Trims the name. Invalid if a command could not name such a connection.
+Result<QString> connectionNameFrom(const QString& text);
+/// Where the option --secrets, or its default, puts the secrets of a new connection.
+Result<SecretStorage> storageFor(const operations::Arguments& arguments, const operations::Context& context);
 
 } // namespace models::connections

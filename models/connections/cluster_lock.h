@@ -1,6 +1,7 @@
 #pragma once
 // Finds the saved connections that protect a cluster, however the cluster was reached. They are recognized by the
-// cluster's ID or by its brokers' addresses, so `orders:9093` and `127.0.0.1:9092` may be one cluster.
+// cluster's ID or by its brokers' addresses, so `orders:9093` and `127.0.0.1:9092` may be one cluster. Names inside
+// Kubernetes count only within one context, because staging and production often use the same ones.
 
 #include "models/connections/stored_connections.h"
 
@@ -21,5 +22,11 @@ struct ClusterIdentity {
 /// used comes first among its equals. If the identity has servers, this looks up host names and may block for a few
 /// seconds.
 QList<ConnectionProfile> locksOn(const QList<ConnectionProfile>& profiles, const ClusterIdentity& cluster);
+
+/// The key of a cluster that no connection names, under which its audit entries and masking rules are kept: its
+/// servers, preceded by the route if that leads into Kubernetes.
+QString keyOfAddress(const client::ClientConfig& config);
+/// The servers and the route in such a key.
+client::ClientConfig addressOfKey(const QString& key);
 
 } // namespace models::connections

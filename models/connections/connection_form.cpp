@@ -1,11 +1,12 @@
 #include "models/connections/connection_form.h"
 
 #include "models/client/features.h"
-#include "models/client/route_settings.h"
+#include "models/client/platform_settings.h"
 #include "models/client/service_settings.h"
 #include "models/connect/connect_settings.h"
 #include "models/connections/connection_text.h"
-#include "models/connections/text.h"
+#include "models/connections/form_checker.h"
+#include "models/prometheus/prometheus_settings.h"
 #include "models/tokens/aws_signature.h"
 
 #include <QFileInfo>
@@ -17,8 +18,13 @@ namespace models::connections {
 namespace {
 
 constexpr std::pair<Protocol, const char*> kProtocols[] = {{Protocol::Plaintext, "PLAINTEXT"}, {Protocol::Tls, "SSL"}, {Protocol::SaslPlaintext, "SASL_PLAINTEXT"}, {Protocol::SaslTls, "SASL_SSL"}};
-constexpr std::pair<Mechanism, const char*> kMechanismNames[] = {{Mechanism::Plain, "PLAIN"}, {Mechanism::Scram256, "SCRAM-SHA-256"}, {Mechanism::Scram512, "SCRAM-SHA-512"},
-    {Mechanism::OAuthBearer, "OAUTHBEARER"}, {Mechanism::Kerberos, "GSSAPI"}, {Mechanism::MskIam, "AWS_MSK_IAM"}};
+constexpr std::pair<Mechanism, const char*> kMechanismNames[] = {{Mechanism::Plain, "PLAIN"},
+                                                                 {Mechanism::Scram256, "SCRAM-SHA-256"},
+                                                                 {Mechanism::Scram512, "SCRAM-SHA-512"},
+                                                                 {Mechanism::OAuthBearer, "OAUTHBEARER"},
+                                                                 {Mechanism::Kerberos, "GSSAPI"},
+                                                                 {Mechanism::MskIam, "AWS_MSK_IAM"},
+                                                                 {Mechanism::GoogleIam, "GOOGLE_IAM"}};
 static_assert(std::size(kMechanismNames) == kMechanisms);
 
 /// Takes what the form has a field for out of the config; what is left are the further properties.
@@ -42,98 +48,7 @@ bool near(const QString& server) {
     return host == QLatin1String("localhost") || QHostAddress(host).isLoopback();
 }
 
-class Checker {
-public:
-    Checker(FormResult& result, const QStringList& kept) : m_result(result), m_kept(kept) {}
-    void set(const char* name, const QString& value) {
-        if (!value.isEmpty())
-            m_result.config.set(QLatin1String(name), value);
-    }
-    void want(const QString& value, const QString& field, const QString& text) {
-        if (value.trimmed().isEmpty())
-            problem(field, text);
-    }
-    void wantSecret(const QString& value, const char* name, const QString& field, const QString& text) {
-        if (value.isEmpty() && !m_kept.contains(QLatin1String(name)))
-            problem(field, text);
-    }
-    void problem(const QString& field, const QString& text) { m_result.problems.append({field, text}); }
-    void pem(const Pem& pem, const char* textName, const char* pathName, const QString& field) {
-        if (!pem.text.isEmpty()) {
-            if (describePem(pem.text).isEmpty())
-                problem(field, Text::tr("This is not PEM, which starts with -----BEGIN."));
-            set(textName, pem.text);
-        } else if (!pem.path.isEmpty()) {
-            if (!QFileInfo(pem.path).isReadable())
-                problem(field, Text::tr("Cannot read the file %1").arg(pem.path));
-            set(pathName, pem.path);
-        }
-    }
-
-private:
-    FormResult& m_result;
-    const QStringList& m_kept;
-};
-
-/// "me@bastion" -> "ssh://me@bastion"; what was copied with the command or as an address is understood, too.
-QString sshAddress(QString typed) {
-    typed = typed.trimmed();
-    for (const auto& before : {QStringLiteral("ssh://"), QStringLiteral("ssh ")})
-        if (typed.startsWith(before))
-            typed = typed.mid(before.size()).trimmed();
-    const auto at = typed.lastIndexOf(u'@');
-    const QString user = at < 0 ? QString() : QString::fromLatin1(QUrl::toPercentEncoding(typed.left(at))) + u'@';
-    return QStringLiteral("ssh://") + user + typed.mid(at + 1);
-}
-
-QString proxyAddress(const ConnectionForm& form) {
-    QString place = form.proxy.trimmed();
-    if (place.contains(QLatin1String("://")))
-        return place;
-    const QString user = form.proxyUser.trimmed();
-    return QStringLiteral("socks5://") +
-           (user.isEmpty() ? QString() : QString::fromLatin1(QUrl::toPercentEncoding(user)) + u'@') + place;
-}
-
-void applyRoute(const ConnectionForm& form, Checker& check) {
-    if (form.way == RouteKind::Direct)
-        return;
-    const bool ssh = form.way == RouteKind::Ssh;
-    const QString field = ssh ? QStringLiteral("ssh") : QStringLiteral("proxy");
-    const QString typed = ssh ? form.ssh : form.proxy, address = ssh ? sshAddress(typed) : proxyAddress(form);
-    if (typed.trimmed().isEmpty())
-        check.problem(field, ssh ? Text::tr("Enter the host as you would for ssh: user@host")
-                                 : Text::tr("Enter the proxy as host:port"));
-    else if (!network::Route::parse(address))
-        check.problem(field, ssh ? Text::tr("Enter user@host, or a host from ~/.ssh/config")
-                                 : Text::tr("Enter the SOCKS5 proxy as host:port"));
-    check.set(client::kRouteSetting.data(), address);
-    if (!ssh && !form.proxyUser.trimmed().isEmpty())
-        check.set(client::kRoutePassword.data(), form.proxyPassword);
-}
-
-void fillRoute(ConnectionForm& form, const QString& address, const QString& password) {
-    const auto route = network::Route::parse(address);
-    if (address.isEmpty())
-        return;
-    if (address.startsWith(QLatin1String("ssh://"))) {
-        form.way = RouteKind::Ssh;
-        form.ssh = address.mid(6);
-        if (route)
-            form.ssh =
-                (route->user.isEmpty() ? QString() : route->user + u'@') + form.ssh.mid(form.ssh.lastIndexOf(u'@') + 1);
-        return;
-    }
-    form.way = RouteKind::Proxy;
-    form.proxy = route ? (route->host.contains(u':') ? QStringLiteral("[%1]:%2") : QStringLiteral("%1:%2"))
-                             .arg(route->host)
-                             .arg(route->port)
-                       : address;
-    form.proxyUser = route ? route->user : QString();
-    form.proxyPassword = password;
-}
-
-void takeTls(const ConnectionForm& form, const QStringList& kept, Checker& check) {
+void takeTls(const ConnectionForm& form, const QStringList& kept, FormChecker& check) {
     check.pem(form.authority, "ssl.ca.pem", "ssl.ca.location", QStringLiteral("authority"));
     check.pem(form.certificate, "ssl.certificate.pem", "ssl.certificate.location", QStringLiteral("certificate"));
     check.pem(form.key, "ssl.key.pem", "ssl.key.location", QStringLiteral("key"));
@@ -147,7 +62,7 @@ void takeTls(const ConnectionForm& form, const QStringList& kept, Checker& check
         check.problem(QStringLiteral("certificate"), Text::tr("A private key needs its certificate"));
 }
 
-void takeSasl(const ConnectionForm& form, Checker& check) {
+void takeSasl(const ConnectionForm& form, FormChecker& check) {
     check.set("sasl.mechanisms", nameOf(form.mechanism));
     switch (form.mechanism) {
     case Mechanism::Plain:
@@ -185,6 +100,11 @@ void takeSasl(const ConnectionForm& form, Checker& check) {
             check.problem(QStringLiteral("awsRegion"),
                           Text::tr("Enter the region: the server names do not contain it"));
         break;
+    case Mechanism::GoogleIam:
+        if (const QString path = form.googleKeyFile.trimmed(); !path.isEmpty() && !QFileInfo(path).isReadable())
+            check.problem(QStringLiteral("googleKeyFile"), Text::tr("Cannot read the file %1").arg(path));
+        check.set("google.key.file", form.googleKeyFile.trimmed());
+        break;
     case Mechanism::Kerberos:
         if (!form.kerberosKeytab.trimmed().isEmpty())
             check.want(form.kerberosPrincipal, QStringLiteral("kerberosPrincipal"),
@@ -199,7 +119,7 @@ void takeSasl(const ConnectionForm& form, Checker& check) {
     }
 }
 
-void takeService(const ServiceSlot& slot, bool allowsReadable, FormResult& result, Checker& check) {
+void takeService(const ServiceSlot& slot, bool allowsReadable, FormResult& result, FormChecker& check) {
     const ServiceForm& service = slot.form;
     const auto nameOfSetting = [&slot](const char* name) { return slot.prefix.toUtf8() + name; };
     QStringList addresses;
@@ -217,6 +137,11 @@ void takeService(const ServiceSlot& slot, bool allowsReadable, FormResult& resul
     check.set(nameOfSetting("url").constData(), addresses.join(u','));
     check.pem(service.authority, nameOfSetting("ssl.ca.pem").constData(), nameOfSetting("ssl.ca.location").constData(),
               slot.field + QLatin1String("Authority"));
+    if (!service.selector.trimmed().isEmpty()) {
+        if (const auto selector = prometheus::parseSelector(service.selector); !selector)
+            check.problem(slot.field + QLatin1String("Selector"), selector.error().why);
+        check.set(prometheus::kSelectorSetting.data(), service.selector.trimmed());
+    }
     for (const auto& [name, value] : service.secrets.asKeyValueRange())
         if (!result.config.secrets.contains(slot.prefix + name)) // A line in the further settings replaces it.
             result.config.secrets.insert(slot.prefix + name, value);
@@ -234,7 +159,7 @@ void takeService(const ServiceSlot& slot, bool allowsReadable, FormResult& resul
             Text::tr("The password for %1 would be sent unencrypted: use https://, or allow it").arg(slot.title));
 }
 
-void takeServices(const ConnectionForm& form, FormResult& result, Checker& check) {
+void takeServices(const ConnectionForm& form, FormResult& result, FormChecker& check) {
     QStringList prefixes;
     for (const auto& slot : serviceSlotsOf(form)) {
         if (slot.form.url.trimmed().isEmpty())
@@ -267,6 +192,24 @@ ServiceForm extractService(client::ClientConfig& rest, const QString& prefix) {
     return service;
 }
 
+void extractSecrets(client::ClientConfig& rest, const QString& prefix, ServiceForm& service) {
+    for (const auto& secret : rest.secrets.keys())
+        if (secret.startsWith(prefix))
+            service.secrets.insert(secret.mid(prefix.size()), rest.secrets.take(secret));
+}
+
+/// A token without its provider is dropped, so that it can never go to another one.
+void extractProvider(client::ClientConfig& rest, ConnectionForm& form) {
+    const auto isOwn = [](const auto& each) { return each.key().startsWith(client::kProviderPrefix); };
+    if (rest.properties.contains(QStringLiteral("provider.name"))) {
+        form.provider = rest.properties;
+        form.provider.insert(rest.secrets);
+        form.provider.removeIf([&isOwn](const auto& each) { return !isOwn(each); });
+        rest.properties.removeIf(isOwn);
+    }
+    rest.secrets.removeIf(isOwn);
+}
+
 void extractServices(client::ClientConfig& rest, ConnectionForm& form) {
     form.registry = extractService(rest, client::kSchemaRegistry.prefix);
     if (const QString login = rest.secrets.take(QStringLiteral("basic.auth.user.info")); !login.isEmpty()) {
@@ -274,6 +217,9 @@ void extractServices(client::ClientConfig& rest, ConnectionForm& form) {
         form.registry.password = login.section(u':', 1);
     }
     form.ksql = extractService(rest, client::kKsql.prefix);
+    form.prometheus = extractService(rest, client::kPrometheus.prefix);
+    form.prometheus.selector = rest.properties.take(prometheus::kSelectorSetting);
+    extractSecrets(rest, client::kPrometheus.prefix, form.prometheus);
     for (const auto& setting : rest.properties.keys()) {
         if (!setting.startsWith(client::kConnect.prefix) || setting.section(u'.', 2) != u"url")
             continue;
@@ -281,9 +227,7 @@ void extractServices(client::ClientConfig& rest, ConnectionForm& form) {
         const QString prefix = connect::settingsPrefix(name);
         ServiceForm cluster = extractService(rest, prefix);
         cluster.name = name;
-        for (const auto& secret : rest.secrets.keys())
-            if (secret.startsWith(prefix))
-                cluster.secrets.insert(secret.mid(prefix.size()), rest.secrets.take(secret));
+        extractSecrets(rest, prefix, cluster);
         form.connectClusters.append(cluster);
     }
     // A later cluster with the same name must not inherit the secrets of one that was removed.
@@ -304,6 +248,7 @@ QString refusalOf(Mechanism mechanism) {
     case Mechanism::Scram256:
     case Mechanism::Scram512: can = has("sasl_scram"); break;
     case Mechanism::MskIam:
+    case Mechanism::GoogleIam:
     case Mechanism::OAuthBearer: can = has("sasl_oauthbearer"); break;
     case Mechanism::Kerberos: can = has("sasl_gssapi"); break;
     }
@@ -321,8 +266,8 @@ ConnectionForm formOf(const client::ClientConfig& config) {
     client::ClientConfig rest = config;
     PropertyExtractor take(rest);
     form.servers = config.bootstrapServers;
-    const QString way = take(client::kRouteSetting.data());
-    fillRoute(form, way, take(client::kRoutePassword.data()));
+    extractRoute(rest, form);
+    extractProvider(rest, form);
     const QString protocol = take("security.protocol").toUpper();
     for (const auto& [value, name] : kProtocols)
         if (protocol == QLatin1String(name))
@@ -348,6 +293,7 @@ ConnectionForm formOf(const client::ClientConfig& config) {
     form.awsKeyId = take("aws.access.key.id");
     form.awsSecret = take("aws.secret.access.key");
     form.awsSession = take("aws.session.token");
+    form.googleKeyFile = take("google.key.file");
     form.kerberosService = take("sasl.kerberos.service.name");
     form.kerberosPrincipal = take("sasl.kerberos.principal");
     form.kerberosKeytab = take("sasl.kerberos.keytab");
@@ -367,8 +313,10 @@ ConnectionForm formOf(const client::ClientConfig& config) {
 }
 
 bool sendsReadablePassword(const ConnectionForm& form) {
-    const bool readable = form.mechanism == Mechanism::Plain || form.mechanism == Mechanism::OAuthBearer || form.mechanism == Mechanism::MskIam;
-    if (form.protocol != Protocol::SaslPlaintext || !readable)
+    const bool readable = form.mechanism == Mechanism::Plain || form.mechanism == Mechanism::OAuthBearer ||
+                          form.mechanism == Mechanism::MskIam || form.mechanism == Mechanism::GoogleIam;
+    // A port-forward is encrypted as far as the broker's pod.
+    if (form.protocol != Protocol::SaslPlaintext || !readable || form.way == RouteKind::Kubernetes)
         return false;
     client::ClientConfig config;
     config.bootstrapServers = form.servers.trimmed();
@@ -402,6 +350,8 @@ QList<ServiceSlot> serviceSlotsOf(const ConnectionForm& form) {
     }
     all.append({form.ksql, QStringLiteral("ksql"), Text::tr("the ksqlDB server"), client::kKsql.prefix,
                 client::kKsql.prefix + login});
+    all.append({form.prometheus, QStringLiteral("prometheus"), Text::tr("the Prometheus server"),
+                client::kPrometheus.prefix, client::kPrometheus.prefix + login});
     return all;
 }
 
@@ -416,10 +366,12 @@ bool trustsAnyCertificate(const ConnectionForm& form) {
 
 FormResult configOf(const ConnectionForm& form, const QStringList& kept) {
     FormResult result;
-    Checker check(result, kept);
+    FormChecker check(result, kept);
     result.config.bootstrapServers = form.servers.trimmed();
     if (result.config.servers().isEmpty())
         check.problem(QStringLiteral("servers"), Text::tr("Enter at least one bootstrap server as host:port"));
+    for (const auto& [name, value] : form.provider.asKeyValueRange()) // A line in the further settings replaces it.
+        result.config.set(name, value);
     int number = 0;
     for (const QString& raw : form.further.split(u'\n')) {
         ++number;
@@ -462,6 +414,7 @@ FormResult configOf(const ConnectionForm& form, const QStringList& kept) {
             check.problem(QStringLiteral("protocol"),
                           Text::tr("The password would be sent unencrypted: choose TLS or SCRAM, or allow it"));
     } else if (form.protocol == Protocol::SaslPlaintext && form.mechanism != Mechanism::Kerberos &&
+               form.way != RouteKind::Kubernetes &&
                (form.way == RouteKind::Proxy || !std::all_of(servers.begin(), servers.end(), near))) {
         result.warnings.append(Text::tr("Messages are sent unencrypted; the password is protected."));
     }

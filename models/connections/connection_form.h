@@ -9,9 +9,9 @@
 namespace models::connections {
 
 enum class Protocol { Plaintext, Tls, SaslPlaintext, SaslTls };
-enum class RouteKind { Direct, Proxy, Ssh };
-enum class Mechanism { Plain, Scram256, Scram512, OAuthBearer, Kerberos, MskIam };
-inline constexpr int kMechanisms = 6;
+enum class RouteKind { Direct, Proxy, Ssh, Kubernetes };
+enum class Mechanism { Plain, Scram256, Scram512, OAuthBearer, Kerberos, MskIam, GoogleIam };
+inline constexpr int kMechanisms = 7;
 
 inline bool usesTls(Protocol protocol) { return protocol == Protocol::Tls || protocol == Protocol::SaslTls; }
 inline bool usesSasl(Protocol protocol) { return protocol == Protocol::SaslPlaintext || protocol == Protocol::SaslTls; }
@@ -24,15 +24,17 @@ struct Pem {
     bool operator==(const Pem&) const = default;
 };
 
-/// An HTTP service beside the brokers: the schema registry, a Connect cluster or the ksqlDB server.
+/// An HTTP service beside the brokers: the schema registry, a Connect cluster, the ksqlDB server or Prometheus.
 struct ServiceForm {
     QString url = {};  ///< Several are separated by commas. If it is empty, the connection has no such service.
     QString user = {}; ///< If there is no user, the service needs no login, or one that the further settings have.
     QString password = {};
     Pem authority = {}; ///< If it is empty, the service trusts the brokers' CA.
     QString name = {};  ///< Only a Connect cluster has one. Empty means kDefaultConnectName.
-    /// A Connect cluster's other secrets, by their names after its prefix. They are renamed and removed with it.
+    /// The other secrets of a Connect cluster or of Prometheus, by their names after its prefix. They are renamed and
+    /// removed with it.
     QMap<QString, QString> secrets = {};
+    QString selector = {}; ///< Only Prometheus has one.
     bool operator==(const ServiceForm&) const = default;
 };
 
@@ -43,11 +45,15 @@ struct ConnectionForm {
     RouteKind way = RouteKind::Direct;
     QString proxy, proxyUser, proxyPassword; ///< host:port of a SOCKS5 proxy
     QString ssh;                             ///< as after the command ssh: "me@bastion", an alias of ~/.ssh/config
+    QString kubeContext, kubeNamespace, kubeCluster;
+    /// The kubernetes.* settings that repeat the parts of a Kubernetes route. They follow the three fields above.
+    QMap<QString, QString> kubeSettings;
     Protocol protocol = Protocol::Plaintext;
     Mechanism mechanism = Mechanism::Scram512;
     QString user, password;                                ///< PLAIN, SCRAM
     QString tokenUrl, clientId, clientSecret, scope, extensions; ///< OAUTHBEARER by OIDC client credentials
     QString awsRegion, awsProfile, awsKeyId, awsSecret, awsSession; ///< AWS_MSK_IAM
+    QString googleKeyFile; ///< For GOOGLE_IAM. Empty means the application default credentials.
     QString kerberosService, kerberosPrincipal, kerberosKeytab;
     Pem authority, certificate, key;
     QString keyPassword;
@@ -60,6 +66,9 @@ struct ConnectionForm {
     ServiceForm registry;
     QList<ServiceForm> connectClusters;
     ServiceForm ksql;
+    ServiceForm prometheus;
+    /// The provider.* settings with their secrets. There are none unless the connection names a provider.
+    QMap<QString, QString> provider;
 
     bool operator==(const ConnectionForm&) const = default;
 };
@@ -76,13 +85,14 @@ bool sendsReadableServicePassword(const ConnectionForm& form);
 /// A service's place in the form and in the settings.
 struct ServiceSlot {
     ServiceForm form;
-    /// "registry", "ksql", "connect0" and so on. The fields beside the URL add "Name", "User" or "Authority".
+    /// "registry", "ksql", "connect0" and so on. The fields beside the URL add "Name", "User", "Authority" or
+    /// "Selector".
     QString field;
     QString title;     ///< "the schema registry", translated.
     QString prefix;    ///< "schema.registry."
     QString loginName; ///< The secret that holds USER:PASSWORD.
 };
-/// The registry, the Connect clusters and ksqlDB, in this order. It includes those without a URL.
+/// The registry, the Connect clusters, ksqlDB and Prometheus, in this order. It includes those without a URL.
 QList<ServiceSlot> serviceSlotsOf(const ConnectionForm& form);
 
 /// enable.ssl.certificate.verification=false: whoever stands on the way can be the broker, and take the password.

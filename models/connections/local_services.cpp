@@ -36,9 +36,9 @@ Result<ServiceUrls> urlsFromJson(const QJsonObject& json) {
 
 Result<QString> localClusterOf(const operations::Context& context) {
     if (!context.cluster().local)
-        return fail(
-            ErrorCode::Unsupported, context.cluster().name,
-            Text::tr("this is only for local clusters; a saved connection has these addresses in its settings"));
+        return fail(ErrorCode::Unsupported, context.cluster().name,
+                    Text::tr("this is only for local clusters; a saved connection has these addresses in its settings, "
+                             "which samsa connection edit changes"));
     return context.cluster().name;
 }
 
@@ -51,7 +51,8 @@ Result<operations::Change> servicesToSet(const operations::Arguments& arguments,
     const auto given = TRY(serviceUrlsFrom(arguments));
     const bool clears = arguments.flag(u"clear"_s);
     if (given.isEmpty() && !clears)
-        return fail(ErrorCode::Invalid, u"--connect-url"_s, Text::tr("give --connect-url, --ksql-url or --clear"));
+        return fail(ErrorCode::Invalid, u"--connect-url"_s,
+                    Text::tr("give --connect-url, --ksql-url, --prometheus-url or --clear"));
     const QString cluster = TRY(localClusterOf(context));
     ServiceUrls urls = clears ? ServiceUrls() : currentUrlsOf(cluster);
     urls.insert(given);
@@ -80,8 +81,7 @@ Result<void> addLocalServices(const QString& clusterName, client::ClientConfig& 
 }
 
 operations::ChangeType SetLocalServices::type() {
-    return {.kinds = {{u"SetLocalServices"_s, Text::tr("Set Connect and ksqlDB addresses")}},
-            .needs = {.savedSettings = true}};
+    return {.kinds = {{u"SetLocalServices"_s, Text::tr("Set service addresses")}}, .needs = {.savedSettings = true}};
 }
 
 Result<SetLocalServices> SetLocalServices::fromJson(const QJsonObject& json) {
@@ -109,9 +109,9 @@ Result<operations::Plan> SetLocalServices::plan(operations::Context& context) co
     const auto before = stored.value_or(ServiceUrls());
 
     operations::Plan plan;
-    plan.title = Text::tr("Set the Connect and ksqlDB addresses of %1").arg(cluster);
+    plan.title = Text::tr("Set the service addresses of %1").arg(cluster);
     plan.action = Text::tr("Save addresses");
-    plan.doneText = Text::tr("Saved the Connect and ksqlDB addresses of %1").arg(cluster);
+    plan.doneText = Text::tr("Saved the service addresses of %1").arg(cluster);
     plan.target = plan.subject = cluster;
     auto both = before;
     both.insert(urls);
@@ -143,11 +143,13 @@ Result<operations::Verified> SetLocalServices::verify(const operations::Plan&, o
 void declareLocalServices(operations::Registry& registry) {
     registry.addChange<SetLocalServices>();
     registry.add({.id = u"connection set-services"_s,
-                  .title = Text::tr("Give a local cluster the addresses of Kafka Connect and ksqlDB"),
+                  .title = Text::tr("Give a local cluster the addresses of Kafka Connect, ksqlDB and Prometheus"),
                   .description = Text::tr("The window and commands then use them for this cluster. Addresses that you "
                                           "do not name stay as they are."),
                   .parameters = {connectUrlParameter(),
                                  ksqlUrlParameter(),
+                                 prometheusUrlParameter(),
+                                 prometheusSelectorParameter(),
                                  {.name = u"clear"_s,
                                   .type = operations::Parameter::Type::Flag,
                                   .help = Text::tr("Remove all other addresses.")}},

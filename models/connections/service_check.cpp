@@ -5,6 +5,7 @@
 #include "models/connections/service_urls.h"
 #include "models/connections/text.h"
 #include "models/http/client.h"
+#include "models/prometheus/prometheus_settings.h"
 
 #include <QJsonDocument>
 
@@ -59,10 +60,18 @@ QList<TestedService> testedServicesOf(const client::ClientConfig& config) {
         services.append({cluster.prefix.chopped(1), Text::tr("Kafka Connect %1").arg(cluster.name)});
     if (!config.properties.value(kKsqlUrlSetting).isEmpty())
         services.append({u"ksql"_s, Text::tr("ksqlDB")});
+    if (prometheus::isConfigured(config))
+        services.append({u"prometheus"_s, u"Prometheus"_s});
     return services;
 }
 
 ServiceReport testService(const client::ClientConfig& config, const TestedService& service) {
+    if (service.id == u"prometheus") {
+        const auto server = prometheus::testServer(config);
+        if (!server)
+            return failedService(service, server.error());
+        return {service, server->usable ? wire::StepState::Good : wire::StepState::Warned, server->seen, server->next};
+    }
     for (const auto& cluster : connect::connectClustersOf(config)) {
         if (cluster.prefix != service.id + u'.')
             continue;

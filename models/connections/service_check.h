@@ -1,12 +1,12 @@
 #pragma once
-// The part of a connection's test that tries its Connect clusters and its ksqlDB server.
+// The part of a connection's test that tries its Connect clusters, its ksqlDB server and its Prometheus.
 
 #include "models/wire/connection_test.h"
 
 namespace models::connections {
 
 struct TestedService {
-    QString id;    ///< "connect.NAME" or "ksql"
+    QString id;    ///< "connect.NAME", "ksql" or "prometheus"
     QString title; ///< "Kafka Connect NAME", translated.
 };
 

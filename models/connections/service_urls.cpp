@@ -6,6 +6,7 @@
 #include "models/connections/connection_operations.h"
 #include "models/connections/text.h"
 #include "models/http/endpoint.h"
+#include "models/prometheus/prometheus_settings.h"
 
 #include <QUrl>
 
@@ -16,7 +17,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 bool isServiceUrlSetting(const QString& name) {
-    return name == kKsqlUrlSetting || (name.startsWith(client::kConnect.prefix) && name.section(u'.', 2) == u"url");
+    return name == kKsqlUrlSetting || name == prometheus::kUrlSetting || name == prometheus::kSelectorSetting ||
+           (name.startsWith(client::kConnect.prefix) && name.section(u'.', 2) == u"url");
 }
 
 } // namespace
@@ -35,7 +37,12 @@ void setServiceUrls(client::ClientConfig& config, const ServiceUrls& urls) {
 Result<void> checkServiceUrls(const ServiceUrls& urls) {
     for (const auto& [name, value] : urls.asKeyValueRange()) {
         if (!isServiceUrlSetting(name))
-            return fail(ErrorCode::Invalid, name, Text::tr("this is not the address of Connect or ksqlDB"));
+            return fail(ErrorCode::Invalid, name, Text::tr("this is not the address of Connect, ksqlDB or Prometheus"));
+        if (name == prometheus::kSelectorSetting) {
+            if (const auto selector = prometheus::parseSelector(value); !selector)
+                return fail(ErrorCode::Invalid, name, selector.error().why);
+            continue;
+        }
         for (const auto& url : value.split(u',')) {
             if (!http::isUrl(url.trimmed()))
                 return fail(ErrorCode::Invalid, name, Text::tr("the address must start with https:// or http://"));
@@ -58,8 +65,40 @@ operations::Parameter ksqlUrlParameter() {
     return {.name = u"ksql-url"_s, .help = Text::tr("The address of a ksqlDB server.")};
 }
 
+operations::Parameter prometheusUrlParameter() {
+    return {.name = u"prometheus-url"_s,
+            .help = Text::tr("The address of the Prometheus server that has its metrics.")};
+}
+
+operations::Parameter prometheusSelectorParameter() {
+    return {.name = u"prometheus-selector"_s,
+            .help = Text::tr("Label matchers that pick this cluster in Prometheus, such as namespace=kafka.")};
+}
+
+operations::Parameter routeParameter() {
+    return {.name = u"route"_s,
+            .help =
+                Text::tr("How to reach it: kubernetes://CONTEXT/NAMESPACE, ssh://USER@HOST or socks5://HOST:PORT.")};
+}
+
+Result<QString> parseRouteOption(const QString& text) {
+    const auto route = network::Route::parse(text.trimmed());
+    if (!route)
+        return fail(ErrorCode::Invalid, u"--route"_s, route.error().why);
+    if (!route->password.isEmpty())
+        return fail(
+            ErrorCode::Invalid, u"--route"_s,
+            Text::tr("other users can read a command line; give a proxy's password in a file or in the window"));
+    return route->text();
+}
+
 Result<ServiceUrls> serviceUrlsFrom(const operations::Arguments& arguments) {
-    return parseServiceUrls(arguments.texts(u"connect-url"_s), arguments.text(u"ksql-url"_s));
+    auto urls = TRY(parseServiceUrls(arguments.texts(u"connect-url"_s), arguments.text(u"ksql-url"_s)));
+    for (const QString setting : {prometheus::kUrlSetting, prometheus::kSelectorSetting})
+        if (const QString value = arguments.text(QString(setting).replace(u'.', u'-')).trimmed(); !value.isEmpty())
+            urls.insert(setting, value);
+    TRY(checkServiceUrls(urls));
+    return urls;
 }
 
 Result<ServiceUrls> parseServiceUrls(const QStringList& connectUrls, const QString& ksqlUrl) {
@@ -87,8 +126,8 @@ QStringList takeServiceOptions(QMap<QString, QString>& properties) {
             continue;
         const QString url = withoutUrlPassword(properties.take(setting));
         const QString name = setting.section(u'.', 1, 1);
-        if (setting == kKsqlUrlSetting)
-            words << u"--ksql-url"_s << url;
+        if (!setting.startsWith(client::kConnect.prefix))
+            words << u"--"_s + QString(setting).replace(u'.', u'-') << url;
         else
             words << u"--connect-url"_s << (name == kDefaultConnectName ? url : name + u'=' + url);
     }

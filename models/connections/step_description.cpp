@@ -1,6 +1,9 @@
 #include "models/connections/step_description.h"
 
 #include "models/base/time_zone.h"
+#include "models/connections/services.h"
+#include "models/network/route.h"
+
 #include <QCoreApplication>
 #include <QLocale>
 
@@ -124,6 +127,11 @@ struct Fault {
     QString title, next;
 };
 
+/// kubectl's errors come with their own advice.
+QString kubectlAdvice() {
+    return Words::tr("Follow the advice above, and test again.");
+}
+
 Fault faultOf(Finding finding) {
     switch (finding) {
     case Finding::None:
@@ -141,6 +149,16 @@ Fault faultOf(Finding finding) {
         return {Words::tr("The SSH connection failed"),
                 Words::tr("Connect with ssh in a terminal first: it must work without prompting. Confirm new hosts "
                           "there, and add keys with ssh-add.")};
+    case Finding::KubectlMissing:
+        return {Words::tr("kubectl is not installed"), kubectlAdvice()};
+    case Finding::KubectlLoginFailed:
+        return {Words::tr("kubectl is not logged in"), kubectlAdvice()};
+    case Finding::KubectlFailed:
+        return {Words::tr("kubectl cannot use this context"), kubectlAdvice()};
+    case Finding::PodNotFound:
+        return {Words::tr("No ready pod was found"), kubectlAdvice()};
+    case Finding::PortForwardFailed:
+        return {Words::tr("The port-forward failed"), kubectlAdvice()};
     case Finding::NameUnknown:
         return {Words::tr("Host name not found"), Words::tr("Check the spelling, and whether you need a VPN.")};
     case Finding::NameTimedOut:
@@ -222,11 +240,13 @@ bool isSsh(const StepReport& report) {
 QString titleOf(const StepReport& report, const QString& login) {
     switch (report.step) {
     case TestStep::Route:
+        if (report.byKubectl)
+            return Words::tr("Log in with kubectl");
         return isSsh(report) ? Words::tr("SSH tunnel") : Words::tr("Connect to proxy");
     case TestStep::Names:
-        return Words::tr("Resolve host names");
+        return report.byKubectl ? Words::tr("Find the pods") : Words::tr("Resolve host names");
     case TestStep::Ports:
-        return Words::tr("Connect to ports");
+        return report.byKubectl ? Words::tr("Forward ports with kubectl") : Words::tr("Connect to ports");
     case TestStep::Tls:
         return Words::tr("TLS and certificates");
     case TestStep::Versions:
@@ -241,6 +261,8 @@ QString titleOf(const StepReport& report, const QString& login) {
 
 /// Before the fault, so that the step is named: "TLS: ...".
 QString shortName(const StepReport& report) {
+    if (report.byKubectl && report.step <= TestStep::Ports)
+        return Words::tr("Kubernetes");
     switch (report.step) {
     case TestStep::Route:
         return isSsh(report) ? Words::tr("SSH") : Words::tr("Proxy");
@@ -327,6 +349,9 @@ StepDescription describeStep(const StepReport& report, const QString& login, con
         break;
     }
     words.seen = report.step == TestStep::Route ? report.detail.section(QStringLiteral("://"), 1) : goodLines(report);
+    if (report.step == TestStep::Route && report.byKubectl)
+        if (const auto route = network::Route::parse(report.detail))
+            words.seen = Words::tr("Context %1, namespace %2").arg(route->context, route->nameSpace);
     if (report.byLibrary)
         words.seen += (words.seen.isEmpty() ? QString() : QStringLiteral("\n")) + Words::tr("Done by librdkafka.");
     if (report.step == TestStep::Addresses) {
@@ -352,6 +377,15 @@ StepDescription describeStep(const StepReport& report, const QString& login, con
                                               : certificateSeen(*fault, now));
         words.next = Words::tr("The test continues with the others. %1").arg(text.next);
     }
+    return words;
+}
+
+StepDescription describeStepOf(const client::ClientConfig& config, const StepReport& report, const QString& login) {
+    auto words = describeStep(report, login);
+    if (report.state != StepState::Failed || report.finding != Finding::PortTimedOut)
+        return words;
+    if (const QString advice = timeoutAdvice(config); !advice.isEmpty())
+        words.next = advice;
     return words;
 }
 

@@ -17,6 +17,10 @@ struct StepDescription {
 StepDescription describeStep(const models::wire::StepReport& report, const QString& login,
                              const QDateTime& now = QDateTime::currentDateTime());
 
+/// The same, with the advice that the connection's service calls for.
+StepDescription describeStepOf(const client::ClientConfig& config, const wire::StepReport& report,
+                               const QString& login);
+
 /// A certificate, one fact a line.
 QString certificateText(const models::wire::PeerCertificate& certificate);
 

@@ -138,6 +138,11 @@ QFuture<Result<void*>> storeProfile(store::Database& database, const ConnectionP
                     profile.config.bootstrapServers, properties, profile.colour, profile.production, profile.readOnly});
 }
 
+QFuture<Result<void*>> storeSettings(store::Database& database, const ConnectionProfile& profile) {
+    const QString properties = QString::fromUtf8(QJsonDocument(propertiesOf(profile)).toJson(QJsonDocument::Compact));
+    return execute(database, "UPDATE connection SET properties=? WHERE id=?", {properties, profile.id});
+}
+
 QFuture<Result<void*>> storeAccess(store::Database& database, const QString& id, Access access) {
     return execute(database, "UPDATE connection SET production=?, read_only=? WHERE id=?",
                    {access == Access::Production, access == Access::ReadOnly, id});

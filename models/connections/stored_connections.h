@@ -22,6 +22,8 @@ bool readProfile(const store::Row& row, ConnectionProfile& profile);
 /// Adds or replaces the connection. Without a position it goes to the end of the list.
 QFuture<Result<void*>> storeProfile(store::Database& database, const ConnectionProfile& profile,
                                     std::optional<int> position = {});
+/// Replaces the settings of a connection, and leaves its name, access and position alone.
+QFuture<Result<void*>> storeSettings(store::Database& database, const ConnectionProfile& profile);
 QFuture<Result<void*>> storeAccess(store::Database& database, const QString& id, Access access);
 /// Remembers the ID of a connection's cluster, so that its lock holds under every other address, too.
 QFuture<Result<void*>> storeClusterId(store::Database& database, const QString& id, const QString& clusterId);

@@ -59,7 +59,7 @@ Result<operations::Answer> testConnection(const operations::Arguments& arguments
     for (const auto& report : outcome.steps) {
         if (report.step == wire::TestStep::Route && form.way == RouteKind::Direct)
             continue;
-        const auto words = describeStep(report, usesSasl(form.protocol) ? nameOf(form.mechanism) : QString());
+        const auto words = describeStepOf(config, report, usesSasl(form.protocol) ? nameOf(form.mechanism) : QString());
         const QString id = QLatin1String(kStepIds[static_cast<int>(report.step)]);
         steps.rows.append({id,
                            {{.text = words.title, .json = id},
@@ -93,8 +93,8 @@ Result<operations::Answer> testConnection(const operations::Arguments& arguments
 void declareTestConnection(operations::Registry& registry) {
     registry.add({.id = u"connection test"_s,
                   .title = Text::tr("Test a saved connection"),
-                  .description = Text::tr("Tries the route, names, ports, TLS, the login, every broker, Connect and "
-                                          "ksqlDB, and names the step that fails."),
+                  .description = Text::tr("Tries the route, names, ports, TLS, the login, every broker, Connect, "
+                                          "ksqlDB and Prometheus, and names the step that fails."),
                   .parameters = {connectionParameter()},
                   .needs = {},
                   .examples = {{u"staging"_s}},

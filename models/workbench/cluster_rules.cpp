@@ -27,7 +27,7 @@ QStringList keysOfCluster(const QStringList& keys, const QList<connections::Conn
         } else if (key.contains(connectionId)) { // Its rules wait for an undo of its removal.
             continue;
         } else {
-            profile.config.bootstrapServers = key;
+            profile.config = connections::addressOfKey(key);
         }
         profile.id = key;
         profile.readOnly = true; // locksOn() considers only such connections.

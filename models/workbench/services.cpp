@@ -4,6 +4,7 @@
 #include "models/connections/connection_settings.h"
 #include "models/localcluster/local_control.h"
 #include "models/maintenance/throttle_cleaner.h"
+#include "models/prometheus/session_history.h"
 #include "models/secrets/secret_client.h"
 #include "models/store/state_paths.h"
 #include "models/workbench/all_operations.h"
@@ -174,6 +175,7 @@ session::ClusterSession* Services::session(const QString& key) {
     auto* made = new session::ClusterSession(config, this);
     m_sessions.insert(key, made);
     made->setHistory(history);
+    prometheus::attachHistory(made);
     if (config.local)
         followLocalServices(*this, made);
     startAlerts(made);

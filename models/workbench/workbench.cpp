@@ -4,6 +4,7 @@
 #include "models/client/route_settings.h"
 #include "models/client/tls_warning.h"
 #include "models/connect/connect_settings.h"
+#include "models/connections/cluster_lock.h"
 #include "models/connections/connection_settings.h"
 #include "models/connections/local_services.h"
 #include "models/operations/shell_text.h"
@@ -76,7 +77,8 @@ Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
         }
     if (info.config.servers().isEmpty())
         return fail(ErrorCode::Invalid, u"-b"_s, Text::tr("specify a broker with -b HOST:PORT"));
-    info.key = info.name = info.config.bootstrapServers;
+    info.name = info.config.bootstrapServers;
+    info.key = connections::keyOfAddress(info.config);
     // Through a tunnel or a proxy, localhost is another computer.
     if (info.config.properties.value(client::kRouteSetting).isEmpty())
         if (const auto cluster = localcluster::runningClusterAt(info.config.servers())) {

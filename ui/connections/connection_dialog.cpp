@@ -4,11 +4,11 @@
 #include "ui/connections/test_panel.h"
 #include "ui/connections/vault_dialog.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/card.h"
 #include "ui/widgets/label.h"
 
 #include <QApplication>
 #include <QClipboard>
-#include <QPainter>
 #include <QVBoxLayout>
 
 namespace ui::connections {
@@ -22,22 +22,6 @@ namespace {
 constexpr QSize kPanel(940, 720);
 constexpr int kTwoColumns = 860; ///< below, the test stands under the form
 
-SecretChoices choicesOf(const SecretService* secrets) {
-    if (secrets == nullptr)
-        return {};
-    return {secrets->hasKeychain(), secrets->vault() != VaultState::Broken, secrets->vault() != VaultState::None,
-            secrets->defaultStorage()};
-}
-
-/// A line of one pixel in either direction.
-class Between : public QWidget {
-public:
-    explicit Between(QWidget* parent) : QWidget(parent) { setMinimumSize(1, 1); }
-
-protected:
-    void paintEvent(QPaintEvent*) override { QPainter(this).fillRect(rect(), theme::of(this).line); }
-};
-
 } // namespace
 
 ConnectionDialog::ConnectionDialog(const ConnectionProfile& profile, SecretService* secrets, QWidget* near)
@@ -50,8 +34,8 @@ ConnectionDialog::ConnectionDialog(const ConnectionProfile& profile, SecretServi
     setBodyMargins(false);
     m_columns = new QBoxLayout(QBoxLayout::LeftToRight);
     m_columns->setSpacing(0);
-    m_fields = new ConnectionFields(profile, choicesOf(secrets), this);
-    m_between = new Between(this);
+    m_fields = new ConnectionFields(profile, secrets, this);
+    m_between = makeDivider(this);
     m_test = new TestPanel(this);
     m_columns->addWidget(m_fields, 5);
     m_columns->addWidget(m_between);
@@ -60,7 +44,9 @@ ConnectionDialog::ConnectionDialog(const ConnectionProfile& profile, SecretServi
     setPanelSize(kPanel);
     m_paste = addChoice(tr("Paste"), theme::ButtonKind::Quiet, [this] { m_fields->paste(QApplication::clipboard()->text()); });
     m_paste->setToolTip(tr("Fill in the form from the clipboard"));
-    if (!profile.id.isEmpty())
+    if (profile.id.isEmpty())
+        m_find = addChoice(tr("Find clusters…"), theme::ButtonKind::Quiet, [this] { emit findWanted(); });
+    else
         addChoice(tr("Remove…"), theme::ButtonKind::Quiet, [this] {
             dismiss();
             emit removed(m_profile.id);
@@ -80,6 +66,22 @@ ConnectionDialog::ConnectionDialog(const ConnectionProfile& profile, SecretServi
     else if (m_secrets != nullptr && !m_profile.missingSecrets().isEmpty() &&
              m_profile.place == SecretStorage::Keychain)
         fetch([this] { refresh(); });
+}
+
+void ConnectionDialog::presentFound(const QStringList& warnings) {
+    setText(tr("Samsa has filled in the settings. Check the name and the access, and then connect."));
+    m_paste->setVisible(false);
+    m_find->setVisible(false);
+    if (!warnings.isEmpty()) {
+        auto* note = makeNote(this, theme::Ink::Warn);
+        auto* margins = new QVBoxLayout;
+        margins->addWidget(note);
+        body()->insertLayout(0, margins);
+        body()->insertWidget(1, widgets::hairline(this));
+        body()->setSpacing(0);
+        margins->setContentsMargins(22, 10, 22, 10);
+        showNote(note, warnings.join(u'\n'));
+    }
 }
 
 void ConnectionDialog::refresh() {
@@ -157,7 +159,11 @@ void ConnectionDialog::save(bool connect) {
     withSecrets(vault, [this, connect] {
         if (!m_fields->usable())
             return;
-        emit saved(m_fields->profile(), connect);
+        auto profile = m_fields->profile();
+        // With the ID, its lock holds under other addresses even before it is first connected.
+        if (!m_test->clusterId().isEmpty())
+            profile.clusterId = m_test->clusterId();
+        emit saved(profile, connect);
         dismiss();
     });
 }

@@ -18,6 +18,9 @@ public:
     /// `profile` with an empty id is a new one. `secrets` outlives the dialog.
     ConnectionDialog(const models::connections::ConnectionProfile& profile, models::secrets::SecretService* secrets, QWidget* near);
 
+    /// For a new connection that FindClustersDialog has made.
+    void presentFound(const QStringList& warnings);
+
     [[nodiscard]] TestPanel* test() const { return m_test; }
     [[nodiscard]] ConnectionFields* fields() const { return m_fields; }
 
@@ -25,6 +28,7 @@ signals:
     /// With all its secrets in memory, the vault open where they go there.
     void saved(const models::connections::ConnectionProfile& profile, bool connect);
     void removed(const QString& id);
+    void findWanted();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -44,6 +48,7 @@ private:
     ConnectionFields* m_fields;
     TestPanel* m_test;
     QAction* m_paste;
+    QAction* m_find = nullptr;
     QAction* m_unlock = nullptr;
     QAction* m_save;
     QAction* m_connect;

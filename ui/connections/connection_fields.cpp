@@ -1,10 +1,12 @@
 #include "ui/connections/connection_fields.h"
 
+#include "models/client/platform_settings.h"
 #include "models/client/route_settings.h"
 #include "models/connections/connection_text.h"
 #include "models/connections/services.h"
 #include "models/tokens/aws_signature.h"
 #include "ui/connections/pem_field.h"
+#include "ui/connections/provider_row.h"
 #include "ui/connections/service_fields.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
@@ -37,15 +39,6 @@ const QMap<QString, QString>& secretNames() {
     return all;
 }
 
-QComboBox* combo(QWidget* parent, const QString& name, const QStringList& texts) {
-    auto* made = new QComboBox(parent);
-    made->setAccessibleName(name);
-    made->addItems(texts);
-    made->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    made->setMinimumContentsLength(16);
-    return made;
-}
-
 /// What this program cannot do is said, not offered.
 void refuse(QComboBox* box, int index, const QString& why) {
     if (why.isEmpty())
@@ -57,7 +50,12 @@ void refuse(QComboBox* box, int index, const QString& why) {
 
 } // namespace
 
-ConnectionFields::ConnectionFields(const ConnectionProfile& profile, const SecretChoices& choices, QWidget* parent) : QWidget(parent), m_profile(profile), m_choices(choices) {
+ConnectionFields::ConnectionFields(const ConnectionProfile& profile, models::secrets::SecretService* secrets,
+                                   QWidget* parent)
+    : QWidget(parent)
+    , m_profile(profile)
+    , m_secrets(secrets)
+    , m_choices(secretChoicesOf(secrets)) {
     auto* down = new QVBoxLayout(this);
     down->setContentsMargins(22, 16, 22, 16);
     down->setSpacing(10);
@@ -72,7 +70,7 @@ ConnectionFields::ConnectionFields(const ConnectionProfile& profile, const Secre
     m_lines[QStringLiteral("name")]->setText(profile.name);
     m_service->setCurrentIndex(std::max(0, m_service->findData(profile.service)));
     m_production->setCurrentIndex(profile.production ? 2 : profile.readOnly ? 1 : 0);
-    const auto place = profile.secretNames.isEmpty() ? choices.usual : profile.place;
+    const auto place = profile.secretNames.isEmpty() || profile.id.isEmpty() ? m_choices.usual : profile.place;
     m_place->setCurrentIndex(std::max(0, m_place->findData(static_cast<int>(place))));
     fill(formOf(profile.config));
     connect(m_service, &QComboBox::currentIndexChanged, this, [this] { chooseService(); });
@@ -136,22 +134,23 @@ void ConnectionFields::makeFields() {
     QStringList names;
     for (const auto& one : services())
         names.append(one.name);
-    m_service = combo(this, tr("Service"), names);
+    m_service = makeCombo(this, tr("Service"), names);
     for (int i = 0; i < services().size(); ++i)
         m_service->setItemData(i, services()[i].id);
     addRow(QStringLiteral("service"), tr("Service"), m_service);
     m_hint = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
     m_hint->asFormRow();
     addRow(QStringLiteral("hint"), {}, m_hint);
-    m_routeKind = combo(this, tr("Network"), {tr("Direct"), tr("SOCKS5 proxy"), tr("SSH tunnel")});
-    m_routeKind->setToolTip(tr("The proxy or SSH host resolves the brokers' names and connects to all of them"));
-    addRow(QStringLiteral("way"), tr("Network"), m_routeKind);
-    line(QStringLiteral("ssh"), tr("SSH host"), QStringLiteral("me@bastion.example.org"))
-        ->setToolTip(tr("The host as you would pass it to ssh. Your ~/.ssh/config, keys and agent are used."));
-    line(QStringLiteral("proxy"), tr("Proxy"), QStringLiteral("proxy.example.org:1080"));
-    line(QStringLiteral("proxyUser"), tr("Proxy user"), tr("Empty: no login"));
-    secret(QStringLiteral("proxyPassword"), tr("Proxy password"));
-    m_protocol = combo(this, tr("Security"), {tr("Not encrypted"), tr("TLS"), tr("Login, not encrypted"), tr("Login over TLS")});
+    m_provider = new ProviderRow(m_secrets, this);
+    addRow(QStringLiteral("provider"), tr("Provider"), m_provider);
+    connect(m_provider, &ProviderRow::replaced, this, [this] {
+        m_profile.secretNames.removeIf(
+            [](const QString& name) { return name.startsWith(models::client::kProviderPrefix); });
+        refresh();
+    });
+    makeRouteFields();
+    m_protocol = makeCombo(this, tr("Security"),
+                           {tr("Not encrypted"), tr("TLS"), tr("Login, not encrypted"), tr("Login over TLS")});
     for (int i = 0; i < 4; ++i) {
         m_protocol->setItemData(i, nameOf(static_cast<Protocol>(i)), Qt::ToolTipRole);
         refuse(m_protocol, i, refusalOf(static_cast<Protocol>(i)));
@@ -162,7 +161,8 @@ void ConnectionFields::makeFields() {
         mechanisms.append(nameOf(static_cast<Mechanism>(i)));
     mechanisms[static_cast<int>(Mechanism::Kerberos)] = tr("Kerberos (GSSAPI)");
     mechanisms[static_cast<int>(Mechanism::MskIam)] = tr("AWS IAM (Amazon MSK)");
-    m_mechanism = combo(this, tr("Mechanism"), mechanisms);
+    mechanisms[static_cast<int>(Mechanism::GoogleIam)] = tr("Google Cloud IAM");
+    m_mechanism = makeCombo(this, tr("Mechanism"), mechanisms);
     for (int i = 0; i < kMechanisms; ++i)
         refuse(m_mechanism, i, refusalOf(static_cast<Mechanism>(i)));
     addRow(QStringLiteral("mechanism"), tr("Mechanism"), m_mechanism);
@@ -178,6 +178,8 @@ void ConnectionFields::makeFields() {
     line(QStringLiteral("awsKeyId"), tr("Access key ID"), tr("Empty: from profile"));
     secret(QStringLiteral("awsSecret"), tr("Secret access key"));
     secret(QStringLiteral("awsSession"), tr("Session token"));
+    line(QStringLiteral("googleKeyFile"), tr("Key file"), tr("Empty: the login of gcloud"))
+        ->setToolTip(tr("The path of a service account's key. Without one, application default credentials are used."));
     line(QStringLiteral("kerberosService"), tr("Service name"), QStringLiteral("kafka"));
     line(QStringLiteral("kerberosPrincipal"), tr("Principal"), QStringLiteral("me@EXAMPLE.ORG"));
     line(QStringLiteral("kerberosKeytab"), tr("Keytab"), tr("Path. Empty: the kinit ticket"));
@@ -199,17 +201,9 @@ void ConnectionFields::makeFields() {
 void ConnectionFields::makePlaces() {
     m_services = new ServiceFields(m_form, this);
     connect(m_services, &ServiceFields::changed, this, &ConnectionFields::refresh);
-    m_place = combo(this, tr("Save passwords"), {});
-    const auto add = [this](const QString& text, SecretStorage place) {
-        m_place->addItem(text, static_cast<int>(place));
-    };
-    if (m_choices.keychain)
-        add(tr("in the keychain"), SecretStorage::Keychain);
-    if (m_choices.vault)
-        add(m_choices.vaultExists ? tr("in the vault") : tr("in a new vault"), SecretStorage::Vault);
-    add(tr("until Samsa closes"), SecretStorage::Session);
+    m_place = makeStorageCombo(this, m_choices, true);
     addRow(QStringLiteral("place"), tr("Save passwords"), m_place);
-    m_production = combo(this, tr("Access"), {tr("read and write"), tr("read-only"), tr("production (starts locked)")});
+    m_production = makeAccessCombo(this);
     addRow(QStringLiteral("production"), tr("Access"), m_production);
     m_further = new QPlainTextEdit(this);
     m_further->setAccessibleName(tr("More properties"));
@@ -221,84 +215,6 @@ void ConnectionFields::makePlaces() {
 }
 
 Mechanism ConnectionFields::mechanism() const { return static_cast<Mechanism>(std::max(0, m_mechanism->currentIndex())); }
-
-void ConnectionFields::fill(const ConnectionForm& form) {
-    m_filling = true;
-    const std::pair<const char*, const QString&> texts[] = {{"servers", form.servers},
-                                                            {"ssh", form.ssh},
-                                                            {"proxy", form.proxy},
-                                                            {"proxyUser", form.proxyUser},
-                                                            {"proxyPassword", form.proxyPassword},
-                                                            {"user", form.user},
-                                                            {"password", form.password},
-                                                            {"tokenUrl", form.tokenUrl},
-                                                            {"clientId", form.clientId},
-                                                            {"clientSecret", form.clientSecret},
-                                                            {"scope", form.scope},
-                                                            {"extensions", form.extensions},
-                                                            {"awsRegion", form.awsRegion},
-                                                            {"awsProfile", form.awsProfile},
-                                                            {"awsKeyId", form.awsKeyId},
-                                                            {"awsSecret", form.awsSecret},
-                                                            {"awsSession", form.awsSession},
-                                                            {"kerberosService", form.kerberosService},
-                                                            {"kerberosPrincipal", form.kerberosPrincipal},
-                                                            {"kerberosKeytab", form.kerberosKeytab},
-                                                            {"keyPassword", form.keyPassword}};
-    for (const auto& [field, text] : texts)
-        m_lines[QLatin1String(field)]->setText(text);
-    m_pems[QStringLiteral("authority")]->setPem(form.authority);
-    m_pems[QStringLiteral("certificate")]->setPem(form.certificate);
-    m_pems[QStringLiteral("key")]->setPem(form.key);
-    m_routeKind->setCurrentIndex(static_cast<int>(form.way));
-    m_protocol->setCurrentIndex(static_cast<int>(form.protocol));
-    m_mechanism->setCurrentIndex(static_cast<int>(form.mechanism));
-    m_hostName->setChecked(form.checkHostName);
-    m_services->fill(form);
-    m_further->setPlainText(form.further);
-    m_furtherSecrets = form.furtherSecrets;
-    m_filling = false;
-    refresh();
-}
-
-ConnectionForm ConnectionFields::read() const {
-    const auto text = [this](const char* field) { return m_lines[QLatin1String(field)]->text(); };
-    ConnectionForm form;
-    form.servers = text("servers").trimmed();
-    form.way = static_cast<RouteKind>(std::max(0, m_routeKind->currentIndex()));
-    form.ssh = text("ssh");
-    form.proxy = text("proxy");
-    form.proxyUser = text("proxyUser");
-    form.proxyPassword = text("proxyPassword");
-    form.protocol = static_cast<Protocol>(std::max(0, m_protocol->currentIndex()));
-    form.mechanism = mechanism();
-    form.user = text("user");
-    form.password = text("password");
-    form.tokenUrl = text("tokenUrl");
-    form.clientId = text("clientId");
-    form.clientSecret = text("clientSecret");
-    form.scope = text("scope");
-    form.extensions = text("extensions");
-    form.awsRegion = text("awsRegion");
-    form.awsProfile = text("awsProfile");
-    form.awsKeyId = text("awsKeyId");
-    form.awsSecret = text("awsSecret");
-    form.awsSession = text("awsSession");
-    form.kerberosService = text("kerberosService");
-    form.kerberosPrincipal = text("kerberosPrincipal");
-    form.kerberosKeytab = text("kerberosKeytab");
-    form.authority = m_pems[QStringLiteral("authority")]->pem();
-    form.certificate = m_pems[QStringLiteral("certificate")]->pem();
-    form.key = m_pems[QStringLiteral("key")]->pem();
-    form.keyPassword = text("keyPassword");
-    form.checkHostName = m_hostName->isChecked();
-    form.readablePassword = m_readable->isChecked();
-    form.anyCertificate = m_anyCertificate->isChecked();
-    m_services->readInto(form);
-    form.further = m_further->toPlainText();
-    form.furtherSecrets = m_furtherSecrets;
-    return form;
-}
 
 /// Secrets that are kept and not in memory now (a locked vault): their fields may stay empty.
 QStringList ConnectionFields::keptNames() const { return m_profile.missingSecrets(); }
@@ -343,6 +259,11 @@ ConnectionProfile ConnectionFields::profile() const {
             if (!slot.form.url.trimmed().isEmpty() && (name == slot.loginName || name.startsWith(slot.prefix)) &&
                 !profile.secretNames.contains(name))
                 profile.secretNames.append(name);
+    for (const auto& name : keptNames())
+        if (((name.startsWith(models::client::kProviderPrefix) && !form.provider.isEmpty()) ||
+             name.startsWith(models::client::kKubernetesPrefix)) &&
+            !profile.secretNames.contains(name))
+            profile.secretNames.append(name);
     return profile;
 }
 
@@ -365,12 +286,15 @@ bool ConnectionFields::paste(const QString& text) {
     if (auto* name = m_lines[QStringLiteral("name")]; name->text().trimmed().isEmpty() && !pasted->config.servers().isEmpty())
         name->setText(pasted->config.servers().first().section(u':', 0, -2).left(60));
     fill(formOf(pasted->config));
+    emit m_provider->replaced(); // A saved token must not go to a provider that the text names.
     return true;
 }
 
 void ConnectionFields::giveSecrets(const QMap<QString, QString>& secrets) {
     auto config = configOf(read(), keptNames()).config;
     for (auto it = secrets.begin(); it != secrets.end(); ++it) {
+        if (it.key().startsWith(models::client::kProviderPrefix) && !m_profile.secretNames.contains(it.key()))
+            continue;
         m_profile.config.secrets.insert(it.key(), it.value());
         if (!config.secrets.contains(it.key()))
             config.secrets.insert(it.key(), it.value());
@@ -394,11 +318,17 @@ void ConnectionFields::refresh() {
     const auto form = read();
     const bool tls = usesTls(form.protocol), sasl = usesSasl(form.protocol);
     const bool oauth = sasl && form.mechanism == Mechanism::OAuthBearer, kerberos = sasl && form.mechanism == Mechanism::Kerberos;
-    const bool aws = sasl && form.mechanism == Mechanism::MskIam, password = sasl && !oauth && !kerberos && !aws;
+    const bool aws = sasl && form.mechanism == Mechanism::MskIam,
+               google = sasl && form.mechanism == Mechanism::GoogleIam;
+    const bool password = sasl && !oauth && !kerberos && !aws && !google;
     // A profile or keys, not both: what is given hides the other.
     const bool ownKeys = aws && (!form.awsKeyId.trimmed().isEmpty() || !form.awsSecret.isEmpty());
     const bool proxy = form.way == RouteKind::Proxy, proxyLogin = proxy && !form.proxyUser.trimmed().isEmpty();
     show(QStringLiteral("ssh"), form.way == RouteKind::Ssh);
+    for (const char* field : {"kubeContext", "kubeNamespace", "kubeCluster"})
+        show(QLatin1String(field), form.way == RouteKind::Kubernetes);
+    show(QStringLiteral("provider"), !form.provider.isEmpty());
+    show(QStringLiteral("googleKeyFile"), google);
     for (const char* field : {"proxy", "proxyUser"})
         show(QLatin1String(field), proxy);
     show(QStringLiteral("proxyPassword"), proxyLogin);
@@ -430,8 +360,8 @@ void ConnectionFields::refresh() {
         return !slot.form.url.trimmed().isEmpty() &&
                (!slot.form.password.isEmpty() || !slot.form.secrets.isEmpty() || keptNames().contains(slot.loginName));
     });
-    show(QStringLiteral("place"),
-         password || oauth || ownKeys || ownKey || proxyLogin || serviceLogin || !m_furtherSecrets.isEmpty());
+    show(QStringLiteral("place"), password || oauth || ownKeys || ownKey || proxyLogin || serviceLogin ||
+                                      m_provider->usesApi() || !m_furtherSecrets.isEmpty());
     const auto& chosen = service(m_service->currentData().toString());
     const auto rename = [this](const char* field, const QString& text) {
         if (auto* label = qobject_cast<QLabel*>(m_form->labelForField(m_widgets[QLatin1String(field)])))
@@ -468,9 +398,15 @@ void ConnectionFields::refresh() {
     if (problem.isEmpty() && begun && !named)
         problem = tr("Enter a name.");
     m_usable = result.problems.isEmpty() && named;
-    m_warning->setText(result.warnings.join(QLatin1Char('\n')));
-    m_warning->setVisible(!result.warnings.isEmpty());
-    QStringList hints{m_pasteNote, chosen.hint};
+    QStringList warnings = result.warnings;
+    if (m_provider->usesApi() && !m_profile.config.servers().isEmpty() &&
+        result.config.servers() != m_profile.config.servers())
+        warnings.append(tr("Changes still go through %1. Detach the provider if these servers are another cluster's.")
+                            .arg(m_provider->text()));
+    showNote(m_warning, warnings.join(QLatin1Char('\n')));
+    // The service's hint says where to get settings that a provider or Kubernetes has already filled in.
+    const bool wasFound = !form.provider.isEmpty() || form.way == RouteKind::Kubernetes;
+    QStringList hints{m_pasteNote, wasFound ? QString() : chosen.hint};
     hints.removeAll(QString());
     m_hint->setText(hints.join(QLatin1Char('\n')));
     show(QStringLiteral("hint"), !hints.isEmpty());

@@ -3,6 +3,8 @@
 
 #include "models/connections/connection_form.h"
 #include "models/connections/connection_profile.h"
+#include "ui/connections/form_parts.h"
+#include "ui/connections/pending_call.h"
 
 #include <QMap>
 #include <QWidget>
@@ -20,20 +22,15 @@ class PlainLabel;
 namespace ui::connections {
 
 class PemField;
+class ProviderRow;
 class ServiceFields;
-
-/// What the form has to know about where secrets can be kept.
-struct SecretChoices {
-    bool keychain = false;
-    bool vault = false; ///< can be used or made
-    bool vaultExists = false;
-    models::secrets::SecretStorage usual = models::secrets::SecretStorage::Session;
-};
 
 class ConnectionFields : public QWidget {
     Q_OBJECT
 public:
-    ConnectionFields(const models::connections::ConnectionProfile& profile, const SecretChoices& choices, QWidget* parent);
+    /// `secrets` may be null, and otherwise outlives the form.
+    ConnectionFields(const models::connections::ConnectionProfile& profile, models::secrets::SecretService* secrets,
+                     QWidget* parent);
 
     /// What the form says. Secrets that were not typed anew are those of the profile, as far as they are in memory.
     [[nodiscard]] models::connections::ConnectionProfile profile() const;
@@ -54,7 +51,9 @@ private:
     QLineEdit* secret(const QString& field, const QString& label);
     PemField* pem(const QString& field, const QString& label);
     void makeFields();
+    void makeRouteFields();
     void makePlaces();
+    void suggestContexts();
     void fill(const models::connections::ConnectionForm& form);
     void addRow(const QString& field, const QString& label, QWidget* widget);
     [[nodiscard]] models::connections::ConnectionForm read() const;
@@ -65,12 +64,15 @@ private:
     [[nodiscard]] QString keptHint() const;
 
     models::connections::ConnectionProfile m_profile;
+    models::secrets::SecretService* m_secrets;
     SecretChoices m_choices;
+    PendingCall m_contextsCall;
     QFormLayout* m_form;
     QMap<QString, QWidget*> m_widgets; ///< by field of FormProblem
     QMap<QString, QLineEdit*> m_lines;
     QMap<QString, PemField*> m_pems;
     ServiceFields* m_services = nullptr;
+    ProviderRow* m_provider = nullptr;
     QComboBox* m_service = nullptr;
     QComboBox* m_routeKind = nullptr;
     QComboBox* m_protocol = nullptr;
@@ -83,7 +85,7 @@ private:
     QPlainTextEdit* m_further = nullptr;
     widgets::PlainLabel* m_hint = nullptr;
     widgets::PlainLabel* m_warning = nullptr;
-    QMap<QString, QString> m_furtherSecrets;
+    QMap<QString, QString> m_furtherSecrets, m_kubeSettings;
     QString m_pasteNote, m_pasteProblem, m_pasteServers, m_problemText;
     bool m_filling = false;
     bool m_usable = false;

@@ -15,13 +15,13 @@ ServiceFields::ServiceFields(QFormLayout* layout, QWidget* parent)
     : QObject(parent)
     , m_layout(layout)
     , m_parent(parent) {
-    m_rows.append(insertRows(layout->rowCount(), tr("Schema registry"), tr("Registry"), false));
+    m_rows.append(insertRows(layout->rowCount(), tr("Schema registry"), tr("Registry"), Extra::None));
     m_rows.last().url->setToolTip(
         tr("Decodes Avro and Protobuf messages. Empty: none, or schema files for each topic."));
     const auto add = [this] {
         addConnectCluster();
-        const Rows& added = m_rows.at(m_rows.size() - 2);
-        added.name->setText(u"connect-%1"_s.arg(m_rows.size() - 2));
+        const Rows& added = m_rows.at(connectCount());
+        added.name->setText(u"connect-%1"_s.arg(connectCount()));
         added.url->setFocus();
     };
     m_addButton = (new widgets::Button(widgets::localAction(this, tr("Add a Connect cluster"), add),
@@ -29,11 +29,13 @@ ServiceFields::ServiceFields(QFormLayout* layout, QWidget* parent)
                       ->small();
     m_addButton->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     layout->addRow(QString(), m_addButton);
-    m_rows.append(insertRows(layout->rowCount(), tr("ksqlDB"), tr("ksqlDB"), false));
+    m_rows.append(insertRows(layout->rowCount(), tr("ksqlDB"), tr("ksqlDB"), Extra::None));
+    m_rows.append(insertRows(layout->rowCount(), tr("Prometheus"), tr("Prometheus"), Extra::Selector));
+    m_rows.last().url->setToolTip(tr("Adds the brokers' own metrics, and their history, to the charts."));
     addConnectCluster();
 }
 
-ServiceFields::Rows ServiceFields::insertRows(int row, const QString& title, const QString& word, bool hasName) {
+ServiceFields::Rows ServiceFields::insertRows(int row, const QString& title, const QString& word, Extra extra) {
     const auto line = [this, &row](const QString& label, const QString& hint) {
         auto* made = new QLineEdit(m_parent);
         made->setAccessibleName(label);
@@ -45,8 +47,12 @@ ServiceFields::Rows ServiceFields::insertRows(int row, const QString& title, con
     };
     Rows rows;
     rows.url = line(title, u"https://…"_s);
-    if (hasName)
+    if (extra == Extra::Name)
         rows.name = line(tr("%1 name").arg(word), kDefaultConnectName);
+    if (extra == Extra::Selector) {
+        rows.selector = line(tr("Label selector"), u"namespace=\"kafka\""_s);
+        rows.selector->setToolTip(tr("Picks this cluster where Prometheus holds several."));
+    }
     rows.user = line(tr("%1 user").arg(word), tr("Empty: no login"));
     rows.password = line(tr("%1 password").arg(word), {});
     rows.password->setEchoMode(QLineEdit::Password);
@@ -61,14 +67,14 @@ void ServiceFields::addConnectCluster() {
     int row = 0;
     QFormLayout::ItemRole role{};
     m_layout->getWidgetPosition(m_addButton, &row, &role);
-    const auto number = m_rows.size() - 1;
-    const Rows rows = number == 1
-                          ? insertRows(row, tr("Kafka Connect"), tr("Connect"), true)
-                          : insertRows(row, tr("Kafka Connect %1").arg(number), tr("Connect %1").arg(number), true);
+    const auto number = connectCount() + 1;
+    const Rows rows =
+        number == 1 ? insertRows(row, tr("Kafka Connect"), tr("Connect"), Extra::Name)
+                    : insertRows(row, tr("Kafka Connect %1").arg(number), tr("Connect %1").arg(number), Extra::Name);
     rows.url->setToolTip(
         tr("The REST address of a worker, or several with commas. For Confluent Cloud, enter "
            "https://api.confluent.cloud/connect/v1/environments/ENVIRONMENT/clusters/CLUSTER and a Cloud API key."));
-    m_rows.insert(m_rows.size() - 1, rows);
+    m_rows.insert(number, rows);
 
     // New widgets start at the end of the focus chain.
     QList<QWidget*> order{rows.url, rows.name, rows.user, rows.password};
@@ -84,17 +90,20 @@ void ServiceFields::addConnectCluster() {
 }
 
 void ServiceFields::fill(const ConnectionForm& form) {
-    while (m_rows.size() - 2 < form.connectClusters.size())
+    while (connectCount() < form.connectClusters.size())
         addConnectCluster();
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
         const ServiceForm service = i == 0                   ? form.registry
-                                    : i == m_rows.size() - 1 ? form.ksql
+                                    : i == m_rows.size() - 2 ? form.ksql
+                                    : i == m_rows.size() - 1 ? form.prometheus
                                                              : form.connectClusters.value(i - 1);
         Rows& rows = m_rows[i];
         rows.secrets = service.secrets;
         rows.url->setText(service.url);
         if (rows.name != nullptr)
             rows.name->setText(service.name);
+        if (rows.selector != nullptr)
+            rows.selector->setText(service.selector);
         rows.user->setText(service.user);
         rows.password->setText(service.password);
         rows.authority->setPem(service.authority);
@@ -105,8 +114,10 @@ void ServiceFields::readInto(ConnectionForm& form) const {
     QList<ServiceForm> services;
     for (const auto& rows : m_rows)
         services.append({rows.url->text(), rows.user->text(), rows.password->text(), rows.authority->pem(),
-                         rows.name != nullptr ? rows.name->text() : QString(), rows.secrets});
+                         rows.name != nullptr ? rows.name->text() : QString(), rows.secrets,
+                         rows.selector != nullptr ? rows.selector->text() : QString()});
     form.registry = services.takeFirst();
+    form.prometheus = services.takeLast();
     form.ksql = services.takeLast();
     form.connectClusters = services;
 }
@@ -123,7 +134,7 @@ void ServiceFields::refresh(const QStringList& keptSecrets, const QString& keptH
         const Rows& rows = m_rows.at(i);
         const ServiceForm& service = services[i].form;
         const bool isGiven = !service.url.trimmed().isEmpty();
-        for (auto* line : {rows.name, rows.user, rows.password})
+        for (auto* line : {rows.name, rows.selector, rows.user, rows.password})
             if (line != nullptr)
                 m_layout->setRowVisible(line, isGiven);
         m_layout->setRowVisible(rows.authority,
@@ -132,7 +143,7 @@ void ServiceFields::refresh(const QStringList& keptSecrets, const QString& keptH
         rows.user->setPlaceholderText(isKept ? keptHint : tr("Empty: no login"));
         rows.password->setPlaceholderText(isKept ? keptHint : QString());
     }
-    m_layout->setRowVisible(m_addButton, !m_rows.at(m_rows.size() - 2).url->text().trimmed().isEmpty());
+    m_layout->setRowVisible(m_addButton, !m_rows.at(connectCount()).url->text().trimmed().isEmpty());
 }
 
 void ServiceFields::markProblems(const QList<FormProblem>& problems) {
@@ -148,6 +159,7 @@ void ServiceFields::markProblems(const QList<FormProblem>& problems) {
         const QString& field = services[i].field;
         mark(rows.url, field);
         mark(rows.name, field + u"Name"_s);
+        mark(rows.selector, field + u"Selector"_s);
         mark(rows.user, field + u"User"_s);
         mark(rows.authority->line(), field + u"Authority"_s);
     }

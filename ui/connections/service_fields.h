@@ -1,6 +1,7 @@
 #pragma once
-// The rows of a connection's form for its HTTP services. The schema registry, each Connect cluster and ksqlDB have the
-// same rows: an address, and once that is filled in, a login and a CA. Emptying the address removes the service.
+// The rows of a connection's form for its HTTP services. The schema registry, each Connect cluster, ksqlDB and
+// Prometheus have the same rows: an address, and once that is filled in, a login and a CA. Emptying the address removes
+// the service.
 
 #include "models/connections/connection_form.h"
 
@@ -32,14 +33,18 @@ private:
     struct Rows {
         QLineEdit* url = nullptr;
         QLineEdit* name = nullptr; ///< Only a Connect cluster has one.
+        QLineEdit* selector = nullptr; ///< Only Prometheus has one.
         QLineEdit* user = nullptr;
         QLineEdit* password = nullptr;
         PemField* authority = nullptr;
         QMap<QString, QString> secrets = {};
     };
+    enum class Extra { None, Name, Selector };
     /// `title` labels the address, and `word` starts the other labels.
-    Rows insertRows(int row, const QString& title, const QString& word, bool hasName);
+    Rows insertRows(int row, const QString& title, const QString& word, Extra extra);
     void addConnectCluster();
+    /// It is also the index of the last one in m_rows.
+    [[nodiscard]] qsizetype connectCount() const { return m_rows.size() - 3; }
     [[nodiscard]] QList<models::connections::ServiceSlot> currentSlots() const;
 
     QFormLayout* m_layout;

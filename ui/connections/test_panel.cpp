@@ -19,7 +19,7 @@ namespace ui::connections {
 
 using namespace models::wire;
 using models::connections::certificateText;
-using models::connections::describeStep;
+using models::connections::describeStepOf;
 using models::connections::ticketText;
 
 namespace {
@@ -95,8 +95,8 @@ public:
         across->addLayout(texts, 1);
         down->addLayout(across);
     }
-    void show(const StepReport& report, const QString& login) {
-        const auto words = describeStep(report, login);
+    void show(const models::client::ClientConfig& config, const StepReport& report, const QString& login) {
+        const auto words = describeStepOf(config, report, login);
         showWords(report.state, words.title, words.seen, words.next);
         m_buttons->setVisible(report.state == StepState::Failed || report.state == StepState::Warned);
         m_certificate->setVisible(std::ranges::any_of(report.places, [](const auto& place) {
@@ -193,7 +193,7 @@ void TestPanel::clear() {
         if (report.step == TestStep::Route)
             report.detail = way;
         m_reports.append(report);
-        m_rows[i]->show(report, m_login);
+        m_rows[i]->show(m_config, report, m_login);
     }
     m_serviceReceiver.reset();
     m_services.clear();
@@ -276,7 +276,7 @@ void TestPanel::start() {
 void TestPanel::take(const StepReport& report) {
     const int at = static_cast<int>(report.step);
     m_reports[at] = report;
-    m_rows[at]->show(report, m_login);
+    m_rows[at]->show(m_config, report, m_login);
 }
 
 void TestPanel::finish(const TestOutcome& outcome) {

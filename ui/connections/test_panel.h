@@ -22,6 +22,8 @@ public:
 
     /// What a test would be made of now; `why` not empty = it cannot be made, and the reason.
     void setSubject(const models::client::ClientConfig& config, const QString& login, const QString& why);
+    /// The ID that the cluster gave in a test of the current settings, or an empty text.
+    [[nodiscard]] const QString& clusterId() const { return m_clusterId; }
     /// As the button does.
     void start();
     // The runner's reports; also for tests that show a state.

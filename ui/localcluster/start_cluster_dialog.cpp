@@ -33,21 +33,25 @@ QStringList linesOf(const QPlainTextEdit* field) {
     return lines;
 }
 
-QString freeName(const QSet<QString>& taken) {
-    QString name = u"dev"_s;
+/// The proposal may be the name of a connection, which can contain anything.
+QString freeName(const QString& proposal, const QSet<QString>& taken) {
+    static const QRegularExpression forbidden(u"[^A-Za-z0-9._-]+"_s), badStart(u"^[.-]+"_s);
+    QString stem = QString(proposal).replace(forbidden, u"-"_s).remove(badStart).left(58);
+    if (stem.isEmpty())
+        stem = u"dev"_s;
+    QString name = stem;
     for (int i = 2; taken.contains(name); ++i)
-        name = u"dev-%1"_s.arg(i);
+        name = u"%1-%2"_s.arg(stem).arg(i);
     return name;
 }
 
 } // namespace
 
-StartClusterDialog::StartClusterDialog(const QSet<QString>& taken, QWidget* near)
+StartClusterDialog::StartClusterDialog(const QSet<QString>& taken, const StartOptions& proposal, QWidget* near)
     : Dialog(tr("Start a local cluster"), tr("Starts real brokers on this computer, one process each."), near)
     , m_taken(taken) {
-    StartOptions fresh;
-    fresh.name = freeName(taken);
-    fresh.brokers = kBrokersDefault;
+    StartOptions fresh = proposal;
+    fresh.name = freeName(proposal.name, taken);
     make(fresh);
     m_name->setFocus();
     m_name->selectAll();

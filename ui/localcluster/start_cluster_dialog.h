@@ -23,8 +23,8 @@ namespace ui::localcluster {
 class StartClusterDialog : public widgets::Dialog {
     Q_OBJECT
 public:
-    /// A new one. `taken`: names of clusters that exist.
-    StartClusterDialog(const QSet<QString>& taken, QWidget* near);
+    /// For a new cluster. If the proposed name is among `taken`, it gets a number.
+    StartClusterDialog(const QSet<QString>& taken, const models::localcluster::StartOptions& proposal, QWidget* near);
     /// Of one that exists; `runs`: it is restarted for new settings.
     StartClusterDialog(const models::localcluster::StartOptions& now, bool runs, QWidget* near);
 

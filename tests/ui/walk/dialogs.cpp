@@ -1,6 +1,7 @@
 #include "tests/ui/walk/dialogs.h"
 
 #include "tests/ui/walk/connection_states.h"
+#include "tests/ui/walk/finder_states.h"
 #include "ui/charts/time_chart.h"
 #include "ui/groups/protocol_dialog.h"
 #include "ui/localcluster/close_dialog.h"
@@ -49,7 +50,7 @@ const QList<Over>& overs() {
     const auto editLimit = [](Limit limit) {
         return [limit](Stage& stage) { stage.main().page()->findChild<ui::query::QueryBar*>()->edit(limit); };
     };
-    static const QList<Over> all{
+    static const QList<Over> others{
         {"create topic", "topics", false, press("topics.create")},
         {"add partitions", "partitions", true, press("partitions.partitions")},
         {"purge", "partitions", true, press("partitions.purge")},
@@ -247,6 +248,7 @@ const QList<Over>& overs() {
                  return chart->showAsTable();
          }},
     };
+    static const QList<Over> all = others + finderOvers();
     return all;
 }
 

@@ -1,0 +1,222 @@
+#include "models/connections/edit_connection.h"
+
+#include "models/client/platform_settings.h"
+#include "models/client/route_settings.h"
+#include "models/connections/connection_form.h"
+#include "models/connections/connection_operations.h"
+#include "models/connections/connection_settings.h"
+#include "models/connections/service_urls.h"
+#include "models/connections/stored_connections.h"
+#include "models/connections/text.h"
+
+namespace models::connections {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QLatin1String kRegistryUrlSetting("schema.registry.url");
+
+bool isEditableSetting(const QString& name) {
+    return name == client::kRouteSetting || name == kRegistryUrlSetting ||
+           !serviceUrlsOf({{}, {{name, {}}}, {}}).isEmpty();
+}
+
+/// The connection after the edit, if the form would accept it.
+Result<ConnectionProfile> editedProfile(ConnectionProfile profile, const QMap<QString, QString>& settings) {
+    auto& properties = profile.config.properties;
+    if (settings.contains(client::kRouteSetting)) {
+        if (profile.secretNames.contains(client::kRoutePassword))
+            return fail(ErrorCode::Unsupported, profile.name,
+                        Text::tr("its proxy has a saved password, so change the route in the window"));
+        profile.clusterId.clear(); // The same names may lead to another cluster.
+    }
+    for (const auto& [name, value] : settings.asKeyValueRange()) {
+        if (value.isEmpty())
+            properties.remove(name);
+        else
+            properties.insert(name, value);
+    }
+    // The secrets are not fetched. The form only needs to know which services get a password.
+    auto config = profile.config;
+    for (const auto& name : std::as_const(profile.secretNames))
+        config.secrets.insert(name, u"user:password"_s);
+    auto form = formOf(config);
+    form.readablePassword = profile.readablePassword;
+    QStringList fields{u"protocol"_s, u"kubeContext"_s, u"kubeNamespace"_s, u"prometheusSelector"_s};
+    for (const auto& slot : serviceSlotsOf(form))
+        fields.append(slot.field);
+    for (const auto& problem : configOf(form).problems)
+        if (fields.contains(problem.field))
+            return fail(ErrorCode::Invalid, profile.name, problem.text);
+    return profile;
+}
+
+Result<operations::Change> connectionToEdit(const operations::Arguments& arguments,
+                                            const operations::Context& context) {
+    const auto profiles = TRY(savedConnections(context));
+    const auto profile = TRY(findConnection(profiles, arguments.text(u"name"_s)));
+    const bool confirmed = TRY(isConfirmed(arguments, profile));
+    QMap<QString, QString> settings;
+    for (const auto& name : arguments.texts(u"unset"_s)) {
+        if (!isEditableSetting(name))
+            return fail(ErrorCode::Invalid, name,
+                        Text::tr("--unset takes samsa.proxy, schema.registry.url, connect.NAME.url, ksql.url, "
+                                 "prometheus.url or prometheus.selector"));
+        settings.insert(name, {});
+    }
+    settings.insert(TRY(serviceUrlsFrom(arguments)));
+    if (arguments.has(u"route"_s))
+        settings.insert(client::kRouteSetting, TRY(parseRouteOption(arguments.text(u"route"_s))));
+    if (arguments.has(u"registry-url"_s))
+        settings.insert(kRegistryUrlSetting, arguments.text(u"registry-url"_s).trimmed());
+    if (settings.isEmpty())
+        return fail(ErrorCode::Invalid, profile.name,
+                    Text::tr("say what to change, for example with --prometheus-url or --route"));
+    return operations::Change(EditConnection{profile.id, settings, commandNameOf(profiles, profile), confirmed});
+}
+
+} // namespace
+
+operations::ChangeType EditConnection::type() {
+    return {.kinds = {{u"EditConnection"_s, Text::tr("Edit connection")}}, .needs = {}};
+}
+
+Result<EditConnection> EditConnection::fromJson(const QJsonObject& json) {
+    EditConnection read{json[u"id"].toString(), {}, json[u"name"].toString()};
+    const auto stored = json[u"settings"].toObject();
+    for (auto it = stored.begin(); it != stored.end(); ++it)
+        read.settings.insert(it.key(), it.value().toString());
+    if (read.id.isEmpty() || stored.isEmpty() || !std::ranges::all_of(stored.keys(), isEditableSetting))
+        return fail(ErrorCode::Corrupt, u"EditConnection"_s, Text::tr("the stored change is incomplete"));
+    return read;
+}
+
+QJsonObject EditConnection::toJson() const {
+    QJsonObject stored;
+    for (const auto& [setting, value] : settings.asKeyValueRange())
+        stored.insert(setting, withoutUrlPassword(value));
+    return {{u"kind"_s, u"EditConnection"_s}, {u"id"_s, id}, {u"name"_s, name}, {u"settings"_s, stored}};
+}
+
+QList<QStringList> EditConnection::commands() const {
+    QStringList words{u"connection"_s, u"edit"_s, name};
+    QMap<QString, QString> urls;
+    for (const auto& [setting, value] : settings.asKeyValueRange()) {
+        if (value.isEmpty())
+            words << u"--unset"_s << setting;
+        else if (setting == client::kRouteSetting)
+            words << u"--route"_s << value;
+        else if (setting == kRegistryUrlSetting)
+            words << u"--registry-url"_s << withoutUrlPassword(value);
+        else
+            urls.insert(setting, value);
+    }
+    words += takeServiceOptions(urls);
+    if (confirmed)
+        words << u"--confirm"_s << name;
+    return {words};
+}
+
+Result<operations::Plan> EditConnection::plan(operations::Context& context) const {
+    const auto profiles = TRY(savedConnections(context));
+    const auto profile = TRY(findConnection(profiles, id));
+    const auto& now = profile.config.properties;
+    EditConnection decided{id, settings, commandNameOf(profiles, profile)};
+    decided.settings.removeIf([&now](const auto& each) { return now.value(each.key()) == each.value(); });
+    if (decided.settings.isEmpty())
+        return fail(ErrorCode::NothingToDo, profile.name, Text::tr("it already has these settings"));
+    TRY(editedProfile(profile, decided.settings));
+
+    operations::Plan plan;
+    EditConnection undo{id, {}, decided.name};
+    bool locksMore = false;
+    for (const auto& [setting, value] : std::as_const(decided.settings).asKeyValueRange()) {
+        const QString before = now.value(setting);
+        const bool isRoute = setting == client::kRouteSetting;
+        plan.lines.append({setting, withoutUrlPassword(before), withoutUrlPassword(value)});
+        undo.settings.insert(setting, before);
+        if (profile.opensReadOnly() && !setting.startsWith(client::kPrometheus.prefix) &&
+            setting != kRegistryUrlSetting)
+            (isRoute || !before.isEmpty() ? decided.confirmed : locksMore) = true;
+        const auto isLogin = [prefix = setting.chopped(3),
+                              isRegistry = setting == kRegistryUrlSetting](const QString& secret) {
+            return secret.startsWith(prefix) ||
+                   (isRegistry && (secret.startsWith(u"basic.auth.") || secret.startsWith(u"bearer.auth.")));
+        };
+        if (setting.endsWith(u".url") && !value.isEmpty() && std::ranges::any_of(profile.secretNames, isLogin))
+            plan.warnings.append(
+                Text::tr("The login that is saved for %1 will be sent to the new address.").arg(setting));
+        if (isRoute && now.contains(u"kubernetes.context"_s))
+            plan.warnings.append(Text::tr("Samsa still asks the context %1 what Strimzi manages (kubernetes.context).")
+                                     .arg(now.value(u"kubernetes.context"_s)));
+    }
+    if (decided.confirmed && !confirmed)
+        return std::unexpected(confirmationNeeded(profile));
+
+    plan.change = decided;
+    plan.title = Text::tr("Edit the connection %1").arg(profile.name);
+    plan.action = Text::tr("Save connection");
+    plan.doneText = Text::tr("Saved the connection %1").arg(profile.name);
+    plan.target = plan.subject = profile.name;
+    plan.expectation = operations::fingerprint(QStringList{u"connection settings"_s, id} + undo.settings.keys() +
+                                               undo.settings.values());
+    if (decided.confirmed) {
+        plan.safety = operations::Safety::Destructive;
+        plan.warnings.append(Text::tr("The connection then locks what the new settings lead to, and no longer what the "
+                                      "old ones led to."));
+    }
+    if (decided.confirmed || locksMore) {
+        plan.undoText = Text::tr("An undo never lifts a lock. Edit the connection by its name instead.");
+    } else {
+        plan.undo = undo;
+        plan.undoText = Text::tr("Restore the previous settings.");
+    }
+    return plan;
+}
+
+Result<QString> EditConnection::apply(const client::ApprovedPlan&, operations::Context& context) const {
+    const auto profiles = TRY(savedConnections(context));
+    const auto profile = TRY(findConnection(profiles, id));
+    const auto edited = TRY(editedProfile(profile, settings));
+    auto* database = TRY(context.backend<store::Database>());
+    TRY(storeSettings(*database, edited).result());
+    return QString();
+}
+
+Result<operations::Verified> EditConnection::verify(const operations::Plan&, operations::Context& context) const {
+    const auto profiles = TRY(savedConnections(context));
+    const auto saved = TRY(findConnection(profiles, id));
+    QStringList found;
+    bool matches = true;
+    for (const auto& [setting, value] : settings.asKeyValueRange()) {
+        found.append(setting + u'=' + withoutUrlPassword(saved.config.properties.value(setting)));
+        matches = matches && saved.config.properties.value(setting) == value;
+    }
+    return operations::Verified{found.join(u", "_s), matches};
+}
+
+void declareEditConnection(operations::Registry& registry) {
+    registry.addChange<EditConnection>();
+    registry.add({.id = u"connection edit"_s,
+                  .title = Text::tr("Change the route or the services of a saved connection"),
+                  .description = Text::tr("Settings that you do not name stay as they are, and so do all secrets."),
+                  .parameters = {connectionParameter(),
+                                 routeParameter(),
+                                 {.name = u"registry-url"_s, .help = Text::tr("The address of its schema registry.")},
+                                 connectUrlParameter(),
+                                 ksqlUrlParameter(),
+                                 prometheusUrlParameter(),
+                                 prometheusSelectorParameter(),
+                                 {.name = u"unset"_s,
+                                  .help = Text::tr("Remove one of these, by the name that connection describe shows."),
+                                  .repeated = true},
+                                 confirmParameter()},
+                  .needs = {},
+                  .examples = {{u"staging"_s, u"--prometheus-url"_s, u"http://localhost:9090"_s},
+                               {u"staging"_s, u"--route"_s, u"kubernetes://staging/kafka"_s}},
+                  .change = connectionToEdit,
+                  .forAssistants = false});
+}
+
+} // namespace models::connections
