@@ -147,6 +147,8 @@ QJsonObject AddConnection::toJson() const {
 }
 
 QList<QStringList> AddConnection::commands() const {
+    if (!command.isEmpty())
+        return {command};
     QStringList words{u"connection"_s, u"add"_s, profile.name, u"--servers"_s, profile.config.bootstrapServers};
     auto properties = profile.config.properties;
     if (const QString url = properties.take(u"schema.registry.url"_s); !url.isEmpty())

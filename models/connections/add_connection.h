@@ -10,6 +10,8 @@ struct AddConnection {
     ConnectionProfile profile; ///< The plan gives it an ID if it has none.
     bool restores = false;     ///< It undoes a removal, so another connection may have the same name.
     QStringList warnings = {}; ///< What the form would say about these settings.
+    /// The words of the command that made it, if that is not "connection add". They hold no secret, and are not stored.
+    QStringList command = {};
     SAMSA_CHANGE(AddConnection);
 };
 

@@ -83,6 +83,12 @@ FindClustersDialog::FindClustersDialog(models::secrets::SecretService* secrets, 
     m_places->setCurrentRow(0);
 }
 
+/// The views report a lost selection while they are destroyed, which is after this object's members.
+FindClustersDialog::~FindClustersDialog() {
+    for (const auto* child : findChildren<QObject*>())
+        child->disconnect(this);
+}
+
 QWidget* FindClustersDialog::makeListPage() {
     auto* content = new QWidget(this);
     auto* column = new QVBoxLayout(content);
@@ -214,7 +220,7 @@ void FindClustersDialog::makeTable(const ClusterListing& listing) {
 
 /// Selecting a provider's cluster reads its logins, so Samsa selects one by itself only if no other is shown.
 void FindClustersDialog::followSelection() {
-    if (m_step != Step::List && m_step != Step::Connecting)
+    if (m_step == Step::Form || !m_list->showsContent())
         return;
     if (m_table->currentKey().isEmpty() && m_table->shownCount() == 1)
         m_table->setCurrentIndex(m_table->model()->index(0, 0));

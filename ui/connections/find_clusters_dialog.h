@@ -23,6 +23,7 @@ class FindClustersDialog : public widgets::Dialog {
 public:
     /// `secrets` outlives the dialog.
     FindClustersDialog(models::secrets::SecretService* secrets, QWidget* parent, const KubernetesCalls& calls = {});
+    ~FindClustersDialog() override;
 
 signals:
     /// The dialog has closed by then.
