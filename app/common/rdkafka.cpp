@@ -1,5 +1,7 @@
 #include "app/common/rdkafka.h"
 
+#include "embedded-broker/base/host_paths.h"
+
 #include <fmt/format.h>
 
 namespace app::common {
@@ -28,6 +30,14 @@ broker::Result<Conf> makeConf(std::initializer_list<const Properties*> lists) {
             if (rd_kafka_conf_set(conf.get(), key.c_str(), value.c_str(), why, sizeof why) != RD_KAFKA_CONF_OK)
                 return fail(ErrorCode::InvalidArgument,
                             fmt::format("the client property {} was rejected: {}", key, why));
+    const auto isSet = [&conf](const char* name) {
+        std::size_t size = 0;
+        return rd_kafka_conf_get(conf.get(), name, nullptr, &size) == RD_KAFKA_CONF_OK && size > 1;
+    };
+    if (const auto file = broker::host::authorityFileForOpenSsl();
+        !file.empty() && !isSet("ssl.ca.location") && !isSet("ssl.ca.pem"))
+        rd_kafka_conf_set(conf.get(), "ssl.ca.location", file.c_str(), why, sizeof why);
+    broker::host::useSaslModules();
     if (preparation())
         preparation()(conf.get());
     return conf;

@@ -1,5 +1,7 @@
 #include "embedded-broker/net/tls_context.h"
 
+#include "embedded-broker/base/host_paths.h"
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
@@ -140,6 +142,9 @@ Result<void> useCertificate(SSL_CTX* context, const TlsOptions& options) {
 Result<void> useTrusted(SSL_CTX* context, const TlsOptions& options) {
     if (options.trustedPem.empty()) {
         SSL_CTX_set_default_verify_paths(context);
+        if (const std::string file = host::authorityFileForOpenSsl(); !file.empty())
+            SSL_CTX_load_verify_file(context, file.c_str());
+        ERR_clear_error();
         return {};
     }
     const auto trusted = TRY(readCertificates(options.trustedPem, "The trust store"));

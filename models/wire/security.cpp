@@ -1,5 +1,6 @@
 #include "models/wire/security.h"
 
+#include "embedded-broker/base/host_paths.h"
 #include "models/client/route_settings.h"
 #include "models/client/token_settings.h"
 
@@ -60,8 +61,12 @@ Result<void> trust(SSL_CTX* context, const QString& location, const QByteArray& 
             return bad(QStringLiteral("ssl.ca.pem"));
         ::ERR_clear_error(); // the end of the text is one to OpenSSL
     }
-    if (location.isEmpty() && pem.isEmpty())
+    if (location.isEmpty() && pem.isEmpty()) {
         ::SSL_CTX_set_default_verify_paths(context);
+        if (const std::string file = broker::host::authorityFileForOpenSsl(); !file.empty())
+            ::SSL_CTX_load_verify_file(context, file.c_str());
+        ::ERR_clear_error(); // With a damaged bundle, the handshake reports that the certificate is not trusted.
+    }
     return {};
 }
 

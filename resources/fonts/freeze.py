@@ -9,10 +9,11 @@ alternates go. Both licences (OFL 1.1, reserved names) ask for other names, henc
 """
 import argparse
 import os
+import pathlib
 import sys
 
 from fontTools import subset
-from fontTools.ttLib import TTFont
+from fontTools.ttLib import TTCollection, TTFont
 
 # Latin, Greek, Cyrillic, punctuation, currency, arrows, mathematics, box drawing, shapes: the rest falls back to the system's.
 RANGES = [(0x20, 0x17F), (0x180, 0x24F), (0x259, 0x259), (0x2B0, 0x2FF), (0x300, 0x36F), (0x370, 0x3FF), (0x400, 0x52F), (0x1E00, 0x1EFF),
@@ -54,8 +55,20 @@ def rename(font, family, style):
         top.topDictIndex[0].Weight = style
 
 
-def freeze(source, target, family, style, features):
-    font = TTFont(source)
+def load(folder, name):
+    """Distributions keep a font in different folders, and as .otf, .ttf or part of a collection."""
+    for each in (folder, "/usr/share/fonts", "/usr/local/share/fonts", os.path.expanduser("~/.local/share/fonts")):
+        for path in sorted(pathlib.Path(each).rglob(f"{name}.[ot]tf")):
+            return TTFont(path)
+        for path in sorted(pathlib.Path(each).rglob(f"{name.partition('-')[0]}.ttc")):
+            for font in TTCollection(path).fonts:
+                if font["name"].getDebugName(6) == name:
+                    return font
+    raise SystemExit(f"freeze.py: the font {name} is not installed; run app/setup")
+
+
+def freeze(folder, source, target, family, style, features):
+    font = load(folder, source)
     for tag in features:
         replaced = single_substitutions(font, tag)
         if not replaced:
@@ -94,8 +107,8 @@ def main():
     os.makedirs(options.out, exist_ok=True)
     os.environ["SOURCE_DATE_EPOCH"] = "1700000000"
     for style in ("Regular", "Medium", "SemiBold"):
-        freeze(f"{options.inter}/Inter-{style}.otf", f"{options.out}/SamsaSans-{style}.otf", "Samsa Sans", style, ["tnum"])
-    freeze(f"{options.mono}/JetBrainsMono-Regular.ttf", f"{options.out}/SamsaMono-Regular.ttf", "Samsa Mono", "Regular", [])
+        freeze(options.inter, f"Inter-{style}", f"{options.out}/SamsaSans-{style}.otf", "Samsa Sans", style, ["tnum"])
+    freeze(options.mono, "JetBrainsMono-Regular", f"{options.out}/SamsaMono-Regular.ttf", "Samsa Mono", "Regular", [])
 
 
 if __name__ == "__main__":
