@@ -7,10 +7,12 @@
 #include "app/desktop/window.h"
 #include "embedded-broker/base/directory_owner.h"
 #include "embedded-broker/base/no_dump.h"
+#include "models/base/language.h"
 #include "models/secrets/keychain.h"
 #include "models/store/state_paths.h"
 #include "models/workbench/services.h"
 #include "ui/shell/single_instance.h"
+#include "ui/shell/window_language.h"
 #include "ui/shell/window_state.h"
 #include "ui/theme/appearance.h"
 
@@ -18,10 +20,7 @@
 #include <QCommandLineParser>
 #include <QFile>
 #include <QIcon>
-#include <QLibraryInfo>
-#include <QLocale>
 #include <QTimer>
-#include <QTranslator>
 #include <chrono>
 #include <csignal>
 #include <cstdio>
@@ -58,38 +57,31 @@ int runDesktop(int argc, char** argv) {
     std::thread fonts(&::FcInit);
     app::desktop::Application application(argc, argv);
     fonts.join();
-    // English first: it brings the plurals of every sentence that a language has not translated yet.
-    QTranslator english, texts;
-    if (english.load(QStringLiteral(":/samsa/translations/samsa_en.qm")))
-        QCoreApplication::installTranslator(&english);
-    const auto translate = [&texts] {
-        QCoreApplication::removeTranslator(&texts);
-        if (QLocale().language() != QLocale::English &&
-            texts.load(QLocale(), QStringLiteral("samsa"), QStringLiteral("_"), QStringLiteral(":/samsa/translations")))
-            QCoreApplication::installTranslator(&texts);
-    };
-    translate();
 
     QCommandLineParser parser;
-    parser.setApplicationDescription(Main::tr("A native desktop workbench for Apache Kafka"));
+    parser.setApplicationDescription(QStringLiteral("A native desktop workbench for Apache Kafka"));
     parser.addPositionalArgument(QStringLiteral("place"),
-                                 Main::tr("A link to open, as copied from the window: samsa:..."),
+                                 QStringLiteral("A link to open, as copied from the window: samsa:..."),
                                  QStringLiteral("[place]"));
-    const QCommandLineOption gallery(QStringLiteral("gallery"), Main::tr("Show every control in every state"));
-    const QCommandLineOption picture(QStringLiteral("picture"), Main::tr("Save a screenshot of the window and quit"),
-                                     QStringLiteral("file"));
-    const QCommandLineOption after(QStringLiteral("after"), Main::tr("Delay before the screenshot, in milliseconds"),
-                                   QStringLiteral("ms"), QStringLiteral("1500"));
-    const QCommandLineOption place(QStringLiteral("place"), Main::tr("The link to open"), QStringLiteral("location"));
-    const QCommandLineOption scheme(QStringLiteral("theme"), Main::tr("light, dark or system"), QStringLiteral("name"));
-    const QCommandLineOption size(QStringLiteral("size"), Main::tr("Size of the window"), QStringLiteral("WIDTHxHEIGHT"));
-    const QCommandLineOption palette(QStringLiteral("palette"), Main::tr("Open the palette with this text"),
+    const QCommandLineOption gallery(QStringLiteral("gallery"), QStringLiteral("Show every control in every state"));
+    const QCommandLineOption picture(
+        QStringLiteral("picture"), QStringLiteral("Save a screenshot of the window and quit"), QStringLiteral("file"));
+    const QCommandLineOption after(QStringLiteral("after"),
+                                   QStringLiteral("Delay before the screenshot, in milliseconds"), QStringLiteral("ms"),
+                                   QStringLiteral("1500"));
+    const QCommandLineOption place(QStringLiteral("place"), QStringLiteral("The link to open"),
+                                   QStringLiteral("location"));
+    const QCommandLineOption scheme(QStringLiteral("theme"), QStringLiteral("light, dark or system"),
+                                    QStringLiteral("name"));
+    const QCommandLineOption size(QStringLiteral("size"), QStringLiteral("Size of the window"),
+                                  QStringLiteral("WIDTHxHEIGHT"));
+    const QCommandLineOption palette(QStringLiteral("palette"), QStringLiteral("Open the palette with this text"),
                                      QStringLiteral("words"));
-    const QCommandLineOption demo(QStringLiteral("demo"), Main::tr("Start a local cluster with the demo load"));
+    const QCommandLineOption demo(QStringLiteral("demo"), QStringLiteral("Start a local cluster with the demo load"));
     const QCommandLineOption check(QStringLiteral("check"),
-                                   Main::tr("With --demo: run briefly, save a screenshot and print a summary"),
+                                   QStringLiteral("With --demo: run briefly, save a screenshot and print a summary"),
                                    QStringLiteral("file"));
-    const QCommandLineOption rate(QStringLiteral("rate"), Main::tr("With --demo: messages per second"),
+    const QCommandLineOption rate(QStringLiteral("rate"), QStringLiteral("With --demo: messages per second"),
                                   QStringLiteral("number"), QStringLiteral("200"));
     for (const auto& option : {gallery, picture, after, place, scheme, size, palette, demo, check, rate})
         parser.addOption(option);
@@ -102,15 +94,15 @@ int runDesktop(int argc, char** argv) {
     if (!storageText.isEmpty()) {
         start = ui::shell::Location::fromText(storageText);
         if (!start)
-            return refuse(
-                Main::tr("'%1' is not a valid link; links look like samsa:local%3Aorders/topics").arg(storageText));
+            return refuse(QStringLiteral("'%1' is not a valid link; links look like samsa:local%3Aorders/topics")
+                              .arg(storageText));
     }
     if (parser.isSet(gallery))
         start = ui::shell::Location{{}, QStringLiteral("gallery"), {}, {}};
 
     const double demoRate = parser.value(rate).toDouble();
     if (!(demoRate >= 0.1 && demoRate <= 1e6))
-        return refuse(Main::tr("--rate must be a number of messages per second from 0.1 to 1000000, not '%1'")
+        return refuse(QStringLiteral("--rate must be a number of messages per second from 0.1 to 1000000, not '%1'")
                           .arg(parser.value(rate)));
 
     const QString home = models::store::stateDirectory();
@@ -126,15 +118,13 @@ int runDesktop(int argc, char** argv) {
 
     ui::shell::WindowState state(home + QStringLiteral("/window.json"));
     const auto preferences = ui::shell::Preferences::load(state);
-    if (const QLocale wanted(preferences.language);
-        !preferences.language.isEmpty() && wanted.language() != QLocale().language()) {
-        QLocale::setDefault(QLocale(wanted.language(), wanted.script(), QLocale().territory()));
-        translate();
-    }
     const QString schemeText = parser.isSet(scheme) ? parser.value(scheme) : preferences.theme;
     const auto choice = ui::theme::choiceFromText(schemeText.isEmpty() ? QStringLiteral("system") : schemeText);
     if (parser.isSet(scheme) && !choice)
-        return refuse(Main::tr("--theme must be light, dark or system, not '%1'").arg(schemeText));
+        return refuse(QStringLiteral("--theme must be light, dark or system, not '%1'").arg(schemeText));
+    // Everything above answers on the terminal, and stays English like the commands.
+    const auto language = ui::shell::prepareLanguage(preferences.language);
+    const models::language::Translation translation(language.code);
     ui::theme::Appearance appearance(choice.value_or(ui::theme::Choice::System));
     appearance.setTextSize(preferences.textPercent / 100.0);
 
@@ -153,7 +143,7 @@ int runDesktop(int argc, char** argv) {
         const QStringList parts = parser.value(size).split(u'x');
         const QSize wanted(parts.value(0).toInt(), parts.value(1).toInt());
         if (wanted.width() < 320 || wanted.height() < 240 || wanted.width() > 16384 || wanted.height() > 16384)
-            return refuse(Main::tr("--size must be WIDTHxHEIGHT in pixels, not '%1'").arg(parser.value(size)));
+            return refuse(QStringLiteral("--size must be WIDTHxHEIGHT in pixels, not '%1'").arg(parser.value(size)));
         window.main().resize(wanted);
     }
     const app::common::QuitSignals quitSignals;
@@ -167,6 +157,8 @@ int runDesktop(int argc, char** argv) {
         window.startLocal(demoRate);
     if (!parser.isSet(demo) || start)
         window.start(start);
+    if (language.lacksFont)
+        window.main().notify({ui::shell::missingFontText(), ui::theme::Tone::Warn});
     if (!services.databaseProblem.isEmpty())
         window.main().notify(
             {Main::tr("Samsa's database cannot be used, so nothing is saved: %1").arg(services.databaseProblem),
@@ -186,7 +178,9 @@ int runDesktop(int argc, char** argv) {
         if (parser.isSet(picture)) {
             QTimer::singleShot(std::clamp(parser.value(after).toInt(), 0, 600000), &window, [&] {
                 const bool saved = app::desktop::savePicture(&window.main(), parser.value(picture));
-                result = saved ? 0 : refuse(Main::tr("could not save the screenshot to %1").arg(parser.value(picture)));
+                result = saved
+                             ? 0
+                             : refuse(QStringLiteral("could not save the screenshot to %1").arg(parser.value(picture)));
                 QCoreApplication::quit();
             });
         }

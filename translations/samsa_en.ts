@@ -1,2276 +1,861 @@
 <?xml version="1.0" encoding="utf-8"?>
 <!DOCTYPE TS>
-<TS version="2.1" language="en_US">
-    <context>
-        <name>Access</name>
-        <message numerus="yes">
-            <source>and %n more such change(s)</source>
-            <translation>
-                <numerusform>and %n more such change</numerusform>
-                <numerusform>and %n more such changes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source> and %n more</source>
-            <translation>
-                <numerusform> and %n more</numerusform>
-                <numerusform> and %n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Not checked for %n principal(s): too many names match.</source>
-            <translation>
-                <numerusform>Not checked for %n principal: too many names match.</numerusform>
-                <numerusform>Not checked for %n principals: too many names match.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n principal(s)</source>
-            <translation>
-                <numerusform>%n principal</numerusform>
-                <numerusform>%n principals</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n resource(s)</source>
-            <translation>
-                <numerusform>%n resource</numerusform>
-                <numerusform>%n resources</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n ACL(s) added</source>
-            <translation>
-                <numerusform>%n ACL added</numerusform>
-                <numerusform>%n ACLs added</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n ACL(s) deleted</source>
-            <translation>
-                <numerusform>%n ACL deleted</numerusform>
-                <numerusform>%n ACLs deleted</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n ACL(s) not deleted</source>
-            <translation>
-                <numerusform>%n ACL not deleted</numerusform>
-                <numerusform>%n ACLs not deleted</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Delete %n user(s)</source>
-            <translation>
-                <numerusform>Delete %n user</numerusform>
-                <numerusform>Delete %n users</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 and %n more</source>
-            <translation>
-                <numerusform>%1 and %n more</numerusform>
-                <numerusform>%1 and %n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source> Deny takes precedence over %n ACL(s) that would allow it.</source>
-            <translation>
-                <numerusform> Deny takes precedence over %n ACL that would allow it.</numerusform>
-                <numerusform> Deny takes precedence over %n ACLs that would allow it.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Alerts</name>
-        <message numerus="yes">
-            <source>%Ln offline partition(s) in %1</source>
-            <translation>
-                <numerusform>%Ln offline partition in %1</numerusform>
-                <numerusform>%Ln offline partitions in %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln under-replicated partition(s) in %1</source>
-            <translation>
-                <numerusform>%Ln under-replicated partition in %1</numerusform>
-                <numerusform>%Ln under-replicated partitions in %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>less than %Ln day(s) left</source>
-            <translation>
-                <numerusform>less than %Ln day left</numerusform>
-                <numerusform>less than %Ln days left</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s)</source>
-            <translation>
-                <numerusform>%1 message</numerusform>
-                <numerusform>%1 messages</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln partition(s) below min.insync.replicas in %1</source>
-            <translation>
-                <numerusform>%Ln partition below min.insync.replicas in %1</numerusform>
-                <numerusform>%Ln partitions below min.insync.replicas in %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n rule(s)</source>
-            <translation>
-                <numerusform>%n rule</numerusform>
-                <numerusform>%n rules</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>it has %n rule(s)</source>
-            <translation>
-                <numerusform>it has %n rule</numerusform>
-                <numerusform>it has %n rules</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>it has %n silenced rule(s)</source>
-            <translation>
-                <numerusform>it has %n silenced rule</numerusform>
-                <numerusform>it has %n silenced rules</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln failed task(s) in %1</source>
-            <translation>
-                <numerusform>%Ln failed task in %1</numerusform>
-                <numerusform>%Ln failed tasks in %1</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Applications</name>
-        <message numerus="yes">
-            <source>%Ln producer(s)</source>
-            <translation>
-                <numerusform>%Ln producer</numerusform>
-                <numerusform>%Ln producers</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>its group has %n member(s): stop all instances, and wait until their sessions expire</source>
-            <translation>
-                <numerusform>its group has %n member: stop all instances, and wait until their sessions expire</numerusform>
-                <numerusform>its group has %n members: stop all instances, and wait until their sessions expire</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Deletes %n internal topic(s), and with them the application's state.</source>
-            <translation>
-                <numerusform>Deletes %n internal topic, and with it the application's state.</numerusform>
-                <numerusform>Deletes %n internal topics, and with them the application's state.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n internal topic(s) deleted</source>
-            <translation>
-                <numerusform>%n internal topic deleted</numerusform>
-                <numerusform>%n internal topics deleted</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>The fields come from the newest %Ln message(s). Older ones may have others.</source>
-            <translation>
-                <numerusform>The fields come from the newest %Ln message. Older ones may have others.</numerusform>
-                <numerusform>The fields come from the newest %Ln messages. Older ones may have others.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln recent message(s) in another format will fail to decode.</source>
-            <translation>
-                <numerusform>%Ln recent message in another format will fail to decode.</numerusform>
-                <numerusform>%Ln recent messages in another format will fail to decode.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Changes</name>
-        <message numerus="yes">
-            <source>%n partition(s)</source>
-            <translation>
-                <numerusform>%n partition</numerusform>
-                <numerusform>%n partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n replica(s)</source>
-            <translation>
-                <numerusform>%n replica</numerusform>
-                <numerusform>%n replicas</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source> and %n more</source>
-            <translation>
-                <numerusform> and %n more</numerusform>
-                <numerusform> and %n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more</source>
-            <translation>
-                <numerusform>%n more</numerusform>
-                <numerusform>%n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Apply %n change(s)</source>
-            <translation>
-                <numerusform>Apply %n change</numerusform>
-                <numerusform>Apply %n changes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Applied %n change(s) to %1</source>
-            <translation>
-                <numerusform>Applied %n change to %1</numerusform>
-                <numerusform>Applied %n changes to %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>this login cannot see %Ln topic(s)</source>
-            <translation>
-                <numerusform>this login cannot see %Ln topic</numerusform>
-                <numerusform>this login cannot see %Ln topics</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ClusterNotice</name>
-        <message numerus="yes">
-            <source>no quorum: start %n more broker(s)</source>
-            <translation>
-                <numerusform>no quorum: start %n more broker</numerusform>
-                <numerusform>no quorum: start %n more brokers</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ClusterStatus</name>
-        <message numerus="yes">
-            <source>%n broker(s)</source>
-            <translation>
-                <numerusform>%n broker</numerusform>
-                <numerusform>%n brokers</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ClusterView</name>
-        <message numerus="yes">
-            <source>this login cannot see %Ln topic(s)</source>
-            <translation>
-                <numerusform>this login cannot see %Ln topic</numerusform>
-                <numerusform>this login cannot see %Ln topics</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>CompareDialog</name>
-        <message numerus="yes">
-            <source>%n difference(s).</source>
-            <translation>
-                <numerusform>%n difference.</numerusform>
-                <numerusform>%n differences.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Comparison</name>
-        <message numerus="yes">
-            <source>%n field(s) changed.</source>
-            <translation>
-                <numerusform>%n field changed.</numerusform>
-                <numerusform>%n fields changed.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n field(s) differ</source>
-            <translation>
-                <numerusform>%n field differs</numerusform>
-                <numerusform>%n fields differ</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n left only</source>
-            <translation>
-                <numerusform>%n left only</numerusform>
-                <numerusform>%n left only</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n right only</source>
-            <translation>
-                <numerusform>%n right only</numerusform>
-                <numerusform>%n right only</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n the same</source>
-            <translation>
-                <numerusform>%n the same</numerusform>
-                <numerusform>%n the same</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 … %n line(s)</source>
-            <translation>
-                <numerusform>%1 … %n line</numerusform>
-                <numerusform>%1 … %n lines</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Connect</name>
-        <message numerus="yes">
-            <source>%n more partition(s) change as well.</source>
-            <translation>
-                <numerusform>%n more partition changes as well.</numerusform>
-                <numerusform>%n more partitions change as well.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more error(s)</source>
-            <translation>
-                <numerusform>%n more error</numerusform>
-                <numerusform>%n more errors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1, %2 of %n task(s) running</source>
-            <translation>
-                <numerusform>%1, %2 of %n task running</numerusform>
-                <numerusform>%1, %2 of %n tasks running</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Pause %n connector(s)</source>
-            <translation>
-                <numerusform>Pause %n connector</numerusform>
-                <numerusform>Pause %n connectors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Stop %n connector(s)</source>
-            <translation>
-                <numerusform>Stop %n connector</numerusform>
-                <numerusform>Stop %n connectors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Resume %n connector(s)</source>
-            <translation>
-                <numerusform>Resume %n connector</numerusform>
-                <numerusform>Resume %n connectors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Restart %n connector(s)</source>
-            <translation>
-                <numerusform>Restart %n connector</numerusform>
-                <numerusform>Restart %n connectors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Delete %n connector(s)</source>
-            <translation>
-                <numerusform>Delete %n connector</numerusform>
-                <numerusform>Delete %n connectors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>All %Ln examined message(s) have this fault, so skipping will not help. Check %1 and its settings.</source>
-            <translation>
-                <numerusform>The %Ln examined message has this fault, so skipping will not help. Check %1 and its settings.</numerusform>
-                <numerusform>All %Ln examined messages have this fault, so skipping will not help. Check %1 and its settings.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>The sink has not committed the %Ln message(s) before it, so a skip would drop them too.</source>
-            <translation>
-                <numerusform>The sink has not committed the %Ln message before it, so a skip would drop that one too.</numerusform>
-                <numerusform>The sink has not committed the %Ln messages before it, so a skip would drop them too.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more partition(s) have such a message.</source>
-            <translation>
-                <numerusform>%n more partition has such a message.</numerusform>
-                <numerusform>%n more partitions have such a message.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Undo sets %1 again, also for the %n logger(s) below it that had another level.</source>
-            <translation>
-                <numerusform>Undo sets %1 again, also for the %n logger below it that had another level.</numerusform>
-                <numerusform>Undo sets %1 again, also for the %n loggers below it that had another level.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln earlier message(s), from offset %1 on, would be skipped too.</source>
-            <translation>
-                <numerusform>%Ln earlier message, from offset %1 on, would be skipped too.</numerusform>
-                <numerusform>%Ln earlier messages, from offset %1 on, would be skipped too.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Up to %Ln earlier message(s), from offset %1 on, would be skipped too.</source>
-            <translation>
-                <numerusform>Up to %Ln earlier message, from offset %1 on, would be skipped too.</numerusform>
-                <numerusform>Up to %Ln earlier messages, from offset %1 on, would be skipped too.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ConnectionTest</name>
-        <message numerus="yes">
-            <source>%n broker(s)</source>
-            <translation>
-                <numerusform>%n broker</numerusform>
-                <numerusform>%n brokers</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n server(s)</source>
-            <translation>
-                <numerusform>%n server</numerusform>
-                <numerusform>%n servers</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n request type(s)</source>
-            <translation>
-                <numerusform>%n request type</numerusform>
-                <numerusform>%n request types</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Connections</name>
-        <message numerus="yes">
-            <source>%n certificate(s)</source>
-            <translation>
-                <numerusform>%n certificate</numerusform>
-                <numerusform>%n certificates</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Not used here: %1 and %n more.</source>
-            <translation>
-                <numerusform>Not used here: %1 and %n more.</numerusform>
-                <numerusform>Not used here: %1 and %n more.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Decoder</name>
-        <message numerus="yes">
-            <source>%n byte(s) are left over</source>
-            <translation>
-                <numerusform>%n byte is left over</numerusform>
-                <numerusform>%n bytes are left over</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Events</name>
-        <message numerus="yes">
-            <source>the cluster no longer lists it; it led %n partition(s)</source>
-            <translation>
-                <numerusform>the cluster no longer lists it; it led %n partition</numerusform>
-                <numerusform>the cluster no longer lists it; it led %n partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n partition(s) without a leader</source>
-            <translation>
-                <numerusform>%n partition without a leader</numerusform>
-                <numerusform>%n partitions without a leader</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n leader(s) moved</source>
-            <translation>
-                <numerusform>%n leader moved</numerusform>
-                <numerusform>%n leaders moved</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n partition(s) have a leader again</source>
-            <translation>
-                <numerusform>%n partition has a leader again</numerusform>
-                <numerusform>%n partitions have a leader again</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>it left the in-sync set of %n partition(s)</source>
-            <translation>
-                <numerusform>it left the in-sync set of %n partition</numerusform>
-                <numerusform>it left the in-sync set of %n partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>it joined the in-sync set of %n partition(s); all its replicas are in sync</source>
-            <translation>
-                <numerusform>it joined the in-sync set of %n partition; all its replicas are in sync</numerusform>
-                <numerusform>it joined the in-sync set of %n partitions; all its replicas are in sync</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>it joined the in-sync set of %n partition(s)</source>
-            <translation>
-                <numerusform>it joined the in-sync set of %n partition</numerusform>
-                <numerusform>it joined the in-sync set of %n partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n partition(s)</source>
-            <translation>
-                <numerusform>%n partition</numerusform>
-                <numerusform>%n partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n replica(s)</source>
-            <translation>
-                <numerusform>%n replica</numerusform>
-                <numerusform>%n replicas</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1, %n member(s)</source>
-            <translation>
-                <numerusform>%1, %n member</numerusform>
-                <numerusform>%1, %n members</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln partition(s) under min ISR</source>
-            <translation>
-                <numerusform>%Ln partition under min ISR</numerusform>
-                <numerusform>%Ln partitions under min ISR</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Export</name>
-        <message numerus="yes">
-            <source>(%n byte(s) that could not be decoded)</source>
-            <translation>
-                <numerusform>(%n byte that could not be decoded)</numerusform>
-                <numerusform>(%n bytes that could not be decoded)</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ExportDialog</name>
-        <message numerus="yes">
-            <source>%1 selected message(s)</source>
-            <translation>
-                <numerusform>%1 selected message</numerusform>
-                <numerusform>%1 selected messages</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Mask %n field(s)</source>
-            <translation>
-                <numerusform>Mask %n field</numerusform>
-                <numerusform>Mask %n fields</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ExportTask</name>
-        <message numerus="yes">
-            <source>Saved %1 message(s) to %2</source>
-            <translation>
-                <numerusform>Saved %1 message to %2</numerusform>
-                <numerusform>Saved %1 messages to %2</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Exporting %n topic(s)</source>
-            <translation>
-                <numerusform>Exporting %n topic</numerusform>
-                <numerusform>Exporting %n topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln selected message(s) could not be included: no longer loaded</source>
-            <translation>
-                <numerusform>%Ln selected message could not be included: no longer loaded</numerusform>
-                <numerusform>%Ln selected messages could not be included: no longer loaded</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Withheld the contents of %Ln message(s) that could not be masked</source>
-            <translation>
-                <numerusform>Withheld the contents of %Ln message that could not be masked</numerusform>
-                <numerusform>Withheld the contents of %Ln messages that could not be masked</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Flow</name>
-        <message numerus="yes">
-            <source>%n partition(s)</source>
-            <translation>
-                <numerusform>%n partition</numerusform>
-                <numerusform>%n partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n offline</source>
-            <translation>
-                <numerusform>%n offline</numerusform>
-                <numerusform>%n offline</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n below min ISR</source>
-            <translation>
-                <numerusform>%n below min ISR</numerusform>
-                <numerusform>%n below min ISR</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 dead letter(s)</source>
-            <translation>
-                <numerusform>%1 dead letter</numerusform>
-                <numerusform>%1 dead letters</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1, %n member(s)</source>
-            <translation>
-                <numerusform>%1, %n member</numerusform>
-                <numerusform>%1, %n members</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1, %n task(s)</source>
-            <translation>
-                <numerusform>%1, %n task</numerusform>
-                <numerusform>%1, %n tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s) failed</source>
-            <translation>
-                <numerusform>%n task failed</numerusform>
-                <numerusform>%n tasks failed</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 topic(s)</source>
-            <translation>
-                <numerusform>%1 topic</numerusform>
-                <numerusform>%1 topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 reader(s) and writer(s)</source>
-            <translation>
-                <numerusform>%1 reader and writer</numerusform>
-                <numerusform>%1 readers and writers</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>FlowWording</name>
-        <message numerus="yes">
-            <source>%1 and %n more</source>
-            <translation>
-                <numerusform>%1 and %n more</numerusform>
-                <numerusform>%1 and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>FormText</name>
-        <message numerus="yes">
-            <source>%Ln topic(s)</source>
-            <translation>
-                <numerusform>%Ln topic</numerusform>
-                <numerusform>%Ln topics</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Groups</name>
-        <message numerus="yes">
-            <source>; %n more partition(s) affected</source>
-            <translation>
-                <numerusform>; %n more partition affected</numerusform>
-                <numerusform>; %n more partitions affected</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>it has %n member(s): stop them first</source>
-            <translation>
-                <numerusform>it has %n member: stop them first</numerusform>
-                <numerusform>it has %n members: stop them first</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Delete %n group(s)</source>
-            <translation>
-                <numerusform>Delete %n group</numerusform>
-                <numerusform>Delete %n groups</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>The lag of %n more group(s) is not exact.</source>
-            <translation>
-                <numerusform>The lag of %n more group is not exact.</numerusform>
-                <numerusform>The lag of %n more groups is not exact.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>the group has %n member(s)</source>
-            <translation>
-                <numerusform>the group has %n member</numerusform>
-                <numerusform>the group has %n members</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source> and %n more</source>
-            <translation>
-                <numerusform> and %n more</numerusform>
-                <numerusform> and %n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>it has %n member(s) (%1): stop all consumers before resetting offsets</source>
-            <translation>
-                <numerusform>it has %n member (%1): stop all consumers before resetting offsets</numerusform>
-                <numerusform>it has %n members (%1): stop all consumers before resetting offsets</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Commits an offset for %n partition(s) that had none.</source>
-            <translation>
-                <numerusform>Commits an offset for %n partition that had none.</numerusform>
-                <numerusform>Commits an offset for %n partitions that had none.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
-            <translation>
-                <numerusform>%n partition will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform>
-                <numerusform>%n partitions will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>No change for %n partition(s).</source>
-            <translation>
-                <numerusform>No change for %n partition.</numerusform>
-                <numerusform>No change for %n partitions.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n partition(s) as planned</source>
-            <translation>
-                <numerusform>%n partition as planned</numerusform>
-                <numerusform>%n partitions as planned</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>JsonNode</name>
-        <message numerus="yes">
-            <source>object, %n field(s)</source>
-            <translation>
-                <numerusform>object, %n field</numerusform>
-                <numerusform>object, %n fields</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Ksql</name>
-        <message numerus="yes">
-            <source>Samsa ended the query after %n row(s)</source>
-            <translation>
-                <numerusform>Samsa ended the query after %n row</numerusform>
-                <numerusform>Samsa ended the query after %n rows</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Samsa ended the query after %n second(s)</source>
-            <translation>
-                <numerusform>Samsa ended the query after %n second</numerusform>
-                <numerusform>Samsa ended the query after %n seconds</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Run %n ksqlDB statement(s)</source>
-            <translation>
-                <numerusform>Run %n ksqlDB statement</numerusform>
-                <numerusform>Run %n ksqlDB statements</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Ran %n ksqlDB statement(s)</source>
-            <translation>
-                <numerusform>Ran %n ksqlDB statement</numerusform>
-                <numerusform>Ran %n ksqlDB statements</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>LocalCluster</name>
-        <message numerus="yes">
-            <source>%n setting(s)</source>
-            <translation>
-                <numerusform>%n setting</numerusform>
-                <numerusform>%n settings</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
-            <translation>
-                <numerusform>%n topic will be permanently deleted (messages: up to %1).</numerusform>
-                <numerusform>%n topics will be permanently deleted (messages: up to %1).</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Maintenance</name>
-        <message numerus="yes">
-            <source>Change %n quota(s)</source>
-            <translation>
-                <numerusform>Change %n quota</numerusform>
-                <numerusform>Change %n quotas</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Cancelled %Ln move(s)</source>
-            <translation>
-                <numerusform>Cancelled %Ln move</numerusform>
-                <numerusform>Cancelled %Ln moves</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
-            <translation>
-                <numerusform>the log directories hold %Ln replica of topics that this login cannot see</numerusform>
-                <numerusform>the log directories hold %Ln replicas of topics that this login cannot see</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>broker %1 holds %Ln replica(s) of topics that this login cannot see</source>
-            <translation>
-                <numerusform>broker %1 holds %Ln replica of topics that this login cannot see</numerusform>
-                <numerusform>broker %1 holds %Ln replicas of topics that this login cannot see</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n new leader(s)</source>
-            <translation>
-                <numerusform>%n new leader</numerusform>
-                <numerusform>%n new leaders</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Started %Ln move(s)</source>
-            <translation>
-                <numerusform>Started %Ln move</numerusform>
-                <numerusform>Started %Ln moves</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n topic(s)</source>
-            <translation>
-                <numerusform>%n topic</numerusform>
-                <numerusform>%n topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln replica(s)</source>
-            <translation>
-                <numerusform>%Ln replica</numerusform>
-                <numerusform>%Ln replicas</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln move(s) not started</source>
-            <translation>
-                <numerusform>%Ln move not started</numerusform>
-                <numerusform>%Ln moves not started</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>MaskDialog</name>
-        <message numerus="yes">
-            <source>Sampled %n message(s). Check the other fields yourself.</source>
-            <translation>
-                <numerusform>Sampled %n message. Check the other fields yourself.</numerusform>
-                <numerusform>Sampled %n messages. Check the other fields yourself.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n message(s) could not be decoded.</source>
-            <translation>
-                <numerusform>%n message could not be decoded.</numerusform>
-                <numerusform>%n messages could not be decoded.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Masking</name>
-        <message numerus="yes">
-            <source>%n field(s)</source>
-            <translation>
-                <numerusform>%n field</numerusform>
-                <numerusform>%n fields</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n rule(s)</source>
-            <translation>
-                <numerusform>%n rule</numerusform>
-                <numerusform>%n rules</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n message(s) could not be decoded</source>
-            <translation>
-                <numerusform>%n message could not be decoded</numerusform>
-                <numerusform>%n messages could not be decoded</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Mirrors</name>
-        <message numerus="yes">
-            <source>it already has %n member(s) on %1: stop them before failing over</source>
-            <translation>
-                <numerusform>it already has %n member on %1: stop it before failing over</numerusform>
-                <numerusform>it already has %n members on %1: stop them before failing over</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>This leaves out %n partition(s), because %1.</source>
-            <translation>
-                <numerusform>This leaves out %n partition, because %1.</numerusform>
-                <numerusform>This leaves out %n partitions, because %1.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>No change for %n partition(s).</source>
-            <translation>
-                <numerusform>No change for %n partition.</numerusform>
-                <numerusform>No change for %n partitions.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>The group still has %n member(s) on %1. Stop them, or both clusters' consumers will process the same messages.</source>
-            <translation>
-                <numerusform>The group still has %n member on %1. Stop it, or both clusters' consumers will process the same messages.</numerusform>
-                <numerusform>The group still has %n members on %1. Stop them, or both clusters' consumers will process the same messages.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Overview</name>
-        <message numerus="yes">
-            <source>leads %n partition(s)</source>
-            <translation>
-                <numerusform>leads %n partition</numerusform>
-                <numerusform>leads %n partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n replica(s) behind</source>
-            <translation>
-                <numerusform>%n replica behind</numerusform>
-                <numerusform>%n replicas behind</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n broker(s) down</source>
-            <translation>
-                <numerusform>%n broker down</numerusform>
-                <numerusform>%n brokers down</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n broker(s) paused</source>
-            <translation>
-                <numerusform>%n broker paused</numerusform>
-                <numerusform>%n brokers paused</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n broker(s) starting</source>
-            <translation>
-                <numerusform>%n broker starting</numerusform>
-                <numerusform>%n brokers starting</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n partition(s) have %1 of %2 replicas</source>
-            <translation>
-                <numerusform>%n partition has %1 of %2 replicas</numerusform>
-                <numerusform>%n partitions have %1 of %2 replicas</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n group(s)</source>
-            <translation>
-                <numerusform>%n group</numerusform>
-                <numerusform>%n groups</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>; %n more group(s) behind</source>
-            <translation>
-                <numerusform>; %n more group behind</numerusform>
-                <numerusform>; %n more groups behind</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n broker(s), all replicas in sync</source>
-            <translation>
-                <numerusform>%n broker, all replicas in sync</numerusform>
-                <numerusform>%n brokers, all replicas in sync</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n group(s). Not enough data yet to tell whether they are keeping up.</source>
-            <translation>
-                <numerusform>%n group. Not enough data yet to tell whether it is keeping up.</numerusform>
-                <numerusform>%n groups. Not enough data yet to tell whether they are keeping up.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n broker(s) not responding</source>
-            <translation>
-                <numerusform>%n broker not responding</numerusform>
-                <numerusform>%n brokers not responding</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n broker(s) stopping</source>
-            <translation>
-                <numerusform>%n broker stopping</numerusform>
-                <numerusform>%n brokers stopping</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Query</name>
-        <message numerus="yes">
-            <source>%1 and %n more topic(s)</source>
-            <translation>
-                <numerusform>%1 and %n more topic</numerusform>
-                <numerusform>%1 and %n more topics</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Replay</name>
-        <message numerus="yes">
-            <source>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</source>
-            <translation>
-                <numerusform>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</numerusform>
-                <numerusform>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</source>
-            <translation>
-                <numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform>
-                <numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ReplayTask</name>
-        <message numerus="yes">
-            <source>%1 message(s) arrived, %2, in %3.</source>
-            <translation>
-                <numerusform>%1 message arrived, %2, in %3.</numerusform>
-                <numerusform>%1 messages arrived, %2, in %3.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Stopped after %1 message(s). You can continue it.</source>
-            <translation>
-                <numerusform>Stopped after %1 message. You can continue it.</numerusform>
-                <numerusform>Stopped after %1 messages. You can continue it.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Paused after %1 message(s), %2.</source>
-            <translation>
-                <numerusform>Paused after %1 message, %2.</numerusform>
-                <numerusform>Paused after %1 messages, %2.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) arrived, %2, %3, %4 of the range.</source>
-            <translation>
-                <numerusform>%1 message arrived, %2, %3, %4 of the range.</numerusform>
-                <numerusform>%1 messages arrived, %2, %3, %4 of the range.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>SearchMessages</name>
-        <message numerus="yes">
-            <source>%n message(s) could not be decoded</source>
-            <translation>
-                <numerusform>%n message could not be decoded</numerusform>
-                <numerusform>%n messages could not be decoded</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n message(s) could not be masked and (is) withheld</source>
-            <translation>
-                <numerusform>%n message could not be masked and is withheld</numerusform>
-                <numerusform>%n messages could not be masked and are withheld</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>SearchReport</name>
-        <message numerus="yes">
-            <source>in %1 message(s).</source>
-            <translation>
-                <numerusform>in %1 message.</numerusform>
-                <numerusform>in %1 messages.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 more range(s) could not be read.</source>
-            <translation>
-                <numerusform>%1 more range could not be read.</numerusform>
-                <numerusform>%1 more ranges could not be read.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) could not be decoded: %2</source>
-            <translation>
-                <numerusform>%1 message could not be decoded: %2</numerusform>
-                <numerusform>%1 messages could not be decoded: %2</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>SidebarHealth</name>
-        <message numerus="yes">
-            <source>%n broker(s) down</source>
-            <translation>
-                <numerusform>%n broker down</numerusform>
-                <numerusform>%n brokers down</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Text</name>
-        <message numerus="yes">
-            <source>(%Ln internal topic(s))</source>
-            <translation>
-                <numerusform>(%Ln internal topic)</numerusform>
-                <numerusform>(%Ln internal topics)</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>TopicStatus</name>
-        <message numerus="yes">
-            <source>%Ln partition(s) without a leader</source>
-            <translation>
-                <numerusform>%Ln partition without a leader</numerusform>
-                <numerusform>%Ln partitions without a leader</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln unreachable partition(s)</source>
-            <translation>
-                <numerusform>%Ln unreachable partition</numerusform>
-                <numerusform>%Ln unreachable partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln partition(s) under min ISR</source>
-            <translation>
-                <numerusform>%Ln partition under min ISR</numerusform>
-                <numerusform>%Ln partitions under min ISR</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln under-replicated partition(s)</source>
-            <translation>
-                <numerusform>%Ln under-replicated partition</numerusform>
-                <numerusform>%Ln under-replicated partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>moving %n partition(s)</source>
-            <translation>
-                <numerusform>moving %n partition</numerusform>
-                <numerusform>moving %n partitions</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>Topics</name>
-        <message numerus="yes">
-            <source>Change settings of %n topic(s)</source>
-            <translation>
-                <numerusform>Change settings of %n topic</numerusform>
-                <numerusform>Change settings of %n topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Purge %n topic(s)</source>
-            <translation>
-                <numerusform>Purge %n topic</numerusform>
-                <numerusform>Purge %n topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Delete %n topic(s)</source>
-            <translation>
-                <numerusform>Delete %n topic</numerusform>
-                <numerusform>Delete %n topics</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ValueWriter</name>
-        <message numerus="yes">
-            <source>%n byte(s) as base64</source>
-            <translation>
-                <numerusform>%n byte as base64</numerusform>
-                <numerusform>%n bytes as base64</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>app::desktop::InterruptedReplays</name>
-        <message numerus="yes">
-            <source>The replay of %1 to %2 was interrupted after %3 message(s).</source>
-            <translation>
-                <numerusform>The replay of %1 to %2 was interrupted after %3 message.</numerusform>
-                <numerusform>The replay of %1 to %2 was interrupted after %3 messages.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n replay(s) were interrupted.</source>
-            <translation>
-                <numerusform>%n replay was interrupted.</numerusform>
-                <numerusform>%n replays were interrupted.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) arrived as of %2.</source>
-            <translation>
-                <numerusform>%1 message arrived as of %2.</numerusform>
-                <numerusform>%1 messages arrived as of %2.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>A copy of several topics was interrupted after %1 message(s).</source>
-            <translation>
-                <numerusform>A copy of several topics was interrupted after %1 message.</numerusform>
-                <numerusform>A copy of several topics was interrupted after %1 messages.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Copy %n topic(s) on %1 to %2</source>
-            <translation>
-                <numerusform>Copy %n topic on %1 to %2</numerusform>
-                <numerusform>Copy %n topics on %1 to %2</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>models::access::UserTableModel</name>
-        <message numerus="yes">
-            <source>%n ACL(s)</source>
-            <translation>
-                <numerusform>%n ACL</numerusform>
-                <numerusform>%n ACLs</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::access::AccessPage</name>
-        <message numerus="yes">
-            <source>%Ln ACL(s)</source>
-            <translation>
-                <numerusform>%Ln ACL</numerusform>
-                <numerusform>%Ln ACLs</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln principal(s)</source>
-            <translation>
-                <numerusform>%Ln principal</numerusform>
-                <numerusform>%Ln principals</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln ACL(s) matching nothing</source>
-            <translation>
-                <numerusform>%Ln ACL matching nothing</numerusform>
-                <numerusform>%Ln ACLs matching nothing</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::access::RuleDialog</name>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::access::UsersPage</name>
-        <message numerus="yes">
-            <source>%Ln SCRAM user(s)</source>
-            <translation>
-                <numerusform>%Ln SCRAM user</numerusform>
-                <numerusform>%Ln SCRAM users</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::alerts::AlertsPage</name>
-        <message numerus="yes">
-            <source>%n rule(s)</source>
-            <translation>
-                <numerusform>%n rule</numerusform>
-                <numerusform>%n rules</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::alerts::SilenceDialog</name>
-        <message numerus="yes">
-            <source>%n selected rule(s)</source>
-            <translation>
-                <numerusform>%n selected rule</numerusform>
-                <numerusform>%n selected rules</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::applications::ApplicationsPage</name>
-        <message numerus="yes">
-            <source>%Ln application(s)</source>
-            <translation>
-                <numerusform>%Ln application</numerusform>
-                <numerusform>%Ln applications</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::audit::AuditPage</name>
-        <message numerus="yes">
-            <source>Exported %n change(s) to %1</source>
-            <translation>
-                <numerusform>Exported %n change to %1</numerusform>
-                <numerusform>Exported %n changes to %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>the newest %n change(s)</source>
-            <translation>
-                <numerusform>the newest %n change</numerusform>
-                <numerusform>the newest %n changes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n change(s)</source>
-            <translation>
-                <numerusform>%n change</numerusform>
-                <numerusform>%n changes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::audit::EntryView</name>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::changes::MoveForm</name>
-        <message numerus="yes">
-            <source>For %Ln topic(s).</source>
-            <translation>
-                <numerusform>For %Ln topic.</numerusform>
-                <numerusform>For %Ln topics.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::changes::SettingsEditor</name>
-        <message numerus="yes">
-            <source>%n change(s)</source>
-            <translation>
-                <numerusform>%n change</numerusform>
-                <numerusform>%n changes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::compose::DraftCard</name>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::connect::ConnectorEditor</name>
-        <message numerus="yes">
-            <source>%n error(s)</source>
-            <translation>
-                <numerusform>%n error</numerusform>
-                <numerusform>%n errors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n unknown setting(s)</source>
-            <translation>
-                <numerusform>%n unknown setting</numerusform>
-                <numerusform>%n unknown settings</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::connect::ConnectorsPage</name>
-        <message numerus="yes">
-            <source>%1 of %n connector(s)</source>
-            <translation>
-                <numerusform>%1 of %n connector</numerusform>
-                <numerusform>%1 of %n connectors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n connector(s)</source>
-            <translation>
-                <numerusform>%n connector</numerusform>
-                <numerusform>%n connectors</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::connect::DetailsPanel</name>
-        <message numerus="yes">
-            <source>%n connector(s) selected</source>
-            <translation>
-                <numerusform>%n connector selected</numerusform>
-                <numerusform>%n connectors selected</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::connect::StatusView</name>
-        <message numerus="yes">
-            <source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
-            <translation>
-                <numerusform>The sink has not committed %n message before this one. A skip would pass over it too, and it may not have been delivered.</numerusform>
-                <numerusform>The sink has not committed %n messages before this one. A skip would pass over them too, and they may not have been delivered.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::connections::TestPanel</name>
-        <message numerus="yes">
-            <source>Connected: %n broker(s).</source>
-            <translation>
-                <numerusform>Connected: %n broker.</numerusform>
-                <numerusform>Connected: %n brokers.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::deadletters::DeadLettersPage</name>
-        <message numerus="yes">
-            <source>%1 dead letter(s)</source>
-            <translation>
-                <numerusform>%1 dead letter</numerusform>
-                <numerusform>%1 dead letters</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 other message(s)</source>
-            <translation>
-                <numerusform>%1 other message</numerusform>
-                <numerusform>%1 other messages</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::deadletters::LetterDetails</name>
-        <message numerus="yes">
-            <source>%n attempt(s)</source>
-            <translation>
-                <numerusform>%n attempt</numerusform>
-                <numerusform>%n attempts</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::flow::FlowPage</name>
-        <message numerus="yes">
-            <source>There are %n more note(s).</source>
-            <translation>
-                <numerusform>There is %n more note.</numerusform>
-                <numerusform>There are %n more notes.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n more problem(s)</source>
-            <translation>
-                <numerusform>%n more problem</numerusform>
-                <numerusform>%n more problems</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::flow::MapView</name>
-        <message numerus="yes">
-            <source>%n node(s). The arrow keys select one, and Enter opens it.</source>
-            <translation>
-                <numerusform>%n node. The arrow keys select one, and Enter opens it.</numerusform>
-                <numerusform>%n nodes. The arrow keys select one, and Enter opens it.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::groups::AlertDialog</name>
-        <message numerus="yes">
-            <source>%1 message(s)</source>
-            <translation>
-                <numerusform>%1 message</numerusform>
-                <numerusform>%1 messages</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::groups::GroupsPage</name>
-        <message numerus="yes">
-            <source>Now %1 message(s) behind.</source>
-            <translation>
-                <numerusform>Now %1 message behind.</numerusform>
-                <numerusform>Now %1 messages behind.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Delete %n group(s)</source>
-            <translation>
-                <numerusform>Delete %n group</numerusform>
-                <numerusform>Delete %n groups</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln member(s)</source>
-            <translation>
-                <numerusform>%Ln member</numerusform>
-                <numerusform>%Ln members</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) behind</source>
-            <translation>
-                <numerusform>%1 message behind</numerusform>
-                <numerusform>%1 messages behind</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) behind, the oldest %2 old</source>
-            <translation>
-                <numerusform>%1 message behind, the oldest %2 old</numerusform>
-                <numerusform>%1 messages behind, the oldest %2 old</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln group(s)</source>
-            <translation>
-                <numerusform>%Ln group</numerusform>
-                <numerusform>%Ln groups</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln behind</source>
-            <translation>
-                <numerusform>%Ln behind</numerusform>
-                <numerusform>%Ln behind</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) behind in all groups</source>
-            <translation>
-                <numerusform>%1 message behind in all groups</numerusform>
-                <numerusform>%1 messages behind in all groups</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::groups::ResetDialog</name>
-        <message numerus="yes">
-            <source>%n selected partition(s): %1</source>
-            <translation>
-                <numerusform>%n selected partition: %1</numerusform>
-                <numerusform>%n selected partitions: %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>all partitions with offsets (%n)</source>
-            <translation>
-                <numerusform>all partitions with offsets (%n)</numerusform>
-                <numerusform>all partitions with offsets (%n)</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) back in each partition.</source>
-            <translation>
-                <numerusform>%1 message back in each partition.</numerusform>
-                <numerusform>%1 messages back in each partition.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) ahead in each partition.</source>
-            <translation>
-                <numerusform>%1 message ahead in each partition.</numerusform>
-                <numerusform>%1 messages ahead in each partition.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>This group has %n active member(s): %1. Stop them first: Kafka accepts new offsets only for an inactive group.</source>
-            <translation>
-                <numerusform>This group has %n active member: %1. Stop them first: Kafka accepts new offsets only for an inactive group.</numerusform>
-                <numerusform>This group has %n active members: %1. Stop them first: Kafka accepts new offsets only for an inactive group.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::lab::ExperimentsPage</name>
-        <message numerus="yes">
-            <source>%n fault(s)</source>
-            <translation>
-                <numerusform>%n fault</numerusform>
-                <numerusform>%n faults</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1, %Ln partition(s) without a leader</source>
-            <translation>
-                <numerusform>%1, %Ln partition without a leader</numerusform>
-                <numerusform>%1, %Ln partitions without a leader</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::lab::MapLayout</name>
-        <message numerus="yes">
-            <source>%n client(s)</source>
-            <translation>
-                <numerusform>%n client</numerusform>
-                <numerusform>%n clients</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Leads %Ln partition(s)</source>
-            <translation>
-                <numerusform>Leads %Ln partition</numerusform>
-                <numerusform>Leads %Ln partitions</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::lab::ScriptsPage</name>
-        <message numerus="yes">
-            <source>%Ln fault(s) fired so far.</source>
-            <translation>
-                <numerusform>%Ln fault fired so far.</numerusform>
-                <numerusform>%Ln faults fired so far.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::lab::TrafficPage</name>
-        <message numerus="yes">
-            <source>%Ln request(s) captured</source>
-            <translation>
-                <numerusform>%Ln request captured</numerusform>
-                <numerusform>%Ln requests captured</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::lab::Wording</name>
-        <message numerus="yes">
-            <source>%n error(s)</source>
-            <translation>
-                <numerusform>%n error</numerusform>
-                <numerusform>%n errors</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n warning(s)</source>
-            <translation>
-                <numerusform>%n warning</numerusform>
-                <numerusform>%n warnings</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n rule(s) passed</source>
-            <translation>
-                <numerusform>%n rule passed</numerusform>
-                <numerusform>%n rules passed</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln observation(s) dropped.</source>
-            <translation>
-                <numerusform>%Ln observation dropped.</numerusform>
-                <numerusform>%Ln observations dropped.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::localcluster::CloseDialog</name>
-        <message numerus="yes">
-            <source>%1 and %n more program(s)</source>
-            <translation>
-                <numerusform>%1 and %n more program</numerusform>
-                <numerusform>%1 and %n more programs</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::maintenance::BrokersPage</name>
-        <message numerus="yes">
-            <source>%Ln partition(s) moving</source>
-            <translation>
-                <numerusform>%Ln partition moving</numerusform>
-                <numerusform>%Ln partitions moving</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln leader(s) not preferred</source>
-            <translation>
-                <numerusform>%Ln leader not preferred</numerusform>
-                <numerusform>%Ln leaders not preferred</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::maintenance::QuotasPage</name>
-        <message numerus="yes">
-            <source>%Ln quota(s)</source>
-            <translation>
-                <numerusform>%Ln quota</numerusform>
-                <numerusform>%Ln quotas</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::messages::FieldTools</name>
-        <message numerus="yes">
-            <source>%n line(s), %1</source>
-            <translation>
-                <numerusform>%n line, %1</numerusform>
-                <numerusform>%n lines, %1</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::messages::FieldTree</name>
-        <message numerus="yes">
-            <source>%Ln item(s)</source>
-            <translation>
-                <numerusform>%Ln item</numerusform>
-                <numerusform>%Ln items</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln field(s)</source>
-            <translation>
-                <numerusform>%Ln field</numerusform>
-                <numerusform>%Ln fields</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::messages::MessagesPage</name>
-        <message numerus="yes">
-            <source>%1 message(s)</source>
-            <translation>
-                <numerusform>%1 message</numerusform>
-                <numerusform>%1 messages</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln selected message(s)</source>
-            <translation>
-                <numerusform>%Ln selected message</numerusform>
-                <numerusform>%Ln selected messages</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n field(s) masked</source>
-            <translation>
-                <numerusform>%n field masked</numerusform>
-                <numerusform>%n fields masked</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln result(s) of an unfinished search</source>
-            <translation>
-                <numerusform>%Ln result of an unfinished search</numerusform>
-                <numerusform>%Ln results of an unfinished search</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln search result(s)</source>
-            <translation>
-                <numerusform>%Ln search result</numerusform>
-                <numerusform>%Ln search results</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln loaded message(s)</source>
-            <translation>
-                <numerusform>%Ln loaded message</numerusform>
-                <numerusform>%Ln loaded messages</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln listed result(s); the topic may have more</source>
-            <translation>
-                <numerusform>%Ln listed result; the topic may have more</numerusform>
-                <numerusform>%Ln listed results; the topic may have more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::messages::ValuePane</name>
-        <message numerus="yes">
-            <source>Copied %1 character(s)</source>
-            <translation>
-                <numerusform>Copied %1 character</numerusform>
-                <numerusform>Copied %1 characters</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::mirrors::MirrorsPage</name>
-        <message numerus="yes">
-            <source>%n missing on the target</source>
-            <translation>
-                <numerusform>%n missing on the target</numerusform>
-                <numerusform>%n missing on the target</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::overview::BrokerCard</name>
-        <message numerus="yes">
-            <source>%Ln partition(s)</source>
-            <translation>
-                <numerusform>%Ln partition</numerusform>
-                <numerusform>%Ln partitions</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::overview::OverviewPage</name>
-        <message numerus="yes">
-            <source>%Ln partition(s) moving</source>
-            <translation>
-                <numerusform>%Ln partition moving</numerusform>
-                <numerusform>%Ln partitions moving</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln leader(s) not preferred</source>
-            <translation>
-                <numerusform>%Ln leader not preferred</numerusform>
-                <numerusform>%Ln leaders not preferred</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n broker(s)</source>
-            <translation>
-                <numerusform>%n broker</numerusform>
-                <numerusform>%n brokers</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::query::LimitEditor</name>
-        <message numerus="yes">
-            <source>For example 0-2, 5. The topic has %n partition(s).</source>
-            <translation>
-                <numerusform>For example 0-2, 5. The topic has %n partition.</numerusform>
-                <numerusform>For example 0-2, 5. The topic has %n partitions.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::query::QueryBar</name>
-        <message numerus="yes">
-            <source>%n more topic(s)</source>
-            <translation>
-                <numerusform>%n more topic</numerusform>
-                <numerusform>%n more topics</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::replay::EditsPanel</name>
-        <message numerus="yes">
-            <source>%n message(s) cannot be changed like this.</source>
-            <translation>
-                <numerusform>%n message cannot be changed like this.</numerusform>
-                <numerusform>%n messages cannot be changed like this.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Preview of %n message(s).</source>
-            <translation>
-                <numerusform>Preview of %n message.</numerusform>
-                <numerusform>Preview of %n messages.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Preview of the first %n message(s).</source>
-            <translation>
-                <numerusform>Preview of the first %n message.</numerusform>
-                <numerusform>Preview of the first %n messages.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::replay::MaskingSection</name>
-        <message numerus="yes">
-            <source>%n more field(s) may be personal.</source>
-            <translation>
-                <numerusform>%n more field may be personal.</numerusform>
-                <numerusform>%n more fields may be personal.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::replay::PlanCard</name>
-        <message numerus="yes">
-            <source>%1 message(s)</source>
-            <translation>
-                <numerusform>%1 message</numerusform>
-                <numerusform>%1 messages</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>At most %1 message(s)</source>
-            <translation>
-                <numerusform>At most %1 message</numerusform>
-                <numerusform>At most %1 messages</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>See %n warning(s) below.</source>
-            <translation>
-                <numerusform>See %n warning below.</numerusform>
-                <numerusform>See %n warnings below.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Register %n schema(s) on %1</source>
-            <translation>
-                <numerusform>Register %n schema on %1</numerusform>
-                <numerusform>Register %n schemas on %1</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Continues after %1 message(s) that arrived earlier.</source>
-            <translation>
-                <numerusform>Continues after %1 message that arrived earlier.</numerusform>
-                <numerusform>Continues after %1 messages that arrived earlier.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>Mask %n field(s)</source>
-            <translation>
-                <numerusform>Mask %n field</numerusform>
-                <numerusform>Mask %n fields</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::schemas::SchemasPage</name>
-        <message numerus="yes">
-            <source>%n difference(s)</source>
-            <translation>
-                <numerusform>%n difference</numerusform>
-                <numerusform>%n differences</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n subject(s)</source>
-            <translation>
-                <numerusform>%n subject</numerusform>
-                <numerusform>%n subjects</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::settings::SettingsPage</name>
-        <message numerus="yes">
-            <source>%n setting(s) with different values per broker. Choose a broker to see them.</source>
-            <translation>
-                <numerusform>%n setting with different values per broker. Choose a broker to see them.</numerusform>
-                <numerusform>%n settings with different values per broker. Choose a broker to see them.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n set here</source>
-            <translation>
-                <numerusform>%n set here</numerusform>
-                <numerusform>%n set here</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n read-only</source>
-            <translation>
-                <numerusform>%n read-only</numerusform>
-                <numerusform>%n read-only</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n unapplied change(s)</source>
-            <translation>
-                <numerusform>%n unapplied change</numerusform>
-                <numerusform>%n unapplied changes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n setting(s)</source>
-            <translation>
-                <numerusform>%n setting</numerusform>
-                <numerusform>%n settings</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::shell::MainWindow</name>
-        <message numerus="yes">
-            <source>Quit with %n running task(s)?</source>
-            <translation>
-                <numerusform>Quit with %n running task?</numerusform>
-                <numerusform>Quit with %n running tasks?</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::shell::StatusBar</name>
-        <message numerus="yes">
-            <source>%n unfinished task(s)</source>
-            <translation>
-                <numerusform>%n unfinished task</numerusform>
-                <numerusform>%n unfinished tasks</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n task(s)</source>
-            <translation>
-                <numerusform>%n task</numerusform>
-                <numerusform>%n tasks</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::shell::TabStrip</name>
-        <message numerus="yes">
-            <source>%n tab(s)</source>
-            <translation>
-                <numerusform>%n tab</numerusform>
-                <numerusform>%n tabs</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::topics::CompactionCard</name>
-        <message numerus="yes">
-            <source>Cleaned immediately: partition(s) %1.</source>
-            <translation>
-                <numerusform>Cleaned immediately: partition %1.</numerusform>
-                <numerusform>Cleaned immediately: partitions %1.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%n partition(s) will be cleaned immediately.</source>
-            <translation>
-                <numerusform>%n partition will be cleaned immediately.</numerusform>
-                <numerusform>%n partitions will be cleaned immediately.</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s) analyzed, %2 read</source>
-            <translation>
-                <numerusform>%1 message analyzed, %2 read</numerusform>
-                <numerusform>%1 messages analyzed, %2 read</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::topics::CreateTopicDialog</name>
-        <message numerus="yes">
-            <source>%1 has %n partition(s). The count can only be increased.</source>
-            <translation>
-                <numerusform>%1 has %n partition. The count can only be increased.</numerusform>
-                <numerusform>%1 has %n partitions. The count can only be increased.</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::topics::PartitionsPage</name>
-        <message numerus="yes">
-            <source>%Ln partition(s)</source>
-            <translation>
-                <numerusform>%Ln partition</numerusform>
-                <numerusform>%Ln partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s)</source>
-            <translation>
-                <numerusform>%1 message</numerusform>
-                <numerusform>%1 messages</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::topics::TopicActions</name>
-        <message numerus="yes">
-            <source>Delete %n topic(s)</source>
-            <translation>
-                <numerusform>Delete %n topic</numerusform>
-                <numerusform>Delete %n topics</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::topics::TopicSettingsPage</name>
-        <message numerus="yes">
-            <source>%n unapplied change(s)</source>
-            <translation>
-                <numerusform>%n unapplied change</numerusform>
-                <numerusform>%n unapplied changes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::topics::TopicsPage</name>
-        <message numerus="yes">
-            <source>%Ln topic(s)</source>
-            <translation>
-                <numerusform>%Ln topic</numerusform>
-                <numerusform>%Ln topics</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln partition(s)</source>
-            <translation>
-                <numerusform>%Ln partition</numerusform>
-                <numerusform>%Ln partitions</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln partition(s) moving</source>
-            <translation>
-                <numerusform>%Ln partition moving</numerusform>
-                <numerusform>%Ln partitions moving</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln favorite(s)</source>
-            <translation>
-                <numerusform>%Ln favorite</numerusform>
-                <numerusform>%Ln favorites</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%1 message(s)</source>
-            <translation>
-                <numerusform>%1 message</numerusform>
-                <numerusform>%1 messages</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>%Ln topic(s) not visible</source>
-            <translation>
-                <numerusform>%Ln topic not visible</numerusform>
-                <numerusform>%Ln topics not visible</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::widgets::PlanDialog</name>
-        <message numerus="yes">
-            <source>and %n more</source>
-            <translation>
-                <numerusform>and %n more</numerusform>
-                <numerusform>and %n more</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>(%n more)</source>
-            <translation>
-                <numerusform>(%n more)</numerusform>
-                <numerusform>(%n more)</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ui::widgets::StateView</name>
-        <message numerus="yes">
-            <source>%n second(s)</source>
-            <translation>
-                <numerusform>%n second</numerusform>
-                <numerusform>%n seconds</numerusform>
-            </translation>
-        </message>
-    </context>
+<TS version="2.1" language="en">
+<context>
+  <name>Access</name>
+  <message numerus="yes"><source> Deny takes precedence over %n ACL(s) that would allow it.</source>
+    <translation><numerusform> Deny takes precedence over %n ACL that would allow it.</numerusform><numerusform> Deny takes precedence over %n ACLs that would allow it.</numerusform></translation></message>
+  <message numerus="yes"><source> and %n more</source>
+    <translation><numerusform> and %n more</numerusform><numerusform> and %n more</numerusform></translation></message>
+  <message numerus="yes"><source>%1 and %n more</source>
+    <translation><numerusform>%1 and %n more</numerusform><numerusform>%1 and %n more</numerusform></translation></message>
+  <message numerus="yes"><source>%n ACL(s) added</source>
+    <translation><numerusform>%n ACL added</numerusform><numerusform>%n ACLs added</numerusform></translation></message>
+  <message numerus="yes"><source>%n ACL(s) deleted</source>
+    <translation><numerusform>%n ACL deleted</numerusform><numerusform>%n ACLs deleted</numerusform></translation></message>
+  <message numerus="yes"><source>%n ACL(s) not deleted</source>
+    <translation><numerusform>%n ACL not deleted</numerusform><numerusform>%n ACLs not deleted</numerusform></translation></message>
+  <message numerus="yes"><source>%n principal(s)</source>
+    <translation><numerusform>%n principal</numerusform><numerusform>%n principals</numerusform></translation></message>
+  <message numerus="yes"><source>%n resource(s)</source>
+    <translation><numerusform>%n resource</numerusform><numerusform>%n resources</numerusform></translation></message>
+  <message numerus="yes"><source>Delete %n user(s)</source>
+    <translation><numerusform>Delete %n user</numerusform><numerusform>Delete %n users</numerusform></translation></message>
+  <message numerus="yes"><source>Not checked for %n principal(s): too many names match.</source>
+    <translation><numerusform>Not checked for %n principal: too many names match.</numerusform><numerusform>Not checked for %n principals: too many names match.</numerusform></translation></message>
+  <message numerus="yes"><source>and %n more such change(s)</source>
+    <translation><numerusform>and %n more such change</numerusform><numerusform>and %n more such changes</numerusform></translation></message>
+</context>
+<context>
+  <name>Alerts</name>
+  <message numerus="yes"><source>%1 message(s)</source>
+    <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln failed task(s) in %1</source>
+    <translation><numerusform>%Ln failed task in %1</numerusform><numerusform>%Ln failed tasks in %1</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln offline partition(s) in %1</source>
+    <translation><numerusform>%Ln offline partition in %1</numerusform><numerusform>%Ln offline partitions in %1</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) below min.insync.replicas in %1</source>
+    <translation><numerusform>%Ln partition below min.insync.replicas in %1</numerusform><numerusform>%Ln partitions below min.insync.replicas in %1</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln under-replicated partition(s) in %1</source>
+    <translation><numerusform>%Ln under-replicated partition in %1</numerusform><numerusform>%Ln under-replicated partitions in %1</numerusform></translation></message>
+  <message numerus="yes"><source>%n rule(s)</source>
+    <translation><numerusform>%n rule</numerusform><numerusform>%n rules</numerusform></translation></message>
+  <message numerus="yes"><source>it has %n rule(s)</source>
+    <translation><numerusform>it has %n rule</numerusform><numerusform>it has %n rules</numerusform></translation></message>
+  <message numerus="yes"><source>it has %n silenced rule(s)</source>
+    <translation><numerusform>it has %n silenced rule</numerusform><numerusform>it has %n silenced rules</numerusform></translation></message>
+  <message numerus="yes"><source>less than %Ln day(s) left</source>
+    <translation><numerusform>less than %Ln day left</numerusform><numerusform>less than %Ln days left</numerusform></translation></message>
+</context>
+<context>
+  <name>Applications</name>
+  <message numerus="yes"><source>%Ln producer(s)</source>
+    <translation><numerusform>%Ln producer</numerusform><numerusform>%Ln producers</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln recent message(s) in another format will fail to decode.</source>
+    <translation><numerusform>%Ln recent message in another format will fail to decode.</numerusform><numerusform>%Ln recent messages in another format will fail to decode.</numerusform></translation></message>
+  <message numerus="yes"><source>%n internal topic(s) deleted</source>
+    <translation><numerusform>%n internal topic deleted</numerusform><numerusform>%n internal topics deleted</numerusform></translation></message>
+  <message numerus="yes"><source>Deletes %n internal topic(s), and with them the application's state.</source>
+    <translation><numerusform>Deletes %n internal topic, and with it the application's state.</numerusform><numerusform>Deletes %n internal topics, and with them the application's state.</numerusform></translation></message>
+  <message numerus="yes"><source>The fields come from the newest %Ln message(s). Older ones may have others.</source>
+    <translation><numerusform>The fields come from the newest %Ln message. Older ones may have others.</numerusform><numerusform>The fields come from the newest %Ln messages. Older ones may have others.</numerusform></translation></message>
+  <message numerus="yes"><source>its group has %n member(s): stop all instances, and wait until their sessions expire</source>
+    <translation><numerusform>its group has %n member: stop all instances, and wait until their sessions expire</numerusform><numerusform>its group has %n members: stop all instances, and wait until their sessions expire</numerusform></translation></message>
+</context>
+<context>
+  <name>Changes</name>
+  <message numerus="yes"><source> and %n more</source>
+    <translation><numerusform> and %n more</numerusform><numerusform> and %n more</numerusform></translation></message>
+  <message numerus="yes"><source>%n more</source>
+    <translation><numerusform>%n more</numerusform><numerusform>%n more</numerusform></translation></message>
+  <message numerus="yes"><source>%n partition(s)</source>
+    <translation><numerusform>%n partition</numerusform><numerusform>%n partitions</numerusform></translation></message>
+  <message numerus="yes"><source>%n replica(s)</source>
+    <translation><numerusform>%n replica</numerusform><numerusform>%n replicas</numerusform></translation></message>
+  <message numerus="yes"><source>Applied %n change(s) to %1</source>
+    <translation><numerusform>Applied %n change to %1</numerusform><numerusform>Applied %n changes to %1</numerusform></translation></message>
+  <message numerus="yes"><source>Apply %n change(s)</source>
+    <translation><numerusform>Apply %n change</numerusform><numerusform>Apply %n changes</numerusform></translation></message>
+  <message numerus="yes"><source>this login cannot see %Ln topic(s)</source>
+    <translation><numerusform>this login cannot see %Ln topic</numerusform><numerusform>this login cannot see %Ln topics</numerusform></translation></message>
+</context>
+<context>
+  <name>ClusterNotice</name>
+  <message numerus="yes"><source>no quorum: start %n more broker(s)</source>
+    <translation><numerusform>no quorum: start %n more broker</numerusform><numerusform>no quorum: start %n more brokers</numerusform></translation></message>
+</context>
+<context>
+  <name>ClusterStatus</name>
+  <message numerus="yes"><source>%n broker(s)</source>
+    <translation><numerusform>%n broker</numerusform><numerusform>%n brokers</numerusform></translation></message>
+</context>
+<context>
+  <name>ClusterView</name>
+  <message numerus="yes"><source>this login cannot see %Ln topic(s)</source>
+    <translation><numerusform>this login cannot see %Ln topic</numerusform><numerusform>this login cannot see %Ln topics</numerusform></translation></message>
+</context>
+<context>
+  <name>CompareDialog</name>
+  <message numerus="yes"><source>%n difference(s).</source>
+    <translation><numerusform>%n difference.</numerusform><numerusform>%n differences.</numerusform></translation></message>
+</context>
+<context>
+  <name>Comparison</name>
+  <message numerus="yes"><source>%1 … %n line(s)</source>
+    <translation><numerusform>%1 … %n line</numerusform><numerusform>%1 … %n lines</numerusform></translation></message>
+  <message numerus="yes"><source>%n field(s) changed.</source>
+    <translation><numerusform>%n field changed.</numerusform><numerusform>%n fields changed.</numerusform></translation></message>
+  <message numerus="yes"><source>%n field(s) differ</source>
+    <translation><numerusform>%n field differs</numerusform><numerusform>%n fields differ</numerusform></translation></message>
+  <message numerus="yes"><source>%n left only</source>
+    <translation><numerusform>%n left only</numerusform><numerusform>%n left only</numerusform></translation></message>
+  <message numerus="yes"><source>%n right only</source>
+    <translation><numerusform>%n right only</numerusform><numerusform>%n right only</numerusform></translation></message>
+  <message numerus="yes"><source>%n the same</source>
+    <translation><numerusform>%n the same</numerusform><numerusform>%n the same</numerusform></translation></message>
+</context>
+<context>
+  <name>Connect</name>
+  <message numerus="yes"><source>%1, %2 of %n task(s) running</source>
+    <translation><numerusform>%1, %2 of %n task running</numerusform><numerusform>%1, %2 of %n tasks running</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln earlier message(s), from offset %1 on, would be skipped too.</source>
+    <translation><numerusform>%Ln earlier message, from offset %1 on, would be skipped too.</numerusform><numerusform>%Ln earlier messages, from offset %1 on, would be skipped too.</numerusform></translation></message>
+  <message numerus="yes"><source>%n more error(s)</source>
+    <translation><numerusform>%n more error</numerusform><numerusform>%n more errors</numerusform></translation></message>
+  <message numerus="yes"><source>%n more partition(s) change as well.</source>
+    <translation><numerusform>%n more partition changes as well.</numerusform><numerusform>%n more partitions change as well.</numerusform></translation></message>
+  <message numerus="yes"><source>%n more partition(s) have such a message.</source>
+    <translation><numerusform>%n more partition has such a message.</numerusform><numerusform>%n more partitions have such a message.</numerusform></translation></message>
+  <message numerus="yes"><source>All %Ln examined message(s) have this fault, so skipping will not help. Check %1 and its settings.</source>
+    <translation><numerusform>The %Ln examined message has this fault, so skipping will not help. Check %1 and its settings.</numerusform><numerusform>All %Ln examined messages have this fault, so skipping will not help. Check %1 and its settings.</numerusform></translation></message>
+  <message numerus="yes"><source>Delete %n connector(s)</source>
+    <translation><numerusform>Delete %n connector</numerusform><numerusform>Delete %n connectors</numerusform></translation></message>
+  <message numerus="yes"><source>Pause %n connector(s)</source>
+    <translation><numerusform>Pause %n connector</numerusform><numerusform>Pause %n connectors</numerusform></translation></message>
+  <message numerus="yes"><source>Restart %n connector(s)</source>
+    <translation><numerusform>Restart %n connector</numerusform><numerusform>Restart %n connectors</numerusform></translation></message>
+  <message numerus="yes"><source>Resume %n connector(s)</source>
+    <translation><numerusform>Resume %n connector</numerusform><numerusform>Resume %n connectors</numerusform></translation></message>
+  <message numerus="yes"><source>Stop %n connector(s)</source>
+    <translation><numerusform>Stop %n connector</numerusform><numerusform>Stop %n connectors</numerusform></translation></message>
+  <message numerus="yes"><source>The sink has not committed the %Ln message(s) before it, so a skip would drop them too.</source>
+    <translation><numerusform>The sink has not committed the %Ln message before it, so a skip would drop that one too.</numerusform><numerusform>The sink has not committed the %Ln messages before it, so a skip would drop them too.</numerusform></translation></message>
+  <message numerus="yes"><source>Undo sets %1 again, also for the %n logger(s) below it that had another level.</source>
+    <translation><numerusform>Undo sets %1 again, also for the %n logger below it that had another level.</numerusform><numerusform>Undo sets %1 again, also for the %n loggers below it that had another level.</numerusform></translation></message>
+  <message numerus="yes"><source>Up to %Ln earlier message(s), from offset %1 on, would be skipped too.</source>
+    <translation><numerusform>Up to %Ln earlier message, from offset %1 on, would be skipped too.</numerusform><numerusform>Up to %Ln earlier messages, from offset %1 on, would be skipped too.</numerusform></translation></message>
+</context>
+<context>
+  <name>ConnectionTest</name>
+  <message numerus="yes"><source>%n broker(s)</source>
+    <translation><numerusform>%n broker</numerusform><numerusform>%n brokers</numerusform></translation></message>
+  <message numerus="yes"><source>%n request type(s)</source>
+    <translation><numerusform>%n request type</numerusform><numerusform>%n request types</numerusform></translation></message>
+  <message numerus="yes"><source>%n server(s)</source>
+    <translation><numerusform>%n server</numerusform><numerusform>%n servers</numerusform></translation></message>
+  <message numerus="yes"><source>and %n more</source>
+    <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
+</context>
+<context>
+  <name>Connections</name>
+  <message numerus="yes"><source>%n certificate(s)</source>
+    <translation><numerusform>%n certificate</numerusform><numerusform>%n certificates</numerusform></translation></message>
+  <message numerus="yes"><source>Not used here: %1 and %n more.</source>
+    <translation><numerusform>Not used here: %1 and %n more.</numerusform><numerusform>Not used here: %1 and %n more.</numerusform></translation></message>
+</context>
+<context>
+  <name>Decoder</name>
+  <message numerus="yes"><source>%n byte(s) are left over</source>
+    <translation><numerusform>%n byte is left over</numerusform><numerusform>%n bytes are left over</numerusform></translation></message>
+</context>
+<context>
+  <name>Events</name>
+  <message numerus="yes"><source>%1, %n member(s)</source>
+    <translation><numerusform>%1, %n member</numerusform><numerusform>%1, %n members</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) under min ISR</source>
+    <translation><numerusform>%Ln partition under min ISR</numerusform><numerusform>%Ln partitions under min ISR</numerusform></translation></message>
+  <message numerus="yes"><source>%n leader(s) moved</source>
+    <translation><numerusform>%n leader moved</numerusform><numerusform>%n leaders moved</numerusform></translation></message>
+  <message numerus="yes"><source>%n partition(s)</source>
+    <translation><numerusform>%n partition</numerusform><numerusform>%n partitions</numerusform></translation></message>
+  <message numerus="yes"><source>%n partition(s) have a leader again</source>
+    <translation><numerusform>%n partition has a leader again</numerusform><numerusform>%n partitions have a leader again</numerusform></translation></message>
+  <message numerus="yes"><source>%n partition(s) without a leader</source>
+    <translation><numerusform>%n partition without a leader</numerusform><numerusform>%n partitions without a leader</numerusform></translation></message>
+  <message numerus="yes"><source>%n replica(s)</source>
+    <translation><numerusform>%n replica</numerusform><numerusform>%n replicas</numerusform></translation></message>
+  <message numerus="yes"><source>it joined the in-sync set of %n partition(s)</source>
+    <translation><numerusform>it joined the in-sync set of %n partition</numerusform><numerusform>it joined the in-sync set of %n partitions</numerusform></translation></message>
+  <message numerus="yes"><source>it joined the in-sync set of %n partition(s); all its replicas are in sync</source>
+    <translation><numerusform>it joined the in-sync set of %n partition; all its replicas are in sync</numerusform><numerusform>it joined the in-sync set of %n partitions; all its replicas are in sync</numerusform></translation></message>
+  <message numerus="yes"><source>it left the in-sync set of %n partition(s)</source>
+    <translation><numerusform>it left the in-sync set of %n partition</numerusform><numerusform>it left the in-sync set of %n partitions</numerusform></translation></message>
+  <message numerus="yes"><source>the cluster no longer lists it; it led %n partition(s)</source>
+    <translation><numerusform>the cluster no longer lists it; it led %n partition</numerusform><numerusform>the cluster no longer lists it; it led %n partitions</numerusform></translation></message>
+</context>
+<context>
+  <name>Export</name>
+  <message numerus="yes"><source>(%n byte(s) that could not be decoded)</source>
+    <translation><numerusform>(%n byte that could not be decoded)</numerusform><numerusform>(%n bytes that could not be decoded)</numerusform></translation></message>
+</context>
+<context>
+  <name>ExportDialog</name>
+  <message numerus="yes"><source>%1 selected message(s)</source>
+    <translation><numerusform>%1 selected message</numerusform><numerusform>%1 selected messages</numerusform></translation></message>
+  <message numerus="yes"><source>Mask %n field(s)</source>
+    <translation><numerusform>Mask %n field</numerusform><numerusform>Mask %n fields</numerusform></translation></message>
+</context>
+<context>
+  <name>ExportTask</name>
+  <message numerus="yes"><source>%Ln selected message(s) could not be included: no longer loaded</source>
+    <translation><numerusform>%Ln selected message could not be included: no longer loaded</numerusform><numerusform>%Ln selected messages could not be included: no longer loaded</numerusform></translation></message>
+  <message numerus="yes"><source>Exporting %n topic(s)</source>
+    <translation><numerusform>Exporting %n topic</numerusform><numerusform>Exporting %n topics</numerusform></translation></message>
+  <message numerus="yes"><source>Saved %1 message(s) to %2</source>
+    <translation><numerusform>Saved %1 message to %2</numerusform><numerusform>Saved %1 messages to %2</numerusform></translation></message>
+  <message numerus="yes"><source>Withheld the contents of %Ln message(s) that could not be masked</source>
+    <translation><numerusform>Withheld the contents of %Ln message that could not be masked</numerusform><numerusform>Withheld the contents of %Ln messages that could not be masked</numerusform></translation></message>
+</context>
+<context>
+  <name>Flow</name>
+  <message numerus="yes"><source>%1 dead letter(s)</source>
+    <translation><numerusform>%1 dead letter</numerusform><numerusform>%1 dead letters</numerusform></translation></message>
+  <message numerus="yes"><source>%1 reader(s) and writer(s)</source>
+    <translation><numerusform>%1 reader and writer</numerusform><numerusform>%1 readers and writers</numerusform></translation></message>
+  <message numerus="yes"><source>%1 topic(s)</source>
+    <translation><numerusform>%1 topic</numerusform><numerusform>%1 topics</numerusform></translation></message>
+  <message numerus="yes"><source>%1, %n member(s)</source>
+    <translation><numerusform>%1, %n member</numerusform><numerusform>%1, %n members</numerusform></translation></message>
+  <message numerus="yes"><source>%1, %n task(s)</source>
+    <translation><numerusform>%1, %n task</numerusform><numerusform>%1, %n tasks</numerusform></translation></message>
+  <message numerus="yes"><source>%n below min ISR</source>
+    <translation><numerusform>%n below min ISR</numerusform><numerusform>%n below min ISR</numerusform></translation></message>
+  <message numerus="yes"><source>%n offline</source>
+    <translation><numerusform>%n offline</numerusform><numerusform>%n offline</numerusform></translation></message>
+  <message numerus="yes"><source>%n partition(s)</source>
+    <translation><numerusform>%n partition</numerusform><numerusform>%n partitions</numerusform></translation></message>
+  <message numerus="yes"><source>%n task(s) failed</source>
+    <translation><numerusform>%n task failed</numerusform><numerusform>%n tasks failed</numerusform></translation></message>
+</context>
+<context>
+  <name>FlowWording</name>
+  <message numerus="yes"><source>%1 and %n more</source>
+    <translation><numerusform>%1 and %n more</numerusform><numerusform>%1 and %n more</numerusform></translation></message>
+</context>
+<context>
+  <name>FormText</name>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln topic</numerusform><numerusform>%Ln topics</numerusform></translation></message>
+</context>
+<context>
+  <name>Groups</name>
+  <message numerus="yes"><source> and %n more</source>
+    <translation><numerusform> and %n more</numerusform><numerusform> and %n more</numerusform></translation></message>
+  <message numerus="yes"><source>%n partition(s) as planned</source>
+    <translation><numerusform>%n partition as planned</numerusform><numerusform>%n partitions as planned</numerusform></translation></message>
+  <message numerus="yes"><source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
+    <translation><numerusform>%n partition will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform><numerusform>%n partitions will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform></translation></message>
+  <message numerus="yes"><source>; %n more partition(s) affected</source>
+    <translation><numerusform>; %n more partition affected</numerusform><numerusform>; %n more partitions affected</numerusform></translation></message>
+  <message numerus="yes"><source>Commits an offset for %n partition(s) that had none.</source>
+    <translation><numerusform>Commits an offset for %n partition that had none.</numerusform><numerusform>Commits an offset for %n partitions that had none.</numerusform></translation></message>
+  <message numerus="yes"><source>Delete %n group(s)</source>
+    <translation><numerusform>Delete %n group</numerusform><numerusform>Delete %n groups</numerusform></translation></message>
+  <message numerus="yes"><source>No change for %n partition(s).</source>
+    <translation><numerusform>No change for %n partition.</numerusform><numerusform>No change for %n partitions.</numerusform></translation></message>
+  <message numerus="yes"><source>The lag of %n more group(s) is not exact.</source>
+    <translation><numerusform>The lag of %n more group is not exact.</numerusform><numerusform>The lag of %n more groups is not exact.</numerusform></translation></message>
+  <message numerus="yes"><source>it has %n member(s) (%1): stop all consumers before resetting offsets</source>
+    <translation><numerusform>it has %n member (%1): stop all consumers before resetting offsets</numerusform><numerusform>it has %n members (%1): stop all consumers before resetting offsets</numerusform></translation></message>
+  <message numerus="yes"><source>it has %n member(s): stop them first</source>
+    <translation><numerusform>it has %n member: stop them first</numerusform><numerusform>it has %n members: stop them first</numerusform></translation></message>
+  <message numerus="yes"><source>the group has %n member(s)</source>
+    <translation><numerusform>the group has %n member</numerusform><numerusform>the group has %n members</numerusform></translation></message>
+</context>
+<context>
+  <name>JsonNode</name>
+  <message numerus="yes"><source>object, %n field(s)</source>
+    <translation><numerusform>object, %n field</numerusform><numerusform>object, %n fields</numerusform></translation></message>
+</context>
+<context>
+  <name>Ksql</name>
+  <message numerus="yes"><source>Ran %n ksqlDB statement(s)</source>
+    <translation><numerusform>Ran %n ksqlDB statement</numerusform><numerusform>Ran %n ksqlDB statements</numerusform></translation></message>
+  <message numerus="yes"><source>Run %n ksqlDB statement(s)</source>
+    <translation><numerusform>Run %n ksqlDB statement</numerusform><numerusform>Run %n ksqlDB statements</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa ended the query after %n row(s)</source>
+    <translation><numerusform>Samsa ended the query after %n row</numerusform><numerusform>Samsa ended the query after %n rows</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa ended the query after %n second(s)</source>
+    <translation><numerusform>Samsa ended the query after %n second</numerusform><numerusform>Samsa ended the query after %n seconds</numerusform></translation></message>
+</context>
+<context>
+  <name>LocalCluster</name>
+  <message numerus="yes"><source>%n setting(s)</source>
+    <translation><numerusform>%n setting</numerusform><numerusform>%n settings</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
+    <translation><numerusform>%n topic will be permanently deleted (messages: up to %1).</numerusform><numerusform>%n topics will be permanently deleted (messages: up to %1).</numerusform></translation></message>
+</context>
+<context>
+  <name>Maintenance</name>
+  <message numerus="yes"><source>%Ln move(s) not started</source>
+    <translation><numerusform>%Ln move not started</numerusform><numerusform>%Ln moves not started</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln replica(s)</source>
+    <translation><numerusform>%Ln replica</numerusform><numerusform>%Ln replicas</numerusform></translation></message>
+  <message numerus="yes"><source>%n new leader(s)</source>
+    <translation><numerusform>%n new leader</numerusform><numerusform>%n new leaders</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s)</source>
+    <translation><numerusform>%n topic</numerusform><numerusform>%n topics</numerusform></translation></message>
+  <message numerus="yes"><source>Cancelled %Ln move(s)</source>
+    <translation><numerusform>Cancelled %Ln move</numerusform><numerusform>Cancelled %Ln moves</numerusform></translation></message>
+  <message numerus="yes"><source>Change %n quota(s)</source>
+    <translation><numerusform>Change %n quota</numerusform><numerusform>Change %n quotas</numerusform></translation></message>
+  <message numerus="yes"><source>Started %Ln move(s)</source>
+    <translation><numerusform>Started %Ln move</numerusform><numerusform>Started %Ln moves</numerusform></translation></message>
+  <message numerus="yes"><source>broker %1 holds %Ln replica(s) of topics that this login cannot see</source>
+    <translation><numerusform>broker %1 holds %Ln replica of topics that this login cannot see</numerusform><numerusform>broker %1 holds %Ln replicas of topics that this login cannot see</numerusform></translation></message>
+  <message numerus="yes"><source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
+    <translation><numerusform>the log directories hold %Ln replica of topics that this login cannot see</numerusform><numerusform>the log directories hold %Ln replicas of topics that this login cannot see</numerusform></translation></message>
+</context>
+<context>
+  <name>MaskDialog</name>
+  <message numerus="yes"><source>%n message(s) could not be decoded.</source>
+    <translation><numerusform>%n message could not be decoded.</numerusform><numerusform>%n messages could not be decoded.</numerusform></translation></message>
+  <message numerus="yes"><source>Sampled %n message(s). Check the other fields yourself.</source>
+    <translation><numerusform>Sampled %n message. Check the other fields yourself.</numerusform><numerusform>Sampled %n messages. Check the other fields yourself.</numerusform></translation></message>
+</context>
+<context>
+  <name>Masking</name>
+  <message numerus="yes"><source>%n field(s)</source>
+    <translation><numerusform>%n field</numerusform><numerusform>%n fields</numerusform></translation></message>
+  <message numerus="yes"><source>%n message(s) could not be decoded</source>
+    <translation><numerusform>%n message could not be decoded</numerusform><numerusform>%n messages could not be decoded</numerusform></translation></message>
+  <message numerus="yes"><source>%n rule(s)</source>
+    <translation><numerusform>%n rule</numerusform><numerusform>%n rules</numerusform></translation></message>
+</context>
+<context>
+  <name>Mirrors</name>
+  <message numerus="yes"><source>No change for %n partition(s).</source>
+    <translation><numerusform>No change for %n partition.</numerusform><numerusform>No change for %n partitions.</numerusform></translation></message>
+  <message numerus="yes"><source>The group still has %n member(s) on %1. Stop them, or both clusters' consumers will process the same messages.</source>
+    <translation><numerusform>The group still has %n member on %1. Stop it, or both clusters' consumers will process the same messages.</numerusform><numerusform>The group still has %n members on %1. Stop them, or both clusters' consumers will process the same messages.</numerusform></translation></message>
+  <message numerus="yes"><source>This leaves out %n partition(s), because %1.</source>
+    <translation><numerusform>This leaves out %n partition, because %1.</numerusform><numerusform>This leaves out %n partitions, because %1.</numerusform></translation></message>
+  <message numerus="yes"><source>it already has %n member(s) on %1: stop them before failing over</source>
+    <translation><numerusform>it already has %n member on %1: stop it before failing over</numerusform><numerusform>it already has %n members on %1: stop them before failing over</numerusform></translation></message>
+</context>
+<context>
+  <name>Overview</name>
+  <message numerus="yes"><source>%n broker(s) down</source>
+    <translation><numerusform>%n broker down</numerusform><numerusform>%n brokers down</numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s) not responding</source>
+    <translation><numerusform>%n broker not responding</numerusform><numerusform>%n brokers not responding</numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s) paused</source>
+    <translation><numerusform>%n broker paused</numerusform><numerusform>%n brokers paused</numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s) starting</source>
+    <translation><numerusform>%n broker starting</numerusform><numerusform>%n brokers starting</numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s) stopping</source>
+    <translation><numerusform>%n broker stopping</numerusform><numerusform>%n brokers stopping</numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s), all replicas in sync</source>
+    <translation><numerusform>%n broker, all replicas in sync</numerusform><numerusform>%n brokers, all replicas in sync</numerusform></translation></message>
+  <message numerus="yes"><source>%n group(s)</source>
+    <translation><numerusform>%n group</numerusform><numerusform>%n groups</numerusform></translation></message>
+  <message numerus="yes"><source>%n group(s). Not enough data yet to tell whether they are keeping up.</source>
+    <translation><numerusform>%n group. Not enough data yet to tell whether it is keeping up.</numerusform><numerusform>%n groups. Not enough data yet to tell whether they are keeping up.</numerusform></translation></message>
+  <message numerus="yes"><source>%n partition(s) have %1 of %2 replicas</source>
+    <translation><numerusform>%n partition has %1 of %2 replicas</numerusform><numerusform>%n partitions have %1 of %2 replicas</numerusform></translation></message>
+  <message numerus="yes"><source>%n replica(s) behind</source>
+    <translation><numerusform>%n replica behind</numerusform><numerusform>%n replicas behind</numerusform></translation></message>
+  <message numerus="yes"><source>; %n more group(s) behind</source>
+    <translation><numerusform>; %n more group behind</numerusform><numerusform>; %n more groups behind</numerusform></translation></message>
+  <message numerus="yes"><source>leads %n partition(s)</source>
+    <translation><numerusform>leads %n partition</numerusform><numerusform>leads %n partitions</numerusform></translation></message>
+</context>
+<context>
+  <name>Query</name>
+  <message numerus="yes"><source>%1 and %n more topic(s)</source>
+    <translation><numerusform>%1 and %n more topic</numerusform><numerusform>%1 and %n more topics</numerusform></translation></message>
+</context>
+<context>
+  <name>Replay</name>
+  <message numerus="yes"><source>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</source>
+    <translation><numerusform>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</numerusform><numerusform>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</numerusform></translation></message>
+  <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</source>
+    <translation><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform></translation></message>
+</context>
+<context>
+  <name>ReplayTask</name>
+  <message numerus="yes"><source>%1 message(s) arrived, %2, %3, %4 of the range.</source>
+    <translation><numerusform>%1 message arrived, %2, %3, %4 of the range.</numerusform><numerusform>%1 messages arrived, %2, %3, %4 of the range.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) arrived, %2, in %3.</source>
+    <translation><numerusform>%1 message arrived, %2, in %3.</numerusform><numerusform>%1 messages arrived, %2, in %3.</numerusform></translation></message>
+  <message numerus="yes"><source>Paused after %1 message(s), %2.</source>
+    <translation><numerusform>Paused after %1 message, %2.</numerusform><numerusform>Paused after %1 messages, %2.</numerusform></translation></message>
+  <message numerus="yes"><source>Stopped after %1 message(s). You can continue it.</source>
+    <translation><numerusform>Stopped after %1 message. You can continue it.</numerusform><numerusform>Stopped after %1 messages. You can continue it.</numerusform></translation></message>
+</context>
+<context>
+  <name>SearchMessages</name>
+  <message numerus="yes"><source>%n message(s) could not be decoded</source>
+    <translation><numerusform>%n message could not be decoded</numerusform><numerusform>%n messages could not be decoded</numerusform></translation></message>
+  <message numerus="yes"><source>%n message(s) could not be masked and (is) withheld</source>
+    <translation><numerusform>%n message could not be masked and is withheld</numerusform><numerusform>%n messages could not be masked and are withheld</numerusform></translation></message>
+</context>
+<context>
+  <name>SearchReport</name>
+  <message numerus="yes"><source>%1 message(s) could not be decoded: %2</source>
+    <translation><numerusform>%1 message could not be decoded: %2</numerusform><numerusform>%1 messages could not be decoded: %2</numerusform></translation></message>
+  <message numerus="yes"><source>%1 more range(s) could not be read.</source>
+    <translation><numerusform>%1 more range could not be read.</numerusform><numerusform>%1 more ranges could not be read.</numerusform></translation></message>
+  <message numerus="yes"><source>in %1 message(s).</source>
+    <translation><numerusform>in %1 message.</numerusform><numerusform>in %1 messages.</numerusform></translation></message>
+</context>
+<context>
+  <name>SidebarHealth</name>
+  <message numerus="yes"><source>%n broker(s) down</source>
+    <translation><numerusform>%n broker down</numerusform><numerusform>%n brokers down</numerusform></translation></message>
+</context>
+<context>
+  <name>Text</name>
+  <message numerus="yes"><source>(%Ln internal topic(s))</source>
+    <translation><numerusform>(%Ln internal topic)</numerusform><numerusform>(%Ln internal topics)</numerusform></translation></message>
+</context>
+<context>
+  <name>TopicStatus</name>
+  <message numerus="yes"><source>%Ln partition(s) under min ISR</source>
+    <translation><numerusform>%Ln partition under min ISR</numerusform><numerusform>%Ln partitions under min ISR</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) without a leader</source>
+    <translation><numerusform>%Ln partition without a leader</numerusform><numerusform>%Ln partitions without a leader</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln under-replicated partition(s)</source>
+    <translation><numerusform>%Ln under-replicated partition</numerusform><numerusform>%Ln under-replicated partitions</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln unreachable partition(s)</source>
+    <translation><numerusform>%Ln unreachable partition</numerusform><numerusform>%Ln unreachable partitions</numerusform></translation></message>
+  <message numerus="yes"><source>moving %n partition(s)</source>
+    <translation><numerusform>moving %n partition</numerusform><numerusform>moving %n partitions</numerusform></translation></message>
+</context>
+<context>
+  <name>Topics</name>
+  <message numerus="yes"><source>Change settings of %n topic(s)</source>
+    <translation><numerusform>Change settings of %n topic</numerusform><numerusform>Change settings of %n topics</numerusform></translation></message>
+  <message numerus="yes"><source>Delete %n topic(s)</source>
+    <translation><numerusform>Delete %n topic</numerusform><numerusform>Delete %n topics</numerusform></translation></message>
+  <message numerus="yes"><source>Purge %n topic(s)</source>
+    <translation><numerusform>Purge %n topic</numerusform><numerusform>Purge %n topics</numerusform></translation></message>
+</context>
+<context>
+  <name>ValueWriter</name>
+  <message numerus="yes"><source>%n byte(s) as base64</source>
+    <translation><numerusform>%n byte as base64</numerusform><numerusform>%n bytes as base64</numerusform></translation></message>
+</context>
+<context>
+  <name>app::desktop::InterruptedReplays</name>
+  <message numerus="yes"><source>%1 message(s) arrived as of %2.</source>
+    <translation><numerusform>%1 message arrived as of %2.</numerusform><numerusform>%1 messages arrived as of %2.</numerusform></translation></message>
+  <message numerus="yes"><source>%n replay(s) were interrupted.</source>
+    <translation><numerusform>%n replay was interrupted.</numerusform><numerusform>%n replays were interrupted.</numerusform></translation></message>
+  <message numerus="yes"><source>A copy of several topics was interrupted after %1 message(s).</source>
+    <translation><numerusform>A copy of several topics was interrupted after %1 message.</numerusform><numerusform>A copy of several topics was interrupted after %1 messages.</numerusform></translation></message>
+  <message numerus="yes"><source>Copy %n topic(s) on %1 to %2</source>
+    <translation><numerusform>Copy %n topic on %1 to %2</numerusform><numerusform>Copy %n topics on %1 to %2</numerusform></translation></message>
+  <message numerus="yes"><source>The replay of %1 to %2 was interrupted after %3 message(s).</source>
+    <translation><numerusform>The replay of %1 to %2 was interrupted after %3 message.</numerusform><numerusform>The replay of %1 to %2 was interrupted after %3 messages.</numerusform></translation></message>
+</context>
+<context>
+  <name>models::access::UserTableModel</name>
+  <message numerus="yes"><source>%n ACL(s)</source>
+    <translation><numerusform>%n ACL</numerusform><numerusform>%n ACLs</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::access::AccessPage</name>
+  <message numerus="yes"><source>%Ln ACL(s)</source>
+    <translation><numerusform>%Ln ACL</numerusform><numerusform>%Ln ACLs</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln ACL(s) matching nothing</source>
+    <translation><numerusform>%Ln ACL matching nothing</numerusform><numerusform>%Ln ACLs matching nothing</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln principal(s)</source>
+    <translation><numerusform>%Ln principal</numerusform><numerusform>%Ln principals</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::access::RuleDialog</name>
+  <message numerus="yes"><source>and %n more</source>
+    <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::access::UsersPage</name>
+  <message numerus="yes"><source>%Ln SCRAM user(s)</source>
+    <translation><numerusform>%Ln SCRAM user</numerusform><numerusform>%Ln SCRAM users</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::alerts::AlertsPage</name>
+  <message numerus="yes"><source>%n rule(s)</source>
+    <translation><numerusform>%n rule</numerusform><numerusform>%n rules</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::alerts::SilenceDialog</name>
+  <message numerus="yes"><source>%n selected rule(s)</source>
+    <translation><numerusform>%n selected rule</numerusform><numerusform>%n selected rules</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::applications::ApplicationsPage</name>
+  <message numerus="yes"><source>%Ln application(s)</source>
+    <translation><numerusform>%Ln application</numerusform><numerusform>%Ln applications</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::audit::AuditPage</name>
+  <message numerus="yes"><source>%n change(s)</source>
+    <translation><numerusform>%n change</numerusform><numerusform>%n changes</numerusform></translation></message>
+  <message numerus="yes"><source>Exported %n change(s) to %1</source>
+    <translation><numerusform>Exported %n change to %1</numerusform><numerusform>Exported %n changes to %1</numerusform></translation></message>
+  <message numerus="yes"><source>the newest %n change(s)</source>
+    <translation><numerusform>the newest %n change</numerusform><numerusform>the newest %n changes</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::audit::EntryView</name>
+  <message numerus="yes"><source>and %n more</source>
+    <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::changes::MoveForm</name>
+  <message numerus="yes"><source>For %Ln topic(s).</source>
+    <translation><numerusform>For %Ln topic.</numerusform><numerusform>For %Ln topics.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::changes::SettingsEditor</name>
+  <message numerus="yes"><source>%n change(s)</source>
+    <translation><numerusform>%n change</numerusform><numerusform>%n changes</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::compose::DraftCard</name>
+  <message numerus="yes"><source>and %n more</source>
+    <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::connect::ConnectorEditor</name>
+  <message numerus="yes"><source>%n error(s)</source>
+    <translation><numerusform>%n error</numerusform><numerusform>%n errors</numerusform></translation></message>
+  <message numerus="yes"><source>%n unknown setting(s)</source>
+    <translation><numerusform>%n unknown setting</numerusform><numerusform>%n unknown settings</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::connect::ConnectorsPage</name>
+  <message numerus="yes"><source>%1 of %n connector(s)</source>
+    <translation><numerusform>%1 of %n connector</numerusform><numerusform>%1 of %n connectors</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s)</source>
+    <translation><numerusform>%n connector</numerusform><numerusform>%n connectors</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::connect::DetailsPanel</name>
+  <message numerus="yes"><source>%n connector(s) selected</source>
+    <translation><numerusform>%n connector selected</numerusform><numerusform>%n connectors selected</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::connect::StatusView</name>
+  <message numerus="yes"><source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
+    <translation><numerusform>The sink has not committed %n message before this one. A skip would pass over it too, and it may not have been delivered.</numerusform><numerusform>The sink has not committed %n messages before this one. A skip would pass over them too, and they may not have been delivered.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::connections::TestPanel</name>
+  <message numerus="yes"><source>Connected: %n broker(s).</source>
+    <translation><numerusform>Connected: %n broker.</numerusform><numerusform>Connected: %n brokers.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::deadletters::DeadLettersPage</name>
+  <message numerus="yes"><source>%1 dead letter(s)</source>
+    <translation><numerusform>%1 dead letter</numerusform><numerusform>%1 dead letters</numerusform></translation></message>
+  <message numerus="yes"><source>%1 other message(s)</source>
+    <translation><numerusform>%1 other message</numerusform><numerusform>%1 other messages</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::deadletters::LetterDetails</name>
+  <message numerus="yes"><source>%n attempt(s)</source>
+    <translation><numerusform>%n attempt</numerusform><numerusform>%n attempts</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::flow::FlowPage</name>
+  <message numerus="yes"><source>%n more problem(s)</source>
+    <translation><numerusform>%n more problem</numerusform><numerusform>%n more problems</numerusform></translation></message>
+  <message numerus="yes"><source>There are %n more note(s).</source>
+    <translation><numerusform>There is %n more note.</numerusform><numerusform>There are %n more notes.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::flow::MapView</name>
+  <message numerus="yes"><source>%n node(s). The arrow keys select one, and Enter opens it.</source>
+    <translation><numerusform>%n node. The arrow keys select one, and Enter opens it.</numerusform><numerusform>%n nodes. The arrow keys select one, and Enter opens it.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::groups::AlertDialog</name>
+  <message numerus="yes"><source>%1 message(s)</source>
+    <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::groups::GroupsPage</name>
+  <message numerus="yes"><source>%1 message(s) behind</source>
+    <translation><numerusform>%1 message behind</numerusform><numerusform>%1 messages behind</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) behind in all groups</source>
+    <translation><numerusform>%1 message behind in all groups</numerusform><numerusform>%1 messages behind in all groups</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) behind, the oldest %2 old</source>
+    <translation><numerusform>%1 message behind, the oldest %2 old</numerusform><numerusform>%1 messages behind, the oldest %2 old</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln behind</source>
+    <translation><numerusform>%Ln behind</numerusform><numerusform>%Ln behind</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln group(s)</source>
+    <translation><numerusform>%Ln group</numerusform><numerusform>%Ln groups</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s)</source>
+    <translation><numerusform>%Ln member</numerusform><numerusform>%Ln members</numerusform></translation></message>
+  <message numerus="yes"><source>Delete %n group(s)</source>
+    <translation><numerusform>Delete %n group</numerusform><numerusform>Delete %n groups</numerusform></translation></message>
+  <message numerus="yes"><source>Now %1 message(s) behind.</source>
+    <translation><numerusform>Now %1 message behind.</numerusform><numerusform>Now %1 messages behind.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::groups::ResetDialog</name>
+  <message numerus="yes"><source>%1 message(s) ahead in each partition.</source>
+    <translation><numerusform>%1 message ahead in each partition.</numerusform><numerusform>%1 messages ahead in each partition.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) back in each partition.</source>
+    <translation><numerusform>%1 message back in each partition.</numerusform><numerusform>%1 messages back in each partition.</numerusform></translation></message>
+  <message numerus="yes"><source>%n selected partition(s): %1</source>
+    <translation><numerusform>%n selected partition: %1</numerusform><numerusform>%n selected partitions: %1</numerusform></translation></message>
+  <message numerus="yes"><source>This group has %n active member(s): %1. Stop them first: Kafka accepts new offsets only for an inactive group.</source>
+    <translation><numerusform>This group has %n active member: %1. Stop them first: Kafka accepts new offsets only for an inactive group.</numerusform><numerusform>This group has %n active members: %1. Stop them first: Kafka accepts new offsets only for an inactive group.</numerusform></translation></message>
+  <message numerus="yes"><source>all partitions with offsets (%n)</source>
+    <translation><numerusform>all partitions with offsets (%n)</numerusform><numerusform>all partitions with offsets (%n)</numerusform></translation></message>
+  <message numerus="yes"><source>and %n more</source>
+    <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::lab::ExperimentsPage</name>
+  <message numerus="yes"><source>%1, %Ln partition(s) without a leader</source>
+    <translation><numerusform>%1, %Ln partition without a leader</numerusform><numerusform>%1, %Ln partitions without a leader</numerusform></translation></message>
+  <message numerus="yes"><source>%n fault(s)</source>
+    <translation><numerusform>%n fault</numerusform><numerusform>%n faults</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::lab::MapLayout</name>
+  <message numerus="yes"><source>%n client(s)</source>
+    <translation><numerusform>%n client</numerusform><numerusform>%n clients</numerusform></translation></message>
+  <message numerus="yes"><source>Leads %Ln partition(s)</source>
+    <translation><numerusform>Leads %Ln partition</numerusform><numerusform>Leads %Ln partitions</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::lab::ScriptsPage</name>
+  <message numerus="yes"><source>%Ln fault(s) fired so far.</source>
+    <translation><numerusform>%Ln fault fired so far.</numerusform><numerusform>%Ln faults fired so far.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::lab::TrafficPage</name>
+  <message numerus="yes"><source>%Ln request(s) captured</source>
+    <translation><numerusform>%Ln request captured</numerusform><numerusform>%Ln requests captured</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::lab::Wording</name>
+  <message numerus="yes"><source>%Ln observation(s) dropped.</source>
+    <translation><numerusform>%Ln observation dropped.</numerusform><numerusform>%Ln observations dropped.</numerusform></translation></message>
+  <message numerus="yes"><source>%n error(s)</source>
+    <translation><numerusform>%n error</numerusform><numerusform>%n errors</numerusform></translation></message>
+  <message numerus="yes"><source>%n rule(s) passed</source>
+    <translation><numerusform>%n rule passed</numerusform><numerusform>%n rules passed</numerusform></translation></message>
+  <message numerus="yes"><source>%n warning(s)</source>
+    <translation><numerusform>%n warning</numerusform><numerusform>%n warnings</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::localcluster::CloseDialog</name>
+  <message numerus="yes"><source>%1 and %n more program(s)</source>
+    <translation><numerusform>%1 and %n more program</numerusform><numerusform>%1 and %n more programs</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::maintenance::BrokersPage</name>
+  <message numerus="yes"><source>%Ln leader(s) not preferred</source>
+    <translation><numerusform>%Ln leader not preferred</numerusform><numerusform>%Ln leaders not preferred</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) moving</source>
+    <translation><numerusform>%Ln partition moving</numerusform><numerusform>%Ln partitions moving</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::maintenance::QuotasPage</name>
+  <message numerus="yes"><source>%Ln quota(s)</source>
+    <translation><numerusform>%Ln quota</numerusform><numerusform>%Ln quotas</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::messages::FieldTools</name>
+  <message numerus="yes"><source>%n line(s), %1</source>
+    <translation><numerusform>%n line, %1</numerusform><numerusform>%n lines, %1</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::messages::FieldTree</name>
+  <message numerus="yes"><source>%Ln field(s)</source>
+    <translation><numerusform>%Ln field</numerusform><numerusform>%Ln fields</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln item(s)</source>
+    <translation><numerusform>%Ln item</numerusform><numerusform>%Ln items</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::messages::MessagesPage</name>
+  <message numerus="yes"><source>%1 message(s)</source>
+    <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln listed result(s); the topic may have more</source>
+    <translation><numerusform>%Ln listed result; the topic may have more</numerusform><numerusform>%Ln listed results; the topic may have more</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln loaded message(s)</source>
+    <translation><numerusform>%Ln loaded message</numerusform><numerusform>%Ln loaded messages</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln result(s) of an unfinished search</source>
+    <translation><numerusform>%Ln result of an unfinished search</numerusform><numerusform>%Ln results of an unfinished search</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln search result(s)</source>
+    <translation><numerusform>%Ln search result</numerusform><numerusform>%Ln search results</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln selected message(s)</source>
+    <translation><numerusform>%Ln selected message</numerusform><numerusform>%Ln selected messages</numerusform></translation></message>
+  <message numerus="yes"><source>%n field(s) masked</source>
+    <translation><numerusform>%n field masked</numerusform><numerusform>%n fields masked</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::messages::ValuePane</name>
+  <message numerus="yes"><source>Copied %1 character(s)</source>
+    <translation><numerusform>Copied %1 character</numerusform><numerusform>Copied %1 characters</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::mirrors::MirrorsPage</name>
+  <message numerus="yes"><source>%n missing on the target</source>
+    <translation><numerusform>%n missing on the target</numerusform><numerusform>%n missing on the target</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::overview::BrokerCard</name>
+  <message numerus="yes"><source>%Ln partition(s)</source>
+    <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::overview::OverviewPage</name>
+  <message numerus="yes"><source>%Ln leader(s) not preferred</source>
+    <translation><numerusform>%Ln leader not preferred</numerusform><numerusform>%Ln leaders not preferred</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) moving</source>
+    <translation><numerusform>%Ln partition moving</numerusform><numerusform>%Ln partitions moving</numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s)</source>
+    <translation><numerusform>%n broker</numerusform><numerusform>%n brokers</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::query::LimitEditor</name>
+  <message numerus="yes"><source>For example 0-2, 5. The topic has %n partition(s).</source>
+    <translation><numerusform>For example 0-2, 5. The topic has %n partition.</numerusform><numerusform>For example 0-2, 5. The topic has %n partitions.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::query::QueryBar</name>
+  <message numerus="yes"><source>%n more topic(s)</source>
+    <translation><numerusform>%n more topic</numerusform><numerusform>%n more topics</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::replay::EditsPanel</name>
+  <message numerus="yes"><source>%n message(s) cannot be changed like this.</source>
+    <translation><numerusform>%n message cannot be changed like this.</numerusform><numerusform>%n messages cannot be changed like this.</numerusform></translation></message>
+  <message numerus="yes"><source>Preview of %n message(s).</source>
+    <translation><numerusform>Preview of %n message.</numerusform><numerusform>Preview of %n messages.</numerusform></translation></message>
+  <message numerus="yes"><source>Preview of the first %n message(s).</source>
+    <translation><numerusform>Preview of the first %n message.</numerusform><numerusform>Preview of the first %n messages.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::replay::MaskingSection</name>
+  <message numerus="yes"><source>%n more field(s) may be personal.</source>
+    <translation><numerusform>%n more field may be personal.</numerusform><numerusform>%n more fields may be personal.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::replay::PlanCard</name>
+  <message numerus="yes"><source>%1 message(s)</source>
+    <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>At most %1 message(s)</source>
+    <translation><numerusform>At most %1 message</numerusform><numerusform>At most %1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>Continues after %1 message(s) that arrived earlier.</source>
+    <translation><numerusform>Continues after %1 message that arrived earlier.</numerusform><numerusform>Continues after %1 messages that arrived earlier.</numerusform></translation></message>
+  <message numerus="yes"><source>Mask %n field(s)</source>
+    <translation><numerusform>Mask %n field</numerusform><numerusform>Mask %n fields</numerusform></translation></message>
+  <message numerus="yes"><source>Register %n schema(s) on %1</source>
+    <translation><numerusform>Register %n schema on %1</numerusform><numerusform>Register %n schemas on %1</numerusform></translation></message>
+  <message numerus="yes"><source>See %n warning(s) below.</source>
+    <translation><numerusform>See %n warning below.</numerusform><numerusform>See %n warnings below.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::schemas::SchemasPage</name>
+  <message numerus="yes"><source>%n difference(s)</source>
+    <translation><numerusform>%n difference</numerusform><numerusform>%n differences</numerusform></translation></message>
+  <message numerus="yes"><source>%n subject(s)</source>
+    <translation><numerusform>%n subject</numerusform><numerusform>%n subjects</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::settings::SettingsPage</name>
+  <message numerus="yes"><source>%n read-only</source>
+    <translation><numerusform>%n read-only</numerusform><numerusform>%n read-only</numerusform></translation></message>
+  <message numerus="yes"><source>%n set here</source>
+    <translation><numerusform>%n set here</numerusform><numerusform>%n set here</numerusform></translation></message>
+  <message numerus="yes"><source>%n setting(s)</source>
+    <translation><numerusform>%n setting</numerusform><numerusform>%n settings</numerusform></translation></message>
+  <message numerus="yes"><source>%n setting(s) with different values per broker. Choose a broker to see them.</source>
+    <translation><numerusform>%n setting with different values per broker. Choose a broker to see them.</numerusform><numerusform>%n settings with different values per broker. Choose a broker to see them.</numerusform></translation></message>
+  <message numerus="yes"><source>%n unapplied change(s)</source>
+    <translation><numerusform>%n unapplied change</numerusform><numerusform>%n unapplied changes</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::shell::MainWindow</name>
+  <message numerus="yes"><source>Quit with %n running task(s)?</source>
+    <translation><numerusform>Quit with %n running task?</numerusform><numerusform>Quit with %n running tasks?</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::shell::StatusBar</name>
+  <message numerus="yes"><source>%n task(s)</source>
+    <translation><numerusform>%n task</numerusform><numerusform>%n tasks</numerusform></translation></message>
+  <message numerus="yes"><source>%n unfinished task(s)</source>
+    <translation><numerusform>%n unfinished task</numerusform><numerusform>%n unfinished tasks</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::shell::TabStrip</name>
+  <message numerus="yes"><source>%n tab(s)</source>
+    <translation><numerusform>%n tab</numerusform><numerusform>%n tabs</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::topics::CompactionCard</name>
+  <message numerus="yes"><source>%1 message(s) analyzed, %2 read</source>
+    <translation><numerusform>%1 message analyzed, %2 read</numerusform><numerusform>%1 messages analyzed, %2 read</numerusform></translation></message>
+  <message numerus="yes"><source>%n partition(s) will be cleaned immediately.</source>
+    <translation><numerusform>%n partition will be cleaned immediately.</numerusform><numerusform>%n partitions will be cleaned immediately.</numerusform></translation></message>
+  <message numerus="yes"><source>Cleaned immediately: partition(s) %1.</source>
+    <translation><numerusform>Cleaned immediately: partition %1.</numerusform><numerusform>Cleaned immediately: partitions %1.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::topics::CreateTopicDialog</name>
+  <message numerus="yes"><source>%1 has %n partition(s). The count can only be increased.</source>
+    <translation><numerusform>%1 has %n partition. The count can only be increased.</numerusform><numerusform>%1 has %n partitions. The count can only be increased.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::topics::PartitionsPage</name>
+  <message numerus="yes"><source>%1 message(s)</source>
+    <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s)</source>
+    <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::topics::TopicActions</name>
+  <message numerus="yes"><source>Delete %n topic(s)</source>
+    <translation><numerusform>Delete %n topic</numerusform><numerusform>Delete %n topics</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::topics::TopicSettingsPage</name>
+  <message numerus="yes"><source>%n unapplied change(s)</source>
+    <translation><numerusform>%n unapplied change</numerusform><numerusform>%n unapplied changes</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::topics::TopicsPage</name>
+  <message numerus="yes"><source>%1 message(s)</source>
+    <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln favorite(s)</source>
+    <translation><numerusform>%Ln favorite</numerusform><numerusform>%Ln favorites</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s)</source>
+    <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) moving</source>
+    <translation><numerusform>%Ln partition moving</numerusform><numerusform>%Ln partitions moving</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln topic</numerusform><numerusform>%Ln topics</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s) not visible</source>
+    <translation><numerusform>%Ln topic not visible</numerusform><numerusform>%Ln topics not visible</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::widgets::PlanDialog</name>
+  <message numerus="yes"><source>(%n more)</source>
+    <translation><numerusform>(%n more)</numerusform><numerusform>(%n more)</numerusform></translation></message>
+  <message numerus="yes"><source>and %n more</source>
+    <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::widgets::StateView</name>
+  <message numerus="yes"><source>%n second(s)</source>
+    <translation><numerusform>%n second</numerusform><numerusform>%n seconds</numerusform></translation></message>
+</context>
 </TS>

@@ -1,5 +1,6 @@
 #include "models/base/format.h"
 
+#include "models/base/language.h"
 #include "models/base/time_zone.h"
 
 #include <QCoreApplication>
@@ -48,8 +49,13 @@ bool isUsual(qint64 wallMs) {
     return wallMs >= kDayMs && wallMs < 4'000'000'000'000;
 } // 1970 to 2096
 
+QLocale effective(const QLocale& locale) {
+    return language::InEnglish::isActive() ? QLocale(QLocale::English) : locale;
+}
+
 /// Three significant digits at most, none after the point from 100 on: 4.1, 48.8, 312.
-QString threeDigits(double value, const QLocale& locale) {
+QString threeDigits(double value, const QLocale& wanted) {
+    const QLocale locale = effective(wanted);
     const int decimals = value >= 99.95 ? 0 : 1;
     QString text = locale.toString(value, 'f', decimals);
     if (decimals == 1 && text.endsWith(locale.zeroDigit()))
@@ -64,21 +70,42 @@ QString scaled(double value, const std::array<QString, N>& units, const QLocale&
         value /= 1000;
         ++unit;
     }
-    const QString number = unit == 0 ? locale.toString(std::round(value), 'f', 0) : threeDigits(value, locale);
+    const QString number =
+        unit == 0 ? effective(locale).toString(std::round(value), 'f', 0) : threeDigits(value, locale);
     return units[unit].isEmpty() ? number : number + u' ' + units[unit];
+}
+
+/// Chinese counts in steps of 10,000.
+QString inTenThousands(double value, const QLocale& locale) {
+    QString unit;
+    for (const auto* larger : {u"万", u"亿", u"万亿"}) {
+        if (value < 9999.5)
+            break;
+        value /= 10'000;
+        unit = QString::fromUtf16(larger);
+    }
+    return unit.isEmpty() ? QString::number(std::llround(value))
+                          : threeDigits(value, locale).remove(locale.groupSeparator()) + unit;
 }
 
 } // namespace
 
-QString count(qint64 value, const QLocale& locale) { return value < 0 ? unknown() : locale.toString(value); }
+QString count(qint64 value, const QLocale& locale) {
+    return value < 0 ? unknown() : effective(locale).toString(value);
+}
 
 QString countShort(double value, const QLocale& locale) {
     if (std::isnan(value) || value < 0)
         return unknown();
     static const std::array<QString, 5> units{QString(), QStringLiteral("k"), QStringLiteral("M"), QStringLiteral("G"), QStringLiteral("T")};
+    static const std::array<QString, 5> german{QString(), QStringLiteral("Tsd."), QStringLiteral("Mio."),
+                                               QStringLiteral("Mrd."), QStringLiteral("Bio.")};
     if (value > 0 && value < 9.95 && value != std::floor(value))
-        return locale.toString(value, 'f', value < 0.995 ? 2 : 1);
-    return scaled(value, units, locale);
+        return effective(locale).toString(value, 'f', value < 0.995 ? 2 : 1);
+    const auto spoken = effective(locale).language();
+    if (spoken == QLocale::Chinese && effective(locale).script() == QLocale::SimplifiedHanScript)
+        return inTenThousands(value, locale);
+    return scaled(value, spoken == QLocale::German ? german : units, locale);
 }
 
 QString bytes(qint64 value, const QLocale& locale) {
@@ -93,7 +120,7 @@ QString rate(double perSecond, const QLocale& locale) {
     if (std::isnan(perSecond) || perSecond < 0)
         return unknown();
     const int decimals = perSecond == 0 || perSecond >= 9.95 ? 0 : perSecond < 0.995 ? 2 : 1;
-    return Text::tr("%1/s").arg(locale.toString(perSecond, 'f', decimals));
+    return Text::tr("%1/s").arg(effective(locale).toString(perSecond, 'f', decimals));
 }
 
 QString byteRate(double perSecond, const QLocale& locale) {
@@ -106,7 +133,7 @@ QString duration(qint64 ms, const QLocale& locale) {
     if (ms < 0)
         return unknown();
     if (ms < 1000)
-        return Text::tr("%1 ms").arg(locale.toString(ms));
+        return Text::tr("%1 ms").arg(effective(locale).toString(ms));
     if (ms < 60'000)
         return Text::tr("%1 s").arg(threeDigits(static_cast<double>(ms) / 1000, locale));
     const qint64 minutes = ms / 60'000;
@@ -118,7 +145,7 @@ QString duration(qint64 ms, const QLocale& locale) {
     if (hours < 24)
         return minutes % 60 == 0 ? Text::tr("%1 h").arg(hours) : Text::tr("%1 h %2 min").arg(hours).arg(minutes % 60);
     const qint64 days = hours / 24;
-    const QString dayText = days == 1 ? Text::tr("1 day") : Text::tr("%1 days").arg(locale.toString(days));
+    const QString dayText = days == 1 ? Text::tr("1 day") : Text::tr("%1 days").arg(effective(locale).toString(days));
     return hours % 24 == 0 || days >= 7 ? dayText : Text::tr("%1 %2 h").arg(dayText).arg(hours % 24);
 }
 
@@ -132,10 +159,11 @@ QString age(qint64 ms, const QLocale& locale) {
     if (ms < 86'400'000)
         return Text::tr("%1 h ago").arg(ms / 3'600'000);
     const qint64 days = ms / 86'400'000;
-    return days == 1 ? Text::tr("1 day ago") : Text::tr("%1 days ago").arg(locale.toString(days));
+    return days == 1 ? Text::tr("1 day ago") : Text::tr("%1 days ago").arg(effective(locale).toString(days));
 }
 
-QString day(QDate date, bool withYear, const QLocale& locale) {
+QString day(QDate date, bool withYear, const QLocale& wanted) {
+    const QLocale locale = effective(wanted);
     const auto with = [&](QStringView yearBefore, QStringView rest, QStringView yearAfter) {
         return locale.toString(date, withYear ? yearBefore.toString() + rest.toString() + yearAfter.toString()
                                               : rest.toString());
@@ -212,7 +240,7 @@ QString inOrder(const QString& text) {
 QString percent(double fraction, const QLocale& locale) {
     if (std::isnan(fraction) || fraction < 0)
         return unknown();
-    return Text::tr("%1 %").arg(locale.toString(std::round(fraction * 100), 'f', 0));
+    return Text::tr("%1 %").arg(effective(locale).toString(std::round(fraction * 100), 'f', 0));
 }
 
 } // namespace models::format

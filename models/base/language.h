@@ -30,6 +30,9 @@ private:
 /// QCoreApplication exists, because that applies the locale.
 void ignoreSystemLocale();
 
+/// Whether tr() answers in another language than English on this thread now.
+bool isTranslated();
+
 /// Whether texts or numbers that are made on this thread now may differ from those of a command.
 bool differsFromEnglish();
 

@@ -1,9 +1,11 @@
 #include "models/base/moment.h"
 
 #include "models/base/time_zone.h"
+#include "models/base/typed_words.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QLocale>
 #include <QRegularExpression>
 #include <cmath>
 #include <optional>
@@ -53,8 +55,21 @@ std::optional<qint64> unitMs(const QString& unit) {
     return found == units.cend() ? std::nullopt : std::optional(*found);
 }
 
+/// German "1.500" and Chinese "1,500" are 1500. In English, and so in commands, both have always meant 1.5.
+QString withoutGroups(QString text) {
+    static const QRegularExpression grouped(u"(?<![\\d.,])[1-9]\\d{0,2}([.,])\\d{3}(?:\\1\\d{3})*(?!\\d)"_s);
+    const QLocale locale;
+    if (locale.language() == QLocale::English || locale.language() == QLocale::C)
+        return text;
+    for (auto match = grouped.match(text); match.hasMatch(); match = grouped.match(text, match.capturedStart() + 1))
+        if (match.captured(1) != locale.decimalPoint())
+            text.replace(match.capturedStart(), match.capturedLength(), match.captured().remove(match.captured(1)));
+    return text;
+}
+
 /// "90 min", "1h30m", "1.5 h"; every number has its unit.
-std::optional<qint64> lengthOf(const QString& text) {
+std::optional<qint64> lengthOf(const QString& typed) {
+    const QString text = withoutGroups(typed);
     static const QRegularExpression whole(u"^(?:\\d{1,9}(?:[.,]\\d{1,3})?\\s*[a-z]+[\\s,]*)+$"_qs);
     static const QRegularExpression part(u"(\\d+(?:[.,]\\d+)?)\\s*([a-z]+)"_qs);
     if (!whole.match(text).hasMatch())
@@ -192,7 +207,7 @@ Result<qint64> parseMoment(const QString& text, qint64 nowMs) {
         between(u"(?<=\\d)t(?=\\d)"_qs), zoneName(u"\\[[a-z_/+-]+\\]$"_qs);
     static const QRegularExpression longBasic(u"^(\\d{8}) (\\d{2})(\\d{2})(\\d{2})"_qs),
         shortBasic(u"^(\\d{8}) (\\d{2})(\\d{2})(?!\\d)"_qs);
-    QString clean = text.simplified().toLower();
+    QString clean = withEnglishTimeWords(text).simplified().toLower();
     if (clean == u"now")
         return nowMs;
     QString length = clean;
@@ -238,7 +253,7 @@ Result<qint64> parseMoment(const QString& text) {
 }
 
 Result<qint64> parseDuration(const QString& text) {
-    const QString clean = text.simplified().toLower();
+    const QString clean = withEnglishTimeWords(text).simplified().toLower();
     if (clean == u"0")
         return 0;
     if (const auto length = lengthOf(clean))

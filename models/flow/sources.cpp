@@ -92,7 +92,7 @@ Result<ObservedWrites> readWrites(const operations::Context& context) {
 
 SourceFailure describeFailure(Source source, const QString& name, const SourceState& state, qint64 nowMs) {
     QString why = state.error->why;
-    if (!why.endsWith(u'.'))
+    if (!why.endsWith(u'.') && !why.endsWith(u'。'))
         why += u'.';
     if (state.answeredMs == 0)
         return {source, Text::tr("%1 could not be read").arg(name),

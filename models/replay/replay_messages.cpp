@@ -4,6 +4,7 @@
 
 #include "models/audit/record_read.h"
 #include "models/base/format.h"
+#include "models/base/language.h"
 #include "models/operations/operation.h"
 #include "models/replay/replay_command.h"
 #include "models/replay/text.h"
@@ -74,6 +75,7 @@ Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, oper
     const auto from = sourceCluster(context.cluster());
     if (order.file.isEmpty() && from.key != context.cluster().key) {
         auto* log = TRY(context.backend<audit::AuditLog>());
+        const language::InEnglish english; // for the audit log
         for (const auto& part : std::as_const(progress->parts)) {
             QString detail = Text::tr("replay %1 copies up to %2 to %3 on %4")
                                  .arg(part.order.id, topics::messagesText(part.offsetsLeft()), part.order.targetTopic,

@@ -244,7 +244,7 @@ private:
             sent == 0 ? (isExact ? Text::tr("No message arrived.") : Text::tr("Some messages may have arrived."))
             : isExact ? Text::tr("Messages that arrived before that: %1.").arg(format::count(sent))
                       : Text::tr("Messages that arrived before that: at least %1.").arg(format::count(sent));
-        error.why += QLatin1String(error.why.endsWith(u'.') ? " " : ". ") + arrivals;
+        error.why += QLatin1String(error.why.endsWith(u'.') || error.why.endsWith(u'。') ? " " : ". ") + arrivals;
         return error;
     }
 

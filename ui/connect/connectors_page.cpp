@@ -53,7 +53,7 @@ models::PlainRow connectorRow(const ClusterSession& session, const Connector& co
     models::PlainCell state{titleOf(connector.state), static_cast<int>(connector.state), cellStateOf(connector.state)};
     QString problem = ConnectorActions::hasFailure(connector) ? causeOf(connector.firstTrace()) : QString();
     if (connector.staleSinceMs > 0) {
-        state.text = ConnectorsPage::tr("Was %1").arg(state.text.toLower());
+        state.text = ConnectorsPage::tr("Was %1", "a connector's last known state").arg(state.text.toLower());
         state.state = isTrouble(connector.state) ? state.state : CellState::Quiet;
         if (problem.isEmpty())
             problem =

@@ -3,6 +3,7 @@
 #include "models/changes/poller.h"
 #include "models/connect/config_text.h"
 #include "models/connect/connect_queries.h"
+#include "models/topics/typed_number.h"
 #include "ui/changes/change_form.h"
 #include "ui/connect/connector_actions.h"
 #include "ui/widgets/button.h"
@@ -154,12 +155,12 @@ void OffsetsView::editSinkOffset() {
     form->ask(
         [topic, partition, offset, cluster = m_connector.cluster, name = m_connector.name]() -> ChangeForm::Outcome {
             bool isPartition = false;
-            bool isOffset = false;
             const int number = partition->text().trimmed().toInt(&isPartition);
-            const qint64 position = offset->text().trimmed().toLongLong(&isOffset);
+            const auto typed = models::topics::typedNumber(offset->text(), QLocale());
+            const qint64 position = typed ? typed->times(1).value_or(-1) : -1;
             if (topic->text().trimmed().isEmpty())
                 return ChangeForm::wrong(tr("Enter the topic."));
-            if (!isPartition || !isOffset || number < 0 || position < 0)
+            if (!isPartition || number < 0 || position < 0)
                 return ChangeForm::wrong(tr("Enter the partition and the offset as whole numbers, from 0 up."));
             return models::operations::Change(
                 AlterOffsets{cluster, name, {Offset::ofSink(topic->text().trimmed(), number, position)}});

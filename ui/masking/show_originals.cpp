@@ -5,6 +5,7 @@
 #include "ui/widgets/label.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QVBoxLayout>
 
 namespace ui::masking {
@@ -17,7 +18,7 @@ public:
                     const std::function<void()>& show, const std::function<void()>& declined)
         : Dialog(tr("Show originals?"),
                  tr("The masked fields of %1 (%2) will be visible. The audit log will record that you saw them.")
-                     .arg(topic, what),
+                     .arg(topic, translated(what)),
                  near)
         , m_problem(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Bad)) {
         setObjectName(QStringLiteral("showOriginals"));
@@ -38,6 +39,14 @@ public:
     }
 
 private:
+    /// Callers word `what` in English, for the audit log.
+    static QString translated(const QString& what) {
+        static const QRegularExpression one(QStringLiteral("^partition (\\d+), offset (\\d+)$"));
+        if (const auto match = one.match(what); match.hasMatch())
+            return tr("partition %1, offset %2").arg(match.captured(1), match.captured(2));
+        return what == u"all messages" ? tr("all messages") : what;
+    }
+
     void finish(const models::Result<void>& recorded) {
         if (isHidden())
             return;

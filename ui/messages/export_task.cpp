@@ -3,6 +3,7 @@
 #include "models/audit/record_read.h"
 #include "models/base/format.h"
 #include "models/base/future_then.h"
+#include "models/base/language.h"
 #include "models/changes/principal.h"
 #include "models/masking/masker.h"
 #include "models/session/cluster_session.h"
@@ -107,6 +108,7 @@ shell::RunningTask startExport(const ExportOrder& order, const models::session::
             return;
         for (const auto& [topic, count] : exported->counts.asKeyValueRange()) {
             ++state->entriesPending;
+            const models::language::InEnglish english; // for the audit log
             const QString detail = savedSentence(count, path);
             models::task::then(
                 models::audit::recordRead(*audit, key, name, QStringLiteral("ExportMessages"), topic,

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/moment.h"
+#include "models/topics/typed_number.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
@@ -171,11 +172,11 @@ void LimitEditor::editStart(int partitionCount) {
             return moment ? QString() : moment.error().why;
         }
         if (query.start.kind == Start::Kind::Offset) {
-            static const QRegularExpression form(u"^\\s*(?:([0-9]{1,9})\\s*:\\s*)?([0-9][0-9,]*)\\s*$"_s);
-            const auto match = form.match(offset->text());
-            bool valid = false;
-            query.start.offset = match.captured(2).remove(u',').toLongLong(&valid);
-            if (!valid)
+            static const QRegularExpression form(u"^\\s*(?:([0-9]{1,9})\\s*:\\s*)?([0-9].*)$"_s);
+            const auto match = form.match(offset->text().normalized(QString::NormalizationForm_KC));
+            const auto number = models::topics::typedNumber(match.captured(2), QLocale());
+            query.start.offset = number ? number->times(1).value_or(-1) : -1;
+            if (query.start.offset < 0)
                 return tr("Enter an offset like 42, or 3:42 for offset 42 of partition 3.");
             if (!match.captured(1).isEmpty())
                 query.start.partition = match.captured(1).toInt();

@@ -221,8 +221,8 @@ void MaskingSection::toggleOriginals() {
     }
     const auto& [topic, message] = m_examples[m_example];
     masking::askToShowOriginals(m_masks, topic,
-                                tr("partition %1, offset %2").arg(message.partition).arg(message.offset), this,
-                                [this, id = exampleId(), masks = m_masks] {
+                                QStringLiteral("partition %1, offset %2").arg(message.partition).arg(message.offset),
+                                this, [this, id = exampleId(), masks = m_masks] {
                                     if (masks == m_masks && isVisible())
                                         m_revealed = id;
                                     showExample();

@@ -86,7 +86,7 @@ ErrorText errorText(const models::Error& error) {
         break;
     case ErrorCode::AlreadyExists:
         text.title = QCoreApplication::translate("ErrorText", "Already exists");
-        if (isFromBroker || error.why.contains(QLatin1String("name")))
+        if (isFromBroker)
             text.nextStep = QCoreApplication::translate("ErrorText", "Choose another name.");
         break;
     case ErrorCode::Invalid:
@@ -164,7 +164,7 @@ QString nextStep(const models::Error& error) { return errorText(error).nextStep;
 QString failureSentence(const models::Error& error) {
     const QString next = nextStep(error);
     QString what = whatFailed(error);
-    if (!what.isEmpty() && !QStringLiteral(".!?:…").contains(what.back()))
+    if (!what.isEmpty() && !QStringLiteral(".!?:…。！？：").contains(what.back()))
         what += QLatin1Char('.');
     return what + (next.isEmpty() ? QString() : QLatin1Char(' ') + next);
 }

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
+#include "ui/shell/window_language.h"
 #include "ui/theme/appearance.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
@@ -14,6 +15,18 @@
 namespace ui::shell {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Each language has its own name, so that users find theirs in a window that they cannot read.
+QString nameOfLanguage(const QString& code) {
+    if (code == u"en")
+        return u"English"_s;
+    return canShowLanguage(code) ? QLocale(code).nativeLanguageName()
+                                 : QLocale::languageToString(QLocale(code).language());
+}
+
+} // namespace
 
 Preferences Preferences::load(const WindowState& state) {
     const auto value = [&state](const QString& key) { return state.value(u"window"_s, key); };
@@ -85,14 +98,26 @@ PreferencesDialog::PreferencesDialog(const Preferences& preferences, QWidget* ne
     auto* language = new QComboBox(this);
     language->addItem(tr("System"), QString());
     for (const QString& code : installedLanguages())
-        language->addItem(code == u"en" ? u"English"_s : QLocale(code).nativeLanguageName(), code);
+        language->addItem(nameOfLanguage(code), code);
     language->setCurrentIndex(std::max(0, language->findData(preferences.language)));
-    connect(language, &QComboBox::currentIndexChanged, this, [this, language] {
+    auto* remark = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
+    remark->setWordWrap(true);
+    const auto explain = [this, remark] {
+        const bool hasFont = canShowLanguage(m_preferences.language);
+        remark->setText(hasFont
+                            ? tr("The language changes when Samsa starts again. German and Chinese were translated "
+                                 "by a language model; translations/README.md in the source says how to correct them.")
+                            : missingFontText());
+        remark->setInk(hasFont ? theme::Ink::Secondary : theme::Ink::Warn);
+    };
+    explain();
+    connect(language, &QComboBox::currentIndexChanged, this, [this, language, explain] {
         m_preferences.language = language->currentData().toString();
+        explain();
         emit changed(m_preferences);
     });
     addRow(tr("Language"), language);
-    form->addRow(QString(), note(tr("The language changes when Samsa starts again.")));
+    body()->addWidget(remark);
     addChoice(tr("Close"), theme::ButtonKind::Primary, [this] { dismiss(); });
 }
 

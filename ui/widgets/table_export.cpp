@@ -1,5 +1,7 @@
 // Copying and exporting the rows of a TableView.
 #include "models/base/csv.h"
+#include "models/base/format.h"
+#include "models/base/language.h"
 #include "models/base/snapshot_table_model.h"
 #include "models/base/task.h"
 #include "ui/widgets/column_menu.h"
@@ -13,6 +15,7 @@
 #include <QMessageBox>
 #include <QRegularExpression>
 #include <QSaveFile>
+#include <optional>
 
 namespace ui::widgets {
 
@@ -29,6 +32,18 @@ QString oneLine(QString text, QChar instead) {
 QString pastedAsText(const QString& text) {
     static const QRegularExpression formula(QStringLiteral("^[\\s\"]*(?:[=@]|[+-](?![0-9.,]*\\s*[\\w%/]*$))"));
     return formula.match(text).hasMatch() ? QString(u'\'' + text) : text;
+}
+
+/// Words a number again if `text` is how the window shows it as a count, a size or a duration.
+QString inEnglish(const QString& text, double number) {
+    const auto whole = static_cast<qint64>(std::clamp(number, -1e18, 1e18));
+    for (const auto word : {&models::format::count, &models::format::bytes, &models::format::duration}) {
+        if (text != word(whole, QLocale()))
+            continue;
+        const models::language::InEnglish english;
+        return word(whole, QLocale());
+    }
+    return text;
 }
 
 /// What some cells say, for models that do not hand out their rows.
@@ -97,7 +112,20 @@ std::shared_ptr<const TableView::Excerpt> TableView::excerpt(bool selectedOnly) 
 }
 
 QString TableView::textOf(const Excerpt& excerpt, Format format) {
-    const auto cell = [&excerpt](int row, qsizetype i) { return excerpt.facts->at(row, excerpt.columns[i], Qt::DisplayRole).toString(); };
+    // Programs read CSV and JSON, and would take the German 1.234 for a fraction.
+    const bool english = (format == Format::Csv || format == Format::Json) && models::language::differsFromEnglish();
+    const auto cell = [&excerpt, english](int row, qsizetype i) {
+        std::optional<models::language::InEnglish> scope;
+        if (english)
+            scope.emplace();
+        QString text = excerpt.facts->at(row, excerpt.columns[i], Qt::DisplayRole).toString();
+        scope.reset();
+        if (!english)
+            return text;
+        // Some tables have worded their cells already.
+        const QVariant number = excerpt.facts->at(row, excerpt.columns[i], models::NumberRole);
+        return number.isValid() ? inEnglish(text, number.toDouble()) : text;
+    };
     if (format == Format::Json) {
         QJsonArray all;
         for (const int row : excerpt.rows) {
@@ -127,7 +155,7 @@ QString TableView::textOf(const Excerpt& excerpt, Format format) {
         else
             lines.append(cells.join(format == Format::Csv ? u',' : u'\t'));
     };
-    line([&](qsizetype i) { return excerpt.titles[i]; });
+    line([&](qsizetype i) { return (english && models::language::isTranslated() ? excerpt.ids : excerpt.titles)[i]; });
     if (format == Format::Markdown) {
         QStringList rule;
         for (const bool numeric : excerpt.numeric)
