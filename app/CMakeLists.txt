@@ -5,7 +5,7 @@ find_package(nlohmann_json 3.11 REQUIRED)
 samsa_library(app_cli
   SOURCES cli/audit_note.cpp cli/audited_lab.cpp cli/checkup_report.cpp cli/child_process.cpp cli/cluster_commands.cpp
           cli/lifecycle.cpp cli/log_command.cpp cli/options.cpp cli/output.cpp cli/run_command.cpp cli/serve_command.cpp
-          cli/temporary_cluster.cpp
+          cli/temporary_cluster.cpp cli/state_option.cpp
   LINKS broker_cluster
   PRIVATE_LINKS broker_control broker_faults fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
@@ -44,6 +44,9 @@ if(SAMSA_BUILD_DESKTOP)
     SOURCES common/apply_plan.cpp common/interrupts.cpp common/open_cluster.cpp common/quit_signals.cpp common/terminal.cpp
     LINKS models_serdes models_workbench Qt6::Core)
 
+  pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)
+  samsa_library(app_http SOURCES common/http_listener.cpp LINKS broker_base PkgConfig::MICROHTTPD PRIVATE_LINKS fmt::fmt)
+
   samsa_qt_library(app_demo_workbench
     SOURCES demo/workbench_target.cpp demo/queue.cpp
     LINKS app_common app_demo models_client PkgConfig::RDKAFKA models_wire)
@@ -54,7 +57,9 @@ if(SAMSA_BUILD_DESKTOP)
     SOURCES search/search_command.cpp
     LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_wire)
   samsa_qt_library(app_replay SOURCES replay/replay_command.cpp replay/standard_input.cpp LINKS app_common models_replay)
-  samsa_qt_library(app_watch SOURCES watch/options.cpp watch/watch_command.cpp LINKS app_common models_alerts)
+  samsa_qt_library(app_watch SOURCES watch/options.cpp watch/watch_command.cpp
+    watch/exposition.cpp watch/metrics_server.cpp LINKS app_common models_alerts
+  PRIVATE_LINKS app_http)
   add_subdirectory(mcp)
   samsa_qt_library(app_commands
     SOURCES commands/change_command.cpp commands/completion.cpp commands/dispatch.cpp commands/help.cpp commands/inputs.cpp
@@ -67,11 +72,10 @@ if(SAMSA_BUILD_DESKTOP)
   target_link_libraries(samsa-commands PRIVATE project_warnings app_commands samsa_translations)
   # The loader looks for each symbol in one library after the other, so those that have most of them come first.
   target_link_options(samsa-commands PRIVATE "LINKER:--push-state,--no-as-needed,$<TARGET_FILE:Qt6::Core>,-lstdc++,-lc,$<TARGET_FILE:OpenSSL::Crypto>,--pop-state")
-  samsa_delay_load(samsa-commands rdkafka rd_kafka_ curl curl_ sqlite3 sqlite3_)
+  samsa_delay_load(samsa-commands rdkafka rd_kafka_ curl curl_ sqlite3 sqlite3_ microhttpd MHD_)
   add_dependencies(samsa samsa-commands)
 
   # The schema registry of a local cluster. The engine knows it as a program that stands beside the broker.
-  pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)
   samsa_qt_library(app_registry_protobuf SOURCES registry/protobuf_language.cpp LINKS broker_base models_serdes)
   pkg_check_modules(RE2 REQUIRED re2)
   samsa_library(app_registry
@@ -81,14 +85,14 @@ if(SAMSA_BUILD_DESKTOP)
             registry/subjects.cpp
     LINKS app_rdkafka broker_security nlohmann_json::nlohmann_json PkgConfig::RDKAFKA
     PRIVATE_LINKS "$<LINK_ONLY:app_registry_protobuf>" broker_cluster fmt::fmt OpenSSL::Crypto PkgConfig::MICROHTTPD Threads::Threads
-                  ${RE2_LINK_LIBRARIES}) # without RE2's -pthread, which the precompiled header was not built with
+                  ${RE2_LINK_LIBRARIES} app_http) # without RE2's -pthread, which the precompiled header was not built with
   target_include_directories(app_registry SYSTEM PRIVATE ${RE2_INCLUDE_DIRS})
   add_executable(samsa-registry registry/main.cpp)
   target_link_libraries(samsa-registry PRIVATE project_warnings app_registry fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
   add_dependencies(samsa samsa-registry)
 
-  samsa_cold(app_commands app_common app_demo_workbench app_registry app_registry_protobuf app_replay app_watch samsa-commands
-    samsa-registry)
+  samsa_cold(app_commands app_common app_demo_workbench app_http app_registry app_registry_protobuf app_replay app_watch
+    samsa-commands samsa-registry)
 
   add_subdirectory(desktop)
 else()

@@ -38,9 +38,13 @@
     <translation type="unfinished"></translation></message>
   <message><source>%1 can log in with %2. Grant access with ACLs.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>%1 can log in. Grant access with ACLs.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 can no longer log in with %2. Open connections stay open.</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 can still log in with the old password through %2. Change it there, too.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 deletes only whole users; leave out the mechanism</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 does not apply to a %2, which has %3</source>
     <translation type="unfinished"></translation></message>
@@ -56,15 +60,23 @@
     <translation type="unfinished"></translation></message>
   <message><source>%1 loses %2 %3.</source><comment>principal, operations, on what</comment>
     <translation type="unfinished"></translation></message>
+  <message><source>%1 manages these users and chooses their mechanisms.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 on %2</source><comment>principal, resource</comment>
     <translation type="unfinished"></translation></message>
   <message><source>%1 principals</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 resets all of the user's credentials, so clients that log in with its certificate need the new certificate.</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 still exists</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1%2 is allowed by the ACL: %3.</source><comment>operation, from where, rule</comment>
     <translation type="unfinished"></translation></message>
   <message><source>%1%2 is denied by the ACL: %3.</source><comment>operation, from where, rule</comment>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1's ACL for %2 on %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1's own ACLs</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1, a new password</source>
     <translation type="unfinished"></translation></message>
@@ -82,6 +94,10 @@
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
   <message numerus="yes"><source>%n resource(s)</source>
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>--grant does not take --%1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>--grant needs a user and --topic</source>
+    <translation type="unfinished"></translation></message>
   <message><source>--idempotent belongs to the presets for producers</source>
     <translation type="unfinished"></translation></message>
   <message><source>1 ACL</source>
@@ -100,6 +116,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Add a SCRAM user, or change its password</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Add a user with a generated password, or replace its password</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Add user</source>
     <translation type="unfinished"></translation></message>
   <message><source>Add user %1</source>
@@ -108,6 +126,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Added user %1</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is printed once, and is neither stored nor written to the audit log.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Allow</source>
     <translation type="unfinished"></translation></message>
   <message><source>Can be undone.</source>
@@ -115,6 +135,10 @@
   <message><source>Cannot be undone: Kafka does not reveal the old password.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Cannot be undone: Kafka does not reveal the password. The user's ACLs are kept.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cannot be undone: a new user gets other credentials.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cannot be undone: the old credentials cannot be restored.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Change ACLs</source>
     <translation type="unfinished"></translation></message>
@@ -164,6 +188,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Except from</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Grant</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Host</source>
     <translation type="unfinished"></translation></message>
   <message><source>How often the password is hashed.</source>
@@ -200,6 +226,10 @@
     <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>Not checked for %n principal(s): too many names match.</source>
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>On Aiven and OVHcloud: the provider's own ACL with this permission on --topic, instead of --operation. It also covers all groups or transactional IDs.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>One of %1's own ACLs still grants this: %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Only a super user, or another user who may change ACLs, can undo this.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Operation</source>
@@ -236,6 +266,10 @@
     <translation type="unfinished"></translation></message>
   <message><source>The cluster has no authorizer, so everyone may do everything.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>The first list includes what %1's own ACLs grant.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The generated password is shown once. Samsa does not store it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The names are prefixes. Without this, the name * stands for all.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The new password.</source>
@@ -243,6 +277,8 @@
   <message><source>The operation on each of the resources.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The operation to check. By default, each one.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The password and the certificate are deleted.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The password is deleted.</source>
     <translation type="unfinished"></translation></message>
@@ -264,11 +300,17 @@
     <translation type="unfinished"></translation></message>
   <message><source>The users to delete.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>The wildcards of “%1” also match users and topics that are created later.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Their ACLs and quotas are kept.</source>
     <translation type="unfinished"></translation></message>
   <message><source>There are no super users.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>There are none.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This is the first ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone else loses access.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topic</source>
     <translation type="unfinished"></translation></message>
   <message><source>User</source>
     <translation type="unfinished"></translation></message>
@@ -293,6 +335,8 @@
   <message><source>You are connected as %1. Edit this connection afterwards: its next login needs the new password.</source>
     <translation type="unfinished"></translation></message>
   <message><source>You are connected as %1. This connection may not be able to log in again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>a new password and certificate</source>
     <translation type="unfinished"></translation></message>
   <message><source>a preset allows its own operations, so leave out --operation and --deny</source>
     <translation type="unfinished"></translation></message>
@@ -360,6 +404,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>overruled</source>
     <translation type="unfinished"></translation></message>
+  <message><source>password and certificate</source>
+    <translation type="unfinished"></translation></message>
   <message><source>prefix</source>
     <translation type="unfinished"></translation></message>
   <message><source>set the password of %1</source>
@@ -393,6 +439,10 @@
 </context>
 <context>
   <name>AccessStates</name>
+  <message><source>%1 does not show the ACLs</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 does not show the users</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 has no authorizer</source>
     <translation type="unfinished"></translation></message>
   <message><source>Anyone who can connect has full access. To use ACLs, set authorizer.class.name on the brokers, or start a local cluster with “Secure”.</source>
@@ -955,6 +1005,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>This login needs the library aws-msk-iam-auth.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>This login needs the library managed-kafka-auth-login-handler.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Topic</source>
     <translation type="unfinished"></translation></message>
   <message><source>Topics</source>
@@ -1050,6 +1102,8 @@
   <message><source>%1 is now %2, but was %3 when the plan was made</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 is out of range</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 of %2 changes were applied, and then a request for several failed: %3</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 of %2 changes were applied, then the one to %3 failed: %4</source>
     <translation type="unfinished"></translation></message>
@@ -1234,6 +1288,8 @@
 </context>
 <context>
   <name>Charts</name>
+  <message><source>%1 ms</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1/s</source>
     <translation type="unfinished"></translation></message>
   <message><source>Close</source>
@@ -1485,6 +1541,11 @@
   <message><source>Other cluster</source>
     <translation type="unfinished"></translation></message>
   <message><source>Part</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>CompareView</name>
+  <message><source>Mistake</source>
     <translation type="unfinished"></translation></message>
 </context>
 <context>
@@ -2749,6 +2810,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Connection refused</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Context %1, namespace %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Correct the setting named above.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Could not get an access token</source>
@@ -2757,7 +2820,13 @@
     <translation type="unfinished"></translation></message>
   <message><source>Done by librdkafka.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Find the pods</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Follow the advice above, and test again.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>For: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Forward ports with kubectl</source>
     <translation type="unfinished"></translation></message>
   <message><source>From %1 until %2</source>
     <translation type="unfinished"></translation></message>
@@ -2785,6 +2854,10 @@
     <translation type="unfinished"></translation></message>
   <message><source>Kafka protocol</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Kubernetes</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Log in with kubectl</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Login</source>
     <translation type="unfinished"></translation></message>
   <message><source>Login with %1</source>
@@ -2794,6 +2867,8 @@
   <message><source>Network unreachable</source>
     <translation type="unfinished"></translation></message>
   <message><source>No Kerberos ticket</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No ready pod was found</source>
     <translation type="unfinished"></translation></message>
   <message><source>No response</source>
     <translation type="unfinished"></translation></message>
@@ -2847,6 +2922,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>The cluster's administrator must renew it. Your settings are correct.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>The port-forward failed</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The proxy refused the login</source>
     <translation type="unfinished"></translation></message>
   <message><source>The reason is shown above.</source>
@@ -2883,6 +2960,12 @@
     <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>kubectl cannot use this context</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>kubectl is not installed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>kubectl is not logged in</source>
+    <translation type="unfinished"></translation></message>
   <message><source>librdkafka checks them together with the login: %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>stopped</source>
@@ -2906,6 +2989,8 @@
     <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>%n certificate(s)</source>
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>--unset takes samsa.proxy, schema.registry.url, connect.NAME.url, ksql.url, prometheus.url or prometheus.selector</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A client certificate needs its private key</source>
     <translation type="unfinished"></translation></message>
   <message><source>A keytab needs a principal</source>
@@ -2928,7 +3013,13 @@
     <translation type="unfinished"></translation></message>
   <message><source>Added the connection %1</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Aiven ignores addresses that are not on the service's IP allowlist. Add this computer's public address to its IP filter, and check that the service is powered on.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Amazon MSK is reachable only from its VPC unless public access is on, and its security group must allow this computer's address.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>An undo never lifts a lock. Change the connection's access by its name instead.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An undo never lifts a lock. Edit the connection by its name instead.</source>
     <translation type="unfinished"></translation></message>
   <message><source>An undo never lifts a lock. Remove the connection by its name instead.</source>
     <translation type="unfinished"></translation></message>
@@ -2941,6 +3032,8 @@
   <message><source>Change access</source>
     <translation type="unfinished"></translation></message>
   <message><source>Change connection access</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Change the route or the services of a saved connection</source>
     <translation type="unfinished"></translation></message>
   <message><source>Changes to its cluster are refused until it is unlocked by this name.</source>
     <translation type="unfinished"></translation></message>
@@ -2966,6 +3059,12 @@
     <translation type="unfinished"></translation></message>
   <message><source>Detail</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Edit connection</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Edit the connection %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Enter a context of kubectl</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Enter at least one bootstrap server as host:port</source>
     <translation type="unfinished"></translation></message>
   <message><source>Enter the SOCKS5 proxy as host:port</source>
@@ -2974,11 +3073,11 @@
     <translation type="unfinished"></translation></message>
   <message><source>Enter the login for %1 in its own fields, not in the address</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Enter the namespace of the brokers, in lower-case letters, digits and "-"</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Enter the proxy as host:port</source>
     <translation type="unfinished"></translation></message>
   <message><source>Enter the region: the server names do not contain it</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>Enter the service account's email address and its key file in base64. The cluster is reachable only from its VPC. Samsa cannot log in with gcloud credentials yet.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Enter the user and password from the console. The agents are the bootstrap servers.</source>
     <translation type="unfinished"></translation></message>
@@ -2986,9 +3085,11 @@
     <translation type="unfinished"></translation></message>
   <message><source>Enter user@host, or a host from ~/.ssh/config</source>
     <translation type="unfinished"></translation></message>
-  <message><source>Give a local cluster the addresses of Kafka Connect and ksqlDB</source>
+  <message><source>Give a local cluster the addresses of Kafka Connect, ksqlDB and Prometheus</source>
     <translation type="unfinished"></translation></message>
   <message><source>Give each Connect cluster its own name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Google's managed Kafka is reachable only from its VPC. Connect through a VPN or an SSH host.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Host names are not checked: any server with a certificate from this CA is trusted.</source>
     <translation type="unfinished"></translation></message>
@@ -3048,6 +3149,8 @@
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
   <message><source>Not used here: %1.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>OVHcloud ignores addresses that are not on the cluster's IP allowlist. Add this computer's public address to the service's authorized IPs.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Paste the namespace's connection string: it is the password, and the user is $ConnectionString. Standard tier or higher.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Paste the output of `heroku config -s`. Heroku's certificates have no host names, so only the chain is verified.</source>
@@ -3064,6 +3167,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Remove connection</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Remove one of these, by the name that connection describe shows.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Remove the connection %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>Remove the connection again.</source>
@@ -3072,9 +3177,15 @@
     <translation type="unfinished"></translation></message>
   <message><source>Restore the previous addresses.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Restore the previous settings.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Result</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Run `gcloud auth application-default login`, or choose a service account's key file. The cluster is reachable only from its VPC.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Running</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa still asks the context %1 what Strimzi manages (kubernetes.context).</source>
     <translation type="unfinished"></translation></message>
   <message><source>Samsa's librdkafka was built without %1</source>
     <translation type="unfinished"></translation></message>
@@ -3082,9 +3193,13 @@
     <translation type="unfinished"></translation></message>
   <message><source>Save addresses</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Save connection</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Saved connections</source>
     <translation type="unfinished"></translation></message>
-  <message><source>Saved the Connect and ksqlDB addresses of %1</source>
+  <message><source>Saved the connection %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Saved the service addresses of %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>Schema registry</source>
     <translation type="unfinished"></translation></message>
@@ -3098,13 +3213,15 @@
     <translation type="unfinished"></translation></message>
   <message><source>Service account</source>
     <translation type="unfinished"></translation></message>
-  <message><source>Set Connect and ksqlDB addresses</source>
+  <message><source>Set service addresses</source>
     <translation type="unfinished"></translation></message>
-  <message><source>Set the Connect and ksqlDB addresses of %1</source>
+  <message><source>Set the service addresses of %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>Setting</source>
     <translation type="unfinished"></translation></message>
   <message><source>Settings</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Settings that you do not name stay as they are, and so do all secrets.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Show a saved connection</source>
     <translation type="unfinished"></translation></message>
@@ -3137,6 +3254,10 @@
   <message><source>The cluster stays locked, but this connection no longer makes it production.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The cluster's ID could not be saved: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The connection then locks what the new settings lead to, and no longer what the old ones led to.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The login that is saved for %1 will be sent to the new address.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The name of the new connection.</source>
     <translation type="unfinished"></translation></message>
@@ -3178,7 +3299,7 @@
     <translation type="unfinished"></translation></message>
   <message><source>Topic and group names on this plan start with %1</source>
     <translation type="unfinished"></translation></message>
-  <message><source>Tries the route, names, ports, TLS, the login, every broker, Connect and ksqlDB, and names the step that fails.</source>
+  <message><source>Tries the route, names, ports, TLS, the login, every broker, Connect, ksqlDB and Prometheus, and names the step that fails.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Two ports: one for the client certificate (service.cert, service.key), one for SASL. Both need the project's ca.pem.</source>
     <translation type="unfinished"></translation></message>
@@ -3220,7 +3341,7 @@
     <translation type="unfinished"></translation></message>
   <message><source>failed</source>
     <translation type="unfinished"></translation></message>
-  <message><source>give --connect-url, --ksql-url or --clear</source>
+  <message><source>give --connect-url, --ksql-url, --prometheus-url or --clear</source>
     <translation type="unfinished"></translation></message>
   <message><source>give each Connect cluster its own name, as NAME=URL</source>
     <translation type="unfinished"></translation></message>
@@ -3231,6 +3352,8 @@
   <message><source>in the vault</source>
     <translation type="unfinished"></translation></message>
   <message><source>it already has these addresses</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it already has these settings</source>
     <translation type="unfinished"></translation></message>
   <message><source>it is already marked %1</source>
     <translation type="unfinished"></translation></message>
@@ -3243,6 +3366,8 @@
   <message><source>its alerts or their webhook could not be deleted, because %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>its password would be sent unencrypted: edit the connection and choose a login over TLS, or allow an unencrypted password</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>its proxy has a saved password, so change the route in the window</source>
     <translation type="unfinished"></translation></message>
   <message><source>its secrets (%1) were only kept until Samsa closed: edit the connection and enter them again</source>
     <translation type="unfinished"></translation></message>
@@ -3258,6 +3383,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>not tried</source>
     <translation type="unfinished"></translation></message>
+  <message><source>other users can read a command line; give a proxy's password in a file or in the window</source>
+    <translation type="unfinished"></translation></message>
   <message><source>passed</source>
     <translation type="unfinished"></translation></message>
   <message><source>pasted text</source>
@@ -3266,11 +3393,15 @@
     <translation type="unfinished"></translation></message>
   <message><source>read-only</source>
     <translation type="unfinished"></translation></message>
+  <message><source>say what to change, for example with --prometheus-url or --route</source>
+    <translation type="unfinished"></translation></message>
   <message><source>servers</source>
     <translation type="unfinished"></translation></message>
   <message><source>several connections have this name; use one of their IDs: %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>the Connect cluster %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the Prometheus server</source>
     <translation type="unfinished"></translation></message>
   <message><source>the address cannot contain a login; a saved connection keeps one as %1</source>
     <translation type="unfinished"></translation></message>
@@ -3283,6 +3414,8 @@
   <message><source>the file is damaged; set the addresses again with samsa connection set-services</source>
     <translation type="unfinished"></translation></message>
   <message><source>the ksqlDB server</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the provider's URL must start with https://</source>
     <translation type="unfinished"></translation></message>
   <message><source>the saved %1 could not be found: edit the connection and enter it again</source>
     <translation type="unfinished"></translation></message>
@@ -3298,9 +3431,9 @@
     <translation type="unfinished"></translation></message>
   <message><source>this is neither host:port nor NAME=VALUE lines</source>
     <translation type="unfinished"></translation></message>
-  <message><source>this is not the address of Connect or ksqlDB</source>
+  <message><source>this is not the address of Connect, ksqlDB or Prometheus</source>
     <translation type="unfinished"></translation></message>
-  <message><source>this is only for local clusters; a saved connection has these addresses in its settings</source>
+  <message><source>this is only for local clusters; a saved connection has these addresses in its settings, which samsa connection edit changes</source>
     <translation type="unfinished"></translation></message>
   <message><source>this session has no keychain; use the vault</source>
     <translation type="unfinished"></translation></message>
@@ -3501,6 +3634,373 @@
   <message><source>Setting</source>
     <translation type="unfinished"></translation></message>
   <message><source>Value</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>Discovery</name>
+  <message><source>%1 could not be read. %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 is missing</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 is not set. If the cluster is new, wait for it with `heroku kafka:wait`.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 must be in PEM format</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 must be one of: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 or %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, from another VPC</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, from the cluster's VPC</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, from the cluster's VPC over IPv6</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, over public access</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, over the route %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1; or create a key with --login %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A client certificate for MSK, in PEM.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>API address</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>API key for %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>API keys: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>API token</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>AWS profile</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Access key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Access key ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Access token</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Aiven did not reveal the credentials of %1. The token needs the permission service:secrets:read, which the developer and operator roles have.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An AWS profile, instead of AWS_PROFILE.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An AWS region, instead of AWS_REGION; or ovh-eu, ovh-ca or ovh-us, instead of OVH_ENDPOINT.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An OVHcloud service account, instead of OVH_CLIENT_ID.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An existing API key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An open window uses the new login after its next start.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Application key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Application secret</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Client ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Client certificate</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Client certificate of %1 in the app %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Client secret</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cloud API key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cloud API secret</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Clusters</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Confluent Cloud may take a few minutes to accept a new key.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Consumer key</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>Create %n API key(s) and add the connection %1</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>Create API keys and add connection</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create a token in your profile in the Aiven Console. The connection keeps it, because topics, ACLs and users are changed through Aiven.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create a token with `heroku authorizations:create`. The connection keeps it, because topics and groups are changed through Heroku.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create an API key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create and add</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Data API address</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Description</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Each key has all the permissions of its owner, and remains valid until it is deleted in Confluent Cloud.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>For example, eu-west-1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>IAM</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It is in a secret named AmazonMSK_... in Secrets Manager.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka API key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka API secret</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Leave it empty for the credentials that the AWS command line tool would use.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Leave it empty for the provider's own address. The login is sent there.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Leave it empty if the cluster allows unauthenticated access.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Leave it empty to connect without the schema registry.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>List the Kafka clusters of an account at a managed service</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>List the ways to log in to a managed cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Lock the cluster against changes.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Login</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Logins</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Mark the cluster as production, which locks it against changes.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No login or encryption</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>OVHcloud shows it once, when the user is created or reset.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>OVHcloud's consumer key, instead of OVH_CONSUMER_KEY.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>One of the logins that samsa provider logins lists.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Only the schema registry needs it. OVHcloud shows it once, when the user is created or reset.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Options</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Owner</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Password</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Plan</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Private key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Profile</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Project</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Region</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Registry API key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Registry API secret</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Remove the connection, and delete its keys in Confluent Cloud. The audit log names them.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Renew sign-in</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Renew the sign-in of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Renewed the sign-in of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Replace the provider's token in a saved connection</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa asks the provider for the servers, certificates, login, schema registry and Connect. It creates something there only with --login new-key.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Save a connection to a managed cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Secret access key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Service account (OAuth2)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Session token</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Sign in as this saved connection to Heroku, Aiven or OVHcloud does.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>State</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>TLS</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>That key's secret, instead of SCHEMA_REGISTRY_API_SECRET.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The API key of Confluent's registry, instead of SCHEMA_REGISTRY_API_KEY.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The API key, instead of CONFLUENT_CLOUD_API_KEY, OVH_APPLICATION_KEY or AWS_ACCESS_KEY_ID.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The API token, instead of HEROKU_API_KEY, AIVEN_AUTH_TOKEN or OVH_ACCESS_TOKEN; or an AWS session token.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The Confluent service account or user that owns the keys of --login new-key.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The Connect service %1 could not be read, so it was left out.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The IAM policy must allow kafka:ListClustersV2 and kafka:GetBootstrapBrokers. A connection that logs in with IAM uses the same credentials.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The ID of a service account or user. Leave it empty for the owner of the Cloud API key.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The Kafka user; at Confluent Cloud, the cluster's API key, instead of KAFKA_API_KEY.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The address of the provider's API, if it is not the usual one.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The app, project or environment that the cluster is in.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The certificate's private key, in PEM.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster belongs to a private network, and may be reachable only from there.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster does not offer the login %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster has no address for clients. Its state is %1; try again when it is running.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster has no user. Create one at OVHcloud first.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster is in a Private Space. Its brokers are reachable only from there or from a peered network.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster's IP allowlist admits only %1. From any other address, connecting times out.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster's IP allowlist is empty, so connecting times out. Add this computer's public address to its authorized IPs.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster's name or ID at the provider.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster's state is %1, so it may not respond.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The connection stops working when the session token expires. A profile renews itself.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key's secret, instead of CONFLUENT_CLOUD_API_SECRET, OVH_APPLICATION_SECRET or AWS_SECRET_ACCESS_KEY.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The login needs the rights to /cloud/project and /cloud/project/*. The connection keeps it, because topics, ACLs and users are changed through OVHcloud.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The managed service.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The name of the new connection, instead of the cluster's.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The new API key %1 is unused; delete it in Confluent Cloud.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The new API key %1 was deleted again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The old login is not kept. Sign in with it again to restore it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The projects that could be read have no Kafka cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The response contains no key.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The schema registry could not be looked up, so it was left out. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The schema registry was left out, because it needs an API key of its own.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The schema registry was left out, because it needs the password of %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The service account's secret, instead of OVH_CLIENT_SECRET.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The service's IP allowlist admits only %1. From any other address, connecting times out.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The sign-in comes from the options, or from the provider's usual environment variables.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The user %1 has no certificate yet. Try again in a minute.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The user's password; at Confluent Cloud, the key's secret, instead of KAFKA_API_SECRET.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These brokers are reachable only from a VPC. Connect through a VPN, or add an SSH host to the connection.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This is the region of your account, not that of the cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This login sees no Kafka cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Use a Cloud API key, not the key of a Kafka cluster. The connection keeps it to manage connectors.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Use it when a token has expired. The new login comes from the options or the provider's usual environment variables, and is tried before it is saved.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>User</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>User and password</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Users</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Where to save secrets. The default is the keychain if there is one, and else the vault.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>a client certificate and its private key are needed together</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>choose aiven, msk, confluent, heroku or ovh</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>create an API key for %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>enter the ID of a service account (sa-...) or a user (u-...)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>find the owner of the Cloud API key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it cannot be combined with other options of the sign-in</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it is in no project that could be read. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>its secrets are not saved; edit the connection in the window and save them first</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list Aiven's projects</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list Amazon MSK's clusters</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list Confluent Cloud's environments</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list Heroku's add-ons</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list OVHcloud's projects</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list the attachments of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list the clusters of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list the services of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list the users of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>login to %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>no sign-in takes these options: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>only connections that samsa provider connect or the window's sign-in made for Heroku, Aiven or OVHcloud keep a sign-in</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>owned by %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the CA of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the bootstrap servers of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the certificates of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the cluster %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the cluster with the new login</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the config vars of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the service %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>samsa provider connect uses the first, unless --login names another.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>several clusters have this name (%1); add --project, or use the ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>some projects or clusters could not be read</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the cluster offers: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the connection %1 keeps no sign-in to %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the login %1 does not take it; samsa provider logins lists the others</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the new key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the new one, %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the old one</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the schema registry needs both its API key and its secret</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the secret of a new key is shown only once, so it must be saved in the keychain or the vault</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the stored change is incomplete</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>this login sees no such cluster; samsa provider clusters lists all</source>
     <translation type="unfinished"></translation></message>
 </context>
 <context>
@@ -4292,9 +4792,13 @@
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
   <message><source>%1 ends before the committed offset.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>%1 exists</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 has not advanced for %2.</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 is not a share group, so Kafka does not count its deliveries.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 is not listed yet</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 message behind</source>
     <translation type="unfinished"></translation></message>
@@ -4368,6 +4872,10 @@
     <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>Commits an offset for %n partition(s) that had none.</source>
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>Consumers can join it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Consumers cannot join it until it is created again.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Consumers that restart in this group begin as set by %1.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Continue at this offset.</source>
@@ -4375,6 +4883,16 @@
   <message><source>Continue with the first message at or after this time, such as yesterday or 2026-03-01T12:00.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Coordinator</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create a consumer group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create group %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Created</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Created group %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>Creates the group, which does not exist yet.</source>
     <translation type="unfinished"></translation></message>
@@ -4406,6 +4924,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Groups</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Groups that no consumer has used yet may be missing, because %1 could not be asked: %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Hands the member's partitions to the others without waiting for its session to time out.</source>
     <translation type="unfinished"></translation></message>
   <message><source>If the consumer is still running, it joins again by itself.</source>
@@ -4413,6 +4933,8 @@
   <message><source>If the group does not exist, create it as a share group.</source>
     <translation type="unfinished"></translation></message>
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Its consumers begin at these offsets.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Its consumers stopped a moment ago.</source>
     <translation type="unfinished"></translation></message>
@@ -4463,6 +4985,10 @@
   <message><source>Nothing is committed in %1; up to %2.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>On Heroku's shared plans, a group has to be created before consumers can join it. Elsewhere, create one so that it gets every message that arrives from now on.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>On this %1 plan, every group's name begins with “%2”. Clients use the whole name.</source>
     <translation type="unfinished"></translation></message>
   <message><source>One look cannot tell whether a lag is growing or a consumer is stalled. `samsa watch` and the window follow groups over time.</source>
     <translation type="unfinished"></translation></message>
@@ -4530,6 +5056,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>The group starts at the present end of this topic.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The group. It is created if --topic is given and it does not exist.</source>
@@ -4550,6 +5078,8 @@
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
   <message><source>The member's ID, its instance ID, or a client ID that no other member has.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>The name of the new group.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The offset of %1 went back from %2 to %3, %4</source>
     <translation type="unfinished"></translation></message>
   <message><source>The share group.</source>
@@ -4566,9 +5096,13 @@
     <translation type="unfinished"></translation></message>
   <message><source>This login sees all of the group's offsets.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>To undo it, delete the group.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Topology</source>
     <translation type="unfinished"></translation></message>
   <message><source>Type</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Undo creates the group again, with its offsets.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Undo restores the current offsets if the group has not read since.</source>
     <translation type="unfinished"></translation></message>
@@ -4590,6 +5124,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>a group needs a name</source>
     <translation type="unfinished"></translation></message>
+  <message><source>a group with this name already exists</source>
+    <translation type="unfinished"></translation></message>
   <message><source>acknowledged</source>
     <translation type="unfinished"></translation></message>
   <message><source>an offset cannot be negative; to go back, use --shift-by</source>
@@ -4606,6 +5142,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>committing</source>
     <translation type="unfinished"></translation></message>
+  <message><source>create group %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>delete group %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>deliveries of %1</source>
@@ -4619,6 +5157,8 @@
   <message><source>fine</source>
     <translation type="unfinished"></translation></message>
   <message><source>gone</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>group</source>
     <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>it has %n member(s) (%1): stop all consumers before resetting offsets</source>
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
@@ -4676,6 +5216,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>the group is %1; offsets can only be reset while it has no members</source>
     <translation type="unfinished"></translation></message>
+  <message><source>the offset of %1 could not be committed: %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the offset of %1 could not be read: %2</source>
     <translation type="unfinished"></translation></message>
   <message><source>the offsets of %1 are not available; it may have no leader</source>
@@ -4689,6 +5231,8 @@
   <message><source>there is no such group; choose a topic to create the group with offsets for that topic</source>
     <translation type="unfinished"></translation></message>
   <message><source>there is no topic %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>this cluster creates a group when its first consumer joins; to create it earlier, name its topics with --topic</source>
     <translation type="unfinished"></translation></message>
   <message><source>this login no longer sees the same topics</source>
     <translation type="unfinished"></translation></message>
@@ -4925,6 +5469,230 @@
   <message><source>this statement only reads. Run it with ksql query</source>
     <translation type="unfinished"></translation></message>
   <message><source>unknown</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>Kubectl</name>
+  <message><source>%1 kubectl says: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kubernetes forbids this. Ask its administrator for access, or use another context.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kubernetes has no such object. Check its name.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No pod behind %1 is ready. Wait until one is, or find out why with “%2”.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No service or pod in the namespace %1 has the address %2:%3. Compare it with what “%4” lists. If it is an external listener's, connect without Kubernetes.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Several Strimzi clusters advertise %1: %2. Add ?cluster=NAME to the route.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Several brokers or listeners of %1 advertise %2. Use another listener.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The Kubernetes API server cannot be reached. Check your network and VPN, and that your address is on the server's allowlist.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The login plug-in %1 was not found. Install it, and make sure that its folder is in PATH.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The pod %1 is not running. Wait until it is ready, or find out why with “%2”.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The pod %1 refuses connections to port %2. It may not be ready. Wait until it is, or find out why with “%3”.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The port-forward to the pod %1 ended. Try again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The port-forward to the pod %1 failed. Check the pod with “%2”.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The service %1 has no port %2. Use one of its ports: %3.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The service %1 selects no pods, so it cannot be forwarded. Use the address that it points to.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>There is no pod %1. It may be restarting. Compare its name with what “%2” lists.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This Kubernetes cluster has no such kind of resource.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your Kubernetes login has expired or needs your input. Log in again, until “%1” works in a terminal without prompting.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your Kubernetes role does not allow port-forwards. Ask an administrator for the verb “create” on pods/portforward, or use an external listener.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your Kubernetes role does not allow this. Ask an administrator for the verb “%1” on %2, or use another context.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your kubeconfig has no context named %1. Check the variable KUBECONFIG, or choose one of those that “kubectl config get-contexts” lists.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>kubectl cannot use your kubeconfig. Correct that file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>kubectl did not answer in time. Its login may be waiting for you, or you may need a VPN. Run “%1” in a terminal, and then try again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>kubectl did not print JSON. Check that no script around it adds text.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>kubectl failed. Check that “%1” works in a terminal.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>kubectl printed too much. Search a single namespace.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>kubectl was not found. Install it, and make sure that its folder is in PATH.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>“%1” cannot be a name in Kubernetes. Use lower-case letters, digits and hyphens.</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>Kubernetes</name>
+  <message><source>%1 does not name exactly one service. Use a URL that samsa kubernetes describe lists.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, client certificate</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, custom login</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, no login</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A client.properties file with further settings, such as a login of your own.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Accept settings that send a password without TLS.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An external listener is reached without kubectl, so these services inside Kubernetes are left out: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Authentication</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cluster ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Context</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Contexts</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Could not list %1. %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Could not read the secret %1 in the namespace %2. %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Could not read the security settings of %1. %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Current</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Find Kafka clusters in Kubernetes</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Headless service</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It finds those of Strimzi, Bitnami and Confluent for Kubernetes, and headless services with a Kafka port.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It reads your kubeconfig, and contacts no server.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Its operator reports that the cluster is not ready: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka clusters</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kind</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kubernetes does not say how this cluster is secured. If it needs TLS or a login, add them to the connection.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>List the contexts of your kubectl</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Listeners</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Lock the cluster against changes.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Mark the cluster as production, which locks it against changes.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Name the namespace that has your Kafka cluster. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Namespace</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No Kafka cluster was found.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No Kafka cluster was found. Check --context and --namespace.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No TLS</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No cluster with this name was found, only these: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No listener of this cluster takes the login of %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No service was found.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No user was found.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Platform</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Ready</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa knows of no login at the listener %1. Leave out the user, or choose another listener.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Save a connection to a cluster in Kubernetes</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Schema registry</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Secret</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Server</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Servers</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Services</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Several namespaces have a cluster with this name. Choose one with --namespace: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show the listeners, users and services of a cluster in Kubernetes</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>TLS</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The KafkaUser, or the chart's user, whose secret has the login.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster's CA was not found. Unless this computer trusts it already, add its certificate to the connection.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The connection reaches brokers and services through port-forwards of your kubectl. The CA and the user's login are copied from the cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The list is partial: your role may not list all namespaces, so only these were searched: %1. Name another namespace to search it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The listener %1 has no address yet. Wait until the cluster is ready, or choose an internal listener.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The listener %1 needs a login (%2). Add one to the connection.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The listener %1 needs a login (%2). Give it with --file, or choose one of these users with --user: %3.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The listener %1 needs a login (%2). Name a user with --user, or give the login with --file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The listener. The default is an internal one, with TLS if there is one.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The name of the new connection. The default is the cluster's.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The secret %1 has no %2 for this user. Choose another user or listener.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The user %1 cannot log in at the listener %2 (%3). Choose another user or listener.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The user %1 has no secret. Wait until its KafkaUser is ready, or supply its login yourself.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster has no listener for clients.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster has no listener named %1. Choose one of these: %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster has no user named %1, nor any other for the listener %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster has no user named %1. Choose one of these: %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Type</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>URL</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Unknown</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Use none of the services by default.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Use this service, by its name or URL, instead of those that are used by default.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Used by default</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Users</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Where to save secrets. The default is the keychain if there is one, and else the vault.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your kubeconfig has no context named %1. Choose one of these: %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your kubeconfig has no contexts.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your kubeconfig has no contexts. Get one from the administrator of the Kubernetes cluster, or set the variable KUBECONFIG.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your kubeconfig has no current context. Choose one of these: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>not everything could be listed</source>
     <translation type="unfinished"></translation></message>
 </context>
 <context>
@@ -7250,6 +8018,104 @@
     <translation type="unfinished"></translation></message>
 </context>
 <context>
+  <name>OperatorGuard</name>
+  <message><source>%1 deploys the resource of %2, so make the same edit in its source.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A KafkaTopic already declares %1 differently, and Strimzi's Topic Operator will enforce what it says.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A KafkaUser cannot express this kind of ACL, so Strimzi's User Operator will take it away from %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Before you apply the resource, put the password into the Secret %1, under the key "password".</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Change the password in the Secret %1 instead.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No KafkaConnector can be named %1. Use only lower-case letters, digits, dots and hyphens.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reconciliation of %1 is paused, so that happens only when it is resumed.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reconciliation of the KafkaConnect %1 is paused, so Strimzi may act only when it is resumed.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa cannot evaluate STRIMZI_IGNORED_USERS_PATTERN, which may exempt %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa could not check whether Strimzi will revert this change, because it cannot tell which KafkaConnect resource %1 is. Give the Connect cluster that resource's name in the connection's settings.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa could not check whether Strimzi's operators will revert this change. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa could not confirm that this operator is running for %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi will revert this quota of %1, and its resources cannot express it: they take only whole numbers up to 2147483647.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Cluster Operator may revert broker settings that differ from the Kafka resource %1. A setting in that resource applies to all brokers, and may restart them.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Cluster Operator will create the connector %1 again, as long as the KafkaConnector exists.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Cluster Operator will delete the connector %1, because there is no KafkaConnector with that name.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Cluster Operator will revert the connector %1 to what the KafkaConnector says.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Cluster Operator will revert the connectors to what the KafkaMirrorMaker2 resource %1 says. Change that resource instead.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Cluster Operator will revert the default user quota to what the Kafka resource %1 says.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Topic Operator leaves %1 alone, because strimzi.io/managed is "false".</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Topic Operator will create %1 again, without messages, as long as the KafkaTopic exists. Deleting the KafkaTopic also deletes the topic.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Topic Operator will create %1 again, without messages.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Topic Operator will remove the throttle of %1, because the KafkaTopic does not list it. The move then runs at full speed.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Topic Operator will revert the replication factor of %1 to what the KafkaTopic says.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's Topic Operator will revert the settings of %1 to what the KafkaTopic says.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's User Operator is configured to ignore %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's User Operator will create the password of %1 again, as long as the KafkaUser asks for one.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's User Operator will delete the ACLs, quotas and SCRAM-SHA-512 password of %1, because no KafkaUser can have such a name. Choose another name, or add it to the operator's STRIMZI_IGNORED_USERS_PATTERN.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's User Operator will delete the ACLs, quotas and SCRAM-SHA-512 password of %1, because there is no KafkaUser with that name.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's User Operator will revert the ACLs of %1 to what the KafkaUser says.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's User Operator will revert the password of %1 to what the KafkaUser says.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi's User Operator will revert the quotas of %1 to what the KafkaUser says.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The KafkaTopic of %1 has another replication factor. Without Cruise Control, Strimzi cannot change it, so apply this plan as well as the resource.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The KafkaTopic of %1 has fewer partitions. Strimzi's Topic Operator cannot remove partitions, so it will report the resource as not ready.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The KafkaUser %1 has no certificate, so Strimzi's User Operator will delete whatever is given to its name with "CN=" in front.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The KafkaUser %1 logs in with a certificate, so Strimzi's User Operator will delete whatever is given to its name without "CN=" in front.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The kubectl command makes only a part of this plan's changes.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The resource reads its secrets from the Secret %1, which you have to create. Connect needs Strimzi's KubernetesSecretConfigProvider under the name "secrets" for that.</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>OperatorNotice</name>
+  <message><source>Copied the YAML.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copied the command.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copy YAML</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copy command</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Save YAML…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Save the resources</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The kubectl command</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>To make the change last, run this instead:</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
   <name>Overview</name>
   <message><source>%1 %2</source>
     <translation type="unfinished"></translation></message>
@@ -7406,6 +8272,475 @@
   <message><source>%1 (+%2 internal)</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 in internal topics</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>Prometheus</name>
+  <message><source>%1 can be shown by: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 ms</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>--top limits the list</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A selector is a list of labels and values, such as namespace="kafka",job="prod".</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Also list about 60 values of each line.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>At the end</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>By</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Bytes in</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Bytes out</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Check the selector, and that Prometheus scrapes the brokers or samsa watch --metrics.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Exporter</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Fetch latency (p99)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>File</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Highest</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>How many of the busiest to show.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>How to split it. By default traffic is by cluster, lag by group, and the rest by broker.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Idle request handlers</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It answers, but has no recent metrics of Kafka.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It answers, but its metrics cannot be used.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It has: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It looks at the last five minutes. The exit code is 3 if there is nothing, or if the connection's selector matches several clusters.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Labels</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Lag</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>List what Prometheus has about the cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Lowest</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Mean</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Measure</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Messages in</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Metric</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Only these brokers, topics or groups.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Origin</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Period covered</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Points</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Print alert rules for Prometheus, a Grafana dashboard or JMX exporter rules</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Produce latency (p99)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Prometheus at %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Prometheus has no values for this period.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Prometheus has no values of %1 for this period.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Prometheus warns: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Query</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa cannot use %1 because %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa does not read them because %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show traffic, latency, idle handlers or lag over time, from Prometheus</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Since</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Source</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Sources</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Step</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Targets</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The alert rules and the dashboard use the metrics of samsa watch --metrics. The JMX exporter's rules publish what Samsa's charts read of a broker.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The connection needs a Prometheus URL. Latency is the 99th percentile, and that of fetches includes the time that consumers wait for messages. By cluster, latency and idle handlers are those of the worst broker. Gaps are null.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The end of the period.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The start of the period, such as 6h or 'yesterday 14:00'.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Time</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Unit</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Until</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>What to print.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>What to show.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>expected a number from 1 to %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>no Prometheus server is set; give --prometheus-url to 'samsa connection edit', or for a local cluster to 'samsa connection set-services'</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>not every broker reported all the time</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>say what it names with --by topic or --by broker</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the address or the connection's route cannot be used</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the answer (HTTP %1) is not that of Prometheus; check the address</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the answer has too many series; set a narrower selector</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the login may not read metrics</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the metrics are of several clusters, since they have several active controllers; set the connection's Prometheus selector to this cluster's brokers, such as instance=~"a.*"</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the metrics are of several clusters; set the connection's Prometheus selector to one of: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the period must begin in the past, and before its end</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the server cannot answer now (%1)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the server has no metric for this in the period</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the server has no metric for this with %1 in the period</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the server redirects elsewhere; check the address and the login</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the server refused the login</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the server refused the query (%1)</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ProviderAccess</name>
+  <message><source>%1 generates the password, and Samsa shows it once. Grant access with ACLs.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1's own ACLs</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Add</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Add user</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cancel</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Change password for %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Close</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copy</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copy it now. Samsa does not store it or show it again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Delete selected</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Loading the ACLs…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Password</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Password of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Permission</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Provider's ACLs</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Read also covers every consumer group, and write every transactional ID. Names may contain * and ?.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show the plan</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>There are none.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topic</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>User</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the password</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ProviderAdmin</name>
+  <message><source>%1 already has a topic with this name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 can neither remove %2 nor tell its default; set a value instead</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 cannot remove a setting from a topic, so %2 is set to the default value.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 does not list this topic</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 does not report the plan's limits.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 for %2 on %3</source><comment>permission, user, topic</comment>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 has no ACL “%2”</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 has only its own ACLs, and they would grant more than was asked: read also covers every consumer group, and write every transactional ID. If that is acceptable, add one of them: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 has only its own ACLs, which allow a user to read, write or administer topics from any host. They cannot express this ACL.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 ignores a value of %2 below %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 keeps messages for at least %2, and %3 is less</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 keeps messages without a time limit only in compacted topics; set cleanup.policy=compact, too</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 must be a number</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>%1 needs at least %n replica(s)</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>%1 takes the retention time in steps of %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1's API cannot do this</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1's API cannot set %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1's API cannot set %2; it sets only %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>ACLs</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Aiven does not delete a service's primary user</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Aiven does not show the users to this token</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Aiven has not confirmed the topic, and may still create it: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Aiven has not read them from the brokers yet</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Aiven's API does not know this operation or resource</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Aiven's answer is not a list of ACLs</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Consumer groups</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Heroku manages logins and ACLs itself; attach the add-on to an app to give it access</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Heroku's answer has no limits</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Limit</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Limits</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Longest retention time</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No consumer group has been created. Consumers cannot join a group before that.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>OVHcloud did not send the new password; generate another</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>OVHcloud does not delete a service's primary user</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>OVHcloud generates all passwords itself; use samsa user generate-password</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>OVHcloud reports an error for the user; see its Control Panel</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>OVHcloud's answer lacks %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>On %1, this compacted topic also deletes messages that are older than %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>On a shared plan, it also lists the consumer groups that were created.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>On this %1 plan, every topic's name begins with “%2”. Clients use the whole name.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Partition replicas</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Shortest retention time</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show the limits of a Heroku plan and their use</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Stored data</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The change goes through %1's API.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The names of all topics and groups begin with “%1”.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The retention time is left out, because %1 would delete messages by age. For both, use cleanup.policy=compact,delete.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This connection is not signed in to a provider that reports limits.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topics</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Use</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Used</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>a topic on this %1 cluster has either compaction or a retention time, not both; set cleanup.policy to compact or to delete</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>add an ACL</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>add partitions to %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>add user %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>cleanup.policy is delete, compact or compact,delete</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>configure %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>create group %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>create topic %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>delete an ACL</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>delete group %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>delete topic %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>delete user %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>every topic on this %1 plan needs a retention time</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it is part of %1's ACL “%2”, which grants more and can only be deleted as a whole: %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list ACLs at Aiven</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list ACLs at OVHcloud</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list consumer groups</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list topics at Aiven</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list topics at Heroku</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list topics at OVHcloud</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list users at Aiven</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>list users at OVHcloud</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>only connections that are signed in to Aiven or OVHcloud have this kind of ACL</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the Heroku plan</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the password of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the settings of %1 from Aiven</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the settings of %1 from OVHcloud</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>retention.ms is a duration, or -1 for no limit</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>set the password of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the Heroku plan's limit for partition replicas (partitions × replication factor) is %1: it uses %2, and this needs %3 more</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the Heroku plan's limit for topics is %1: it uses %2, and this needs %3 more</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the connection is not signed in to a provider</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the connection was closed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the permission is read, write, readwrite or admin</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the user and the topic consist of letters, digits, '.', '_', '-' and the wildcards * and ?</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the user has a new password, but Aiven did not reveal it to this token; read it in the Aiven Console</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the user was added with a password of Aiven's, and yours could not be set: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>this %1 plan keeps messages for at most %2, and %3 is more</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>users</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ProviderApi</name>
+  <message><source>%1 did not confirm the request (%2). It may have taken effect, so check before you try again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 did not find it (%2).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 redirected the request (%2). Samsa sends a login only to the API's own address, so check that address.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 refused the login, which may have expired (%2).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 refused the request (%2).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A name in the request is empty, "." or "..". Check it, and the connection's provider.project and provider.cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Ask for a role in the environment for the key's owner, and check the IP filters.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Ask for the operator role in the project, and check the token's IP allowlist.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Check that the login belongs to this OVHcloud region, or create a new one and sign in again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create a token in the Aiven Console, and sign in again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create a token with `heroku authorizations:create`, and sign in again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Grant the login the rights to /cloud/project and /cloud/project/*.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Renew the AWS credentials, for example with `aws sso login`, and check this computer's clock.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa only reads from the API of Amazon MSK</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Sign in with a Cloud API key; the key of a Kafka cluster does not work here.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Signing in to %1 failed (%2). Check the login, and sign in again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The API of %1 could not be reached (%2).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The API of %1 is not working (%2). Try again later.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The IAM policy must allow kafka:ListClustersV2 and kafka:GetBootstrapBrokers.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The account needs the operate permission on the app, and the token the global scope.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The link to the next page has no page token.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The pages of the list from %1 do not come to an end.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The rate limit of %1 was reached. Try again in %n second(s).</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>The rate limit of %1 was reached. Try again in a minute.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The response of %1 does not contain the list.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>cancelled</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>choose ovh-eu, ovh-ca or ovh-us</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>enter an AWS region, such as eu-west-1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it contains spaces, line breaks or unusual characters; copy it again</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the API's address must start with https:// and contain no login or query</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the connection does not name Heroku, Aiven, OVHcloud, Confluent Cloud or Amazon MSK</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the connection has no login to the provider's API; add one with samsa provider sign-in</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the response is not JSON; a proxy may have sent it</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the server did not tell its time (HTTP %1)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>too many files are open</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ProviderText</name>
+  <message><source>Permission</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topic</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>User</source>
     <translation type="unfinished"></translation></message>
 </context>
 <context>
@@ -7792,6 +9127,8 @@
   <message><source>%1 is compacted and refuses messages without a key. Some of these have none.</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 is compacted: only the newest message per key is kept, and a message without a key stops the replay.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 is created through %2's API, with the settings that %2 allows.</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 is masked in %2 but not in %3, which gets the originals.</source>
     <translation type="unfinished"></translation></message>
@@ -8439,6 +9776,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>offsets %1 to %2</source>
     <translation type="unfinished"></translation></message>
+  <message><source>on this %1 plan, the target has to be called %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>original</source>
     <translation type="unfinished"></translation></message>
   <message><source>partition</source>
@@ -8674,6 +10013,13 @@
   <message><source>Waiting to retry: %1. Nothing has been sent yet.</source>
     <translation type="unfinished"></translation></message>
   <message><source>its connection was removed</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>SaveText</name>
+  <message><source>%1 cannot be written: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Saved as %1.</source>
     <translation type="unfinished"></translation></message>
 </context>
 <context>
@@ -9937,6 +11283,512 @@
     <translation type="unfinished"></translation></message>
 </context>
 <context>
+  <name>State</name>
+  <message><source>%1 could not be read: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 from %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 has no content. Write [] if it is meant to be empty.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 has no content. Write {} if it is meant to be empty.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 has no value. Put quotes around an empty text or the word null.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 is not a valid value for %2. %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 must be a list, with a dash before each item or in square brackets.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 must be a map, with lines of the form KEY: VALUE.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 must be a single value, not a list or a map.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 must be a whole number from 1 to %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 must not be empty.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 needs the key %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>%Ln created</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln deleted</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln updated</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%n ACL(s)</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%n replica(s)</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%n subject(s)</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>'%1' is not a valid topic name. A name has 1 to 249 letters, digits, dots, underscores and hyphens.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A new connector needs its secrets, but the file masks %1. Use a reference such as ${file:PATH:KEY}, or create the connector first.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A prefix leaves out the brokers' settings.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A state file cannot hold %1, because it is a secret, a throttle or a setting of one machine.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A subject needs a name.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A subject needs at least one version.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>ACL of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>ACLs</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Adapt the file to a development cluster: lower replicas to the number of brokers, and skip connectors and whatever the cluster does not have.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Allow %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Applied the state: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Apply state</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker settings</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Check a state file without a cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Connector %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Connectors</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Connectors belong under the name of their Connect cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Declared</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Delete</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Delete what the file's sections do not list. Internal topics are always kept.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deny %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Did you mean %1?</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Do not count what only the cluster has as drift.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Impossible</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It changes nothing. The exit code is 3 if there is any drift.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It creates and updates, and deletes only with --prune. A section that the file omits is not managed. If the file has a mistake, or asks for something impossible, nothing is applied.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It is kept, because %1 refers to it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It is kept, because the file marks %1 as incomplete.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It refers to version %1 of %2, which the registry does not have.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It reports each mistake with its line, or counts what the file declares.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Its references lead into a cycle.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka Streams may keep state in it, so it is never pruned.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka cannot remove partitions.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka manages %1 itself. Remove it from the file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka refuses a name that differs from %1 only in dots and underscores.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Line %1 already has this ACL.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Line %1 already has this quota.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Make a cluster match a state file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Not in the file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Nothing was applied. Correct the file, or leave these out by kind or prefix.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Only names that start like this: those of topics, subjects and connectors, the resources of ACLs, and the users and client IDs of quotas.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Only this kind.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Quota of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Quotas</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reading it from the cluster failed: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Register schema</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Register schema for %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Registered %1, version %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Replicas are lowered to the number of brokers for %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa's YAML, Strimzi's resources or Terraform's.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Schema of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Schemas</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Settings of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show how a cluster differs from a state file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>State</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Subjects</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Text</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The ACL</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The ACL needs at least one operation.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster does not know this setting.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster does not know this setting. Did you mean %1?</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The cluster has %n ACL(s) of a kind that Samsa does not know.</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>The cluster has everything that the file lists.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster has no authorizer, so it cannot have ACLs.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster has no authorizer, so it has no ACLs.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster has no running broker with this ID.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The cluster has only %n running broker(s).</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>The config of %1 needs connector.class.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The connection has no Connect cluster of this name.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The connection has no Connect cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The connection has no schema registry.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The connectors of %1 could not be read: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The drift has %n more obstacle(s).</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>The file declares nothing that could be compared.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The file declares nothing. It needs sections such as topics:, as `samsa state export` writes them.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The file has %n more mistake(s).</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>The file has no section %1, so it does not manage that kind.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The file lists %n version(s) of %1, and a reference counts them from 1.</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>The file marks its section %1 as incomplete.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key %1 is unknown here. %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key must be a broker's ID, such as 1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The login that you are using loses access to %1, unless it is a super user.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The quota</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The reference</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The registry can check its new version only when the earlier steps are applied.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The registry does not list all of its subjects.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The secret differs.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The settings of these brokers could not be read: %1 (%2).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The state consists of broker settings, topics, ACLs, quotas, schemas and connectors, without secrets. If something could not be read, the export says so and the exit code is 3.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The value must be %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These are not in the file, and only pruning deletes them: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These connectors are skipped: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These internal topics are left out: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These secrets, throttles and settings of one machine are left out: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These settings need plugins, such as tiered storage, so they are skipped: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These subjects could not be read: %1 (%2).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These topics could not be read completely: %1 (%2).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These topics keep their additional partitions: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These topics keep their number of replicas: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster does not have these brokers, so their settings are skipped: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster does not have these settings, so they are skipped: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster does not take the values of these settings, so they are skipped: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster has no authorizer, so it gets none of the file's %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster has no schema registry, so it gets none of the file's %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This is outside the file's prefixes (%1).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This login may not describe the topic.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This name differs from the connector's key, %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This setting cannot be changed while brokers run.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This version is the same as version %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This version of Samsa reads only files with version: 1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This would move data. Assign the topic's partitions first.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>To undo it, delete the version.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topic %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topics</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topics may be missing, because %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Undo takes back all steps, but does not bring back lost data.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Undo takes back all steps, unless something has changed since.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Unknown</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Update</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Use one of these: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Versions of these subjects are skipped, because what they refer to is missing: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Write a cluster's state as code</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>all subjects</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it has no partitions yet</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it needs --format %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it needs a value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>its compatibility is still NONE, because it could not be restored: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>min.insync.replicas is lowered to the number of replicas for %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>no broker is up</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>not managed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read the state</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the broker did not answer</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the broker is down</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the broker's defaults</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the cluster has what the file declares.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the export is incomplete</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the schema became version %1 instead of %2; apply the file again</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the state has not been planned</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>there is no such kind</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>version %1</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>StateCopy</name>
+  <message><source>%1 is running, but did not get the whole state of %2. %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 now has the state of %2, without messages.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>There are %n more note(s).</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+</context>
+<context>
+  <name>StateExport</name>
+  <message><source>"%1" is not a name in Kubernetes. Use up to 63 lower-case letters, digits and hyphens.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 of %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 of broker %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A KafkaConnector must have its connector's name, and under another name a connector would lose its offsets. These are left out, because their names are invalid in Kubernetes or taken. Strimzi deletes connectors without a resource:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A KafkaUser cannot express these ACLs, so they are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A KafkaUser takes only the quotas of one named user, and most of them only as whole numbers up to 2147483647. These are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A resource holds only the latest schema, so the earlier versions of these subjects are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Confluent Cloud always keeps 3 replicas, so the replication factor of these topics is left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Confluent Cloud has no SCRAM users, so these are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Confluent Cloud's connectors have classes and settings of their own, so review these:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>For Strimzi: the API version. Releases before 0.49 need v1beta2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>For Strimzi: the name of the Kafka resource. The default is the connection's.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>For Strimzi: the namespace of the resources. The default is the connection's.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>For Terraform: Aiven's service name, or the cluster's ID at OVHcloud or Confluent.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>For Terraform: the project at Aiven or OVHcloud, or Confluent's environment ID.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>For Terraform: the provider. The default is that of the connection's service, or else kafka.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No KafkaUser can have the names of these users, so their ACLs, quotas and passwords are left out. Add them to the User Operator's STRIMZI_IGNORED_USERS_PATTERN, or it may delete all that:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Passwords cannot be exported. Create these Secrets with the key "password", or remove spec.authentication.password so that Strimzi generates new passwords:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Quotas have no import block, because not every release of the provider can import them. Applying them sets the same values again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi has no resource for schemas, so these subjects are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi has only SCRAM-SHA-512, so the SCRAM-SHA-256 passwords of these users are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi resources, exported by Samsa.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Terraform asks for these variables, whose values Samsa does not know or does not export:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Terraform resources for the provider %1, exported by Samsa. On a cluster that does not have them yet, remove the import blocks.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The KafkaUser resources may lack ACLs or quotas that this export does not cover. The User Operator removes whatever they do not list.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The SCRAM users could not be read (%1). The User Operator deletes the password of a user whose KafkaUser has no authentication, so add that first.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The connectors belong to KafkaConnect resources with these names, which need the annotation strimzi.io/use-connector-resources:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The metadata and rules of these subjects are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider block has no certificates or tokens. Add those that the cluster needs.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider cannot express that these connectors are paused or stopped:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider cannot express these ACLs, so they are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider cannot express these quotas, so they are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider cannot express these topic settings, so they are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider cannot stop a connector, so these are paused instead:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider expects the IDs of service accounts, such as sa-abc123. Replace these principals:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider has no resource for connectors, so these are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider has no resource for schemas, so these subjects are left out:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider must be one of these: %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The resources belong to a Kafka resource named %1. If yours has another name, give it with --strimzi-cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The resources that exist in Kubernetes could not be read, so their names and logins may differ from these. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The schema registry's compatibility level, %1, is left out.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The secrets of connectors are not exported. Create these Secrets with the keys that the settings refer to, and give Connect Strimzi's KubernetesSecretConfigProvider under the name "secrets":</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The user avnadmin is left out, because it belongs to the service.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The users are left out, because they could not be read: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These broker settings are left out, because they belong to the cluster's own resource:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These connectors are left out, because a KafkaMirrorMaker2 resource declares them:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These have no import block, because only the provider's API knows their IDs. If they exist there, import them before you apply, or Terraform tries to create them again:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These have no import block, because their names contain "#" or "/":</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These have no import block, because their names contain "|":</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These subjects are left out, because their schemas have references:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These subjects are left out, because they have no schema:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These topics are left out, because their settings could not be read and the Topic Operator would remove them:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These topics are left out, because their settings could not be read:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These users are left out, because their KafkaUser belongs to the same name with or without "CN=". The User Operator deletes their ACLs and quotas:</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This file is incomplete. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the quota of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>topic %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>user %1</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>StatePage</name>
+  <message><source>Apply…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Compare the cluster with a file first.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Compare with a file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Compare with a state file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Compare with a state file…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copies the export.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copy</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Export</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Export the cluster's state</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It gets the topics, settings, ACLs, quotas and schemas of %1, but no messages and no passwords.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It gets the topics, settings, ACLs, quotas and schemas of this cluster, but no messages.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Only the kinds and prefixes that you chose on the page are copied.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reading the state of %1…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reads the cluster and the file again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reload</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Save…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show the export first.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Shows how the cluster differs from a file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Shows it as YAML, or for Strimzi or Terraform.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Shows the plan that makes the cluster match the file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Start a local cluster like this one…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>State as code</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster's state is being read.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The export is not ready.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>What to do</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Writes the export to a file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>YAML files (*.yaml *.yml);;All files (*)</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
   <name>StatusText</name>
   <message><source>%1 is not connected.</source>
     <translation type="unfinished"></translation></message>
@@ -10027,7 +11879,19 @@
     <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>A contract is the text of a JSON object with metadata, ruleSet or both.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A principal has a type and a name, such as User:alice.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A quota for an IP address cannot also name a user or a client ID.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A quota has either %1 or %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A restart leaves nothing to undo.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A schema is text. Write schema: | and indent it on the next lines.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Action</source>
     <translation type="unfinished"></translation></message>
   <message><source>Active tasks</source>
     <translation type="unfinished"></translation></message>
@@ -10049,6 +11913,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Client</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Cluster</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Committed</source>
     <translation type="unfinished"></translation></message>
   <message><source>Connect cluster</source>
@@ -10056,6 +11922,8 @@
   <message><source>Connect clusters</source>
     <translation type="unfinished"></translation></message>
   <message><source>Difference</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Drift</source>
     <translation type="unfinished"></translation></message>
   <message><source>End</source>
     <translation type="unfinished"></translation></message>
@@ -10067,6 +11935,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Every setting has Kafka's default value.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>File</source>
+    <translation type="unfinished"></translation></message>
   <message><source>First offset</source>
     <translation type="unfinished"></translation></message>
   <message><source>Freezes the process until it is resumed.</source>
@@ -10074,6 +11944,8 @@
   <message><source>Group</source>
     <translation type="unfinished"></translation></message>
   <message><source>Host</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>How to reach it: kubernetes://CONTEXT/NAMESPACE, ssh://USER@HOST or socks5://HOST:PORT.</source>
     <translation type="unfinished"></translation></message>
   <message><source>ID</source>
     <translation type="unfinished"></translation></message>
@@ -10087,6 +11959,10 @@
     <translation type="unfinished"></translation></message>
   <message><source>Kill it again.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Kind</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Label matchers that pick this cluster in Prometheus, such as namespace=kafka.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Lag</source>
     <translation type="unfinished"></translation></message>
   <message><source>Leader</source>
@@ -10094,6 +11970,8 @@
   <message><source>Leaders</source>
     <translation type="unfinished"></translation></message>
   <message><source>Level</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Line</source>
     <translation type="unfinished"></translation></message>
   <message><source>Logger</source>
     <translation type="unfinished"></translation></message>
@@ -10125,6 +12003,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Not counting replicas</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Note</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Offline</source>
     <translation type="unfinished"></translation></message>
   <message><source>Offset</source>
@@ -10143,6 +12023,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Problem</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Property</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Read by</source>
     <translation type="unfinished"></translation></message>
   <message><source>Read-only</source>
@@ -10152,6 +12034,8 @@
   <message><source>Replicas</source>
     <translation type="unfinished"></translation></message>
   <message><source>Resume it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Search only this namespace. The default is all that your role may list.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Secret</source>
     <translation type="unfinished"></translation></message>
@@ -10177,23 +12061,43 @@
     <translation type="unfinished"></translation></message>
   <message><source>State</source>
     <translation type="unfinished"></translation></message>
+  <message><source>The ACL needs the key name. Write "*" for all names.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The YAML file, as `samsa state export` writes it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The address of a Kafka Connect cluster. For several, repeat it as NAME=URL.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The address of a ksqlDB server.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The address of the Prometheus server that has its metrics.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster matches the file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster's name, as samsa kubernetes list shows it.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The connection's name again. It is required to give up the lock of a production or read-only connection.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The connector has not committed any offset.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>The context of kubectl. The default is the current one.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group has no active members.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The members could not be read.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The name of the cluster resource is always kafka-cluster.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The name or ID of a saved connection.</source>
     <translation type="unfinished"></translation></message>
   <message><source>The plugin declares every setting.</source>
     <translation type="unfinished"></translation></message>
+  <message><source>The quota needs a user, a client-id or an ip.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The schema is not valid JSON: %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The subject, such as orders-value.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The version</source>
     <translation type="unfinished"></translation></message>
   <message><source>The worker finds no error.</source>
     <translation type="unfinished"></translation></message>
@@ -10217,6 +12121,10 @@
     <translation type="unfinished"></translation></message>
   <message><source>Version</source>
     <translation type="unfinished"></translation></message>
+  <message><source>What could be read matches the file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>What is not in the file is kept, unless you prune.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Why</source>
     <translation type="unfinished"></translation></message>
   <message><source>broker %1</source>
@@ -10230,6 +12138,8 @@
   <message><source>not a text file</source>
     <translation type="unfinished"></translation></message>
   <message><source>only the first %1 groups are listed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>some of the cluster could not be read</source>
     <translation type="unfinished"></translation></message>
   <message><source>the broker does not answer</source>
     <translation type="unfinished"></translation></message>
@@ -10312,6 +12222,8 @@
 <context>
   <name>Topics</name>
   <message><source>%1 (about %2)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 cannot add partitions to a topic; create a larger topic and copy the messages</source>
     <translation type="unfinished"></translation></message>
   <message><source>%1 cannot be changed while the broker is running</source>
     <translation type="unfinished"></translation></message>
@@ -11041,6 +12953,37 @@
     <translation type="unfinished"></translation></message>
 </context>
 <context>
+  <name>Yaml</name>
+  <message><source>%1 appears twice. The first one is in line %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A key must be a name. Put quotes around it if it is one.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A second document starts here. The file must contain only one.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An alias cannot refer to something that contains it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Only maps can be merged with &lt;&lt;.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Tags are not supported. Put quotes around a value that starts with !.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The aliases expand to a document that is too large.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The document is nested too deeply.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>There is a control character here, so this is not a YAML file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This alias has no anchor. Put quotes around a value that starts with *.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This is not valid YAML (%1). Check the indentation and the quotes.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This is not valid YAML: there is a stray character in or before this line.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>YAML is indented with spaces, but this line has a tab.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>line %1: %2</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
   <name>app::desktop::Check</name>
   <message><source>%1 brokers up, %2 messages acknowledged by all replicas, %3 failed; lag: billing %4, warehouse %5</source>
     <translation type="unfinished"></translation></message>
@@ -11073,6 +13016,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Edit…</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Find clusters…</source>
+    <translation type="unfinished"></translation></message>
   <message><source>It is already unlocked</source>
     <translation type="unfinished"></translation></message>
   <message><source>It is locked</source>
@@ -11088,6 +13033,8 @@
   <message><source>Only production and read-only clusters are locked</source>
     <translation type="unfinished"></translation></message>
   <message><source>Open connections stay open</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Pick a cluster in Kubernetes, Heroku, Aiven, OVHcloud, Confluent Cloud or Amazon MSK</source>
     <translation type="unfinished"></translation></message>
   <message><source>Production, locked.</source>
     <translation type="unfinished"></translation></message>
@@ -11457,6 +13404,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>User</source>
     <translation type="unfinished"></translation></message>
+  <message><source>managed by the provider</source>
+    <translation type="unfinished"></translation></message>
   <message><source>no ACLs</source>
     <translation type="unfinished"></translation></message>
 </context>
@@ -11758,6 +13707,20 @@
     <translation type="unfinished"></translation></message>
 </context>
 <context>
+  <name>models::metrics::PastView</name>
+  <message><source>%1 They may be incomplete because %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Earlier values are from %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>From %1.</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>models::metrics::TraceLoader</name>
+  <message><source>%1 is slow to answer.</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
   <name>models::registry::SubjectTableModel</name>
   <message><source>ID</source>
     <translation type="unfinished"></translation></message>
@@ -11929,6 +13892,8 @@
 </context>
 <context>
   <name>shell</name>
+  <message><source>Giving %1 the state of %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Traffic</source>
     <translation type="unfinished"></translation></message>
 </context>
@@ -11976,6 +13941,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>List only ACLs for this principal and resource</source>
     <translation type="unfinished"></translation></message>
+  <message><source>List, add and delete the provider's own ACLs, which grant several operations at once</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Loading the ACLs of %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>No ACL matches.</source>
@@ -11989,6 +13956,8 @@
   <message><source>Open the topic or group of the selected ACL</source>
     <translation type="unfinished"></translation></message>
   <message><source>Open topic or group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Provider's ACLs…</source>
     <translation type="unfinished"></translation></message>
   <message><source>Refresh</source>
     <translation type="unfinished"></translation></message>
@@ -12016,11 +13985,17 @@
     <translation type="unfinished"></translation></message>
   <message><source>The cluster's ACLs are not known</source>
     <translation type="unfinished"></translation></message>
+  <message><source>The connection has no provider</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The list includes what the provider's own ACLs grant</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The plan shows who gains or loses access</source>
     <translation type="unfinished"></translation></message>
   <message><source>There is nothing to export</source>
     <translation type="unfinished"></translation></message>
   <message><source>This ACL is not for a topic or group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>from %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>no authorizer</source>
     <translation type="unfinished"></translation></message>
@@ -12194,6 +14169,8 @@
 <context>
   <name>ui::access::UsersPage</name>
   <message numerus="yes"><source>%Ln SCRAM user(s)</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln user(s) at %1</source>
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
   <message><source>Access</source>
     <translation type="unfinished"></translation></message>
@@ -12701,6 +14678,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>With Kafka's tools</source>
     <translation type="unfinished"></translation></message>
+  <message><source>With kubectl</source>
+    <translation type="unfinished"></translation></message>
   <message><source>With the samsa command</source>
     <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>and %n more</source>
@@ -12745,17 +14724,21 @@
     <translation type="unfinished"></translation></message>
   <message><source>Choose…</source>
     <translation type="unfinished"></translation></message>
-  <message><source>Connect and ksqlDB for %1</source>
-    <translation type="unfinished"></translation></message>
   <message><source>Enter the addresses of the servers that you run beside this cluster. To remove one, empty its field.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Kafka Connect</source>
     <translation type="unfinished"></translation></message>
   <message><source>Kafka Connect %1</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Label selector</source>
+    <translation type="unfinished"></translation></message>
   <message><source>One on each line</source>
     <translation type="unfinished"></translation></message>
   <message><source>Planning…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Prometheus</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Services for %1</source>
     <translation type="unfinished"></translation></message>
   <message><source>Show the plan</source>
     <translation type="unfinished"></translation></message>
@@ -13837,6 +15820,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Fill in the form from the clipboard</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Find clusters…</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Needed for the passwords for %1.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Needed for this connection's passwords.</source>
@@ -13853,6 +15838,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Remove…</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Samsa has filled in the settings. Check the name and the access, and then connect.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Save</source>
     <translation type="unfinished"></translation></message>
   <message><source>Unlock the vault…</source>
@@ -13860,6 +15847,8 @@
 </context>
 <context>
   <name>ui::connections::ConnectionFields</name>
+  <message><source>A context of your kubectl. Samsa starts a port-forward to each broker that it needs.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>AWS IAM (Amazon MSK)</source>
     <translation type="unfinished"></translation></message>
   <message><source>AWS profile</source>
@@ -13872,9 +15861,13 @@
     <translation type="unfinished"></translation></message>
   <message><source>Certificate</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Changes still go through %1. Detach the provider if these servers are another cluster's.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Client ID</source>
     <translation type="unfinished"></translation></message>
   <message><source>Client secret</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Context</source>
     <translation type="unfinished"></translation></message>
   <message><source>Direct</source>
     <translation type="unfinished"></translation></message>
@@ -13888,17 +15881,25 @@
     <translation type="unfinished"></translation></message>
   <message><source>Empty: system CAs</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Empty: the login of gcloud</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Empty: these keys need none</source>
     <translation type="unfinished"></translation></message>
   <message><source>Enter a name.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Extensions</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Google Cloud IAM</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Kerberos (GSSAPI)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Key file</source>
     <translation type="unfinished"></translation></message>
   <message><source>Key password</source>
     <translation type="unfinished"></translation></message>
   <message><source>Keytab</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kubernetes (kubectl)</source>
     <translation type="unfinished"></translation></message>
   <message><source>Login over TLS</source>
     <translation type="unfinished"></translation></message>
@@ -13912,9 +15913,13 @@
     <translation type="unfinished"></translation></message>
   <message><source>Name</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Namespace</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Network</source>
     <translation type="unfinished"></translation></message>
   <message><source>Not encrypted</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Optional</source>
     <translation type="unfinished"></translation></message>
   <message><source>Password</source>
     <translation type="unfinished"></translation></message>
@@ -13923,6 +15928,8 @@
   <message><source>Principal</source>
     <translation type="unfinished"></translation></message>
   <message><source>Private key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Provider</source>
     <translation type="unfinished"></translation></message>
   <message><source>Proxy</source>
     <translation type="unfinished"></translation></message>
@@ -13954,11 +15961,17 @@
     <translation type="unfinished"></translation></message>
   <message><source>Session token</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Strimzi cluster</source>
+    <translation type="unfinished"></translation></message>
   <message><source>TLS</source>
     <translation type="unfinished"></translation></message>
   <message><source>The host as you would pass it to ssh. Your ~/.ssh/config, keys and agent are used.</source>
     <translation type="unfinished"></translation></message>
-  <message><source>The proxy or SSH host resolves the brokers' names and connects to all of them</source>
+  <message><source>The name of the Kafka resource. It is needed only if two clusters advertise the same hosts.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The path of a service account's key. Without one, application default credentials are used.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The proxy, the SSH host or Kubernetes resolves the brokers' names and connects to all of them</source>
     <translation type="unfinished"></translation></message>
   <message><source>Token URL</source>
     <translation type="unfinished"></translation></message>
@@ -13994,6 +16007,144 @@
     <translation type="unfinished"></translation></message>
 </context>
 <context>
+  <name>ui::connections::FieldRows</name>
+  <message><source>Cannot read the file %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>More settings</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Optional</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::connections::FindClustersDialog</name>
+  <message numerus="yes"><source>%n more could not be read.</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>Back</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cancel</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Choose where your cluster runs. Samsa fills in its connection.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Clusters</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Clusters in %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Continue</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Could not list the clusters</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Filter clusters</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Find clusters</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Looking for clusters</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Next, you can test the connection and save it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No Kafka clusters found</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No cluster matches the filter.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No clusters in the part that could be read</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reading the cluster's addresses, certificates and login…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Search again</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Select a cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Sign in again</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Stop</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The sign-in was refused</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This list may be incomplete. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Where the cluster runs</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::connections::KubernetesSource</name>
+  <message><source>%1 (%2), external address</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 (%2), port-forward</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Add one with your platform's tool. If your kubeconfig is not ~/.kube/config, set KUBECONFIG before you start Samsa.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Also use</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Context</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Could not read the contexts</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Empty: all namespaces</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Empty: enter the login yourself</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kubernetes has no user for this listener. You enter the login in the next step.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Listener</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Namespace</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>None: I will enter the login</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Platform</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reading the contexts of kubectl</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa needs kubectl for this</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa uses your own kubectl and its login. It finds the clusters of Strimzi and of other charts, and reaches their brokers through port-forwards. It changes nothing in Kubernetes.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>State</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster is not ready: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The name of a namespace has only lower-case letters, digits and “-”.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This cluster has no listener for clients yet. Search again when it is ready.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Try again</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Try another context or namespace. For brokers that Samsa does not recognize, add a connection and choose Kubernetes under Network.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>User</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your role cannot list the users. Samsa reads the secret of the user that you name.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>kubectl has no contexts</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>not ready</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>ready</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>unknown</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::connections::NewKeyDialog</name>
+  <message><source>Add a connection with a new API key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cancel</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Needed for the API key of %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Review…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The provider shows a key's secret only once, so Samsa saves it with the connection.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>There is no keychain, and the vault cannot be read, so the key could not be saved.</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
   <name>ui::connections::PemField</name>
   <message><source>Certificates and keys (*.pem *.crt *.cer *.key);;All files (*)</source>
     <translation type="unfinished"></translation></message>
@@ -14009,6 +16160,56 @@
     <translation type="unfinished"></translation></message>
 </context>
 <context>
+  <name>ui::connections::ProviderRow</name>
+  <message><source>Cancel</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Detach</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Forget the provider and its sign-in, and use only Kafka's protocol</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Sign in</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Sign in again…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Sign in to %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Signing in…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This sign-in works, but it cannot see the cluster %1. Use one of the account that has it. %2</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::connections::ProviderSource</name>
+  <message><source>App</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Asking %1 how to log in to %2…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Check that this sign-in belongs to the right account, and that it may see the cluster.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Check the region and the account: Amazon lists the clusters of one region at a time.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Environment</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Log in with</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Nothing is created until you have seen the plan.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Plan</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Project</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Region</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>State</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Try again</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
   <name>ui::connections::ServiceFields</name>
   <message><source>%1 CA</source>
     <translation type="unfinished"></translation></message>
@@ -14019,6 +16220,8 @@
   <message><source>%1 user</source>
     <translation type="unfinished"></translation></message>
   <message><source>Add a Connect cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Adds the brokers' own metrics, and their history, to the charts.</source>
     <translation type="unfinished"></translation></message>
   <message><source>Connect</source>
     <translation type="unfinished"></translation></message>
@@ -14034,6 +16237,12 @@
     <translation type="unfinished"></translation></message>
   <message><source>Kafka Connect %1</source>
     <translation type="unfinished"></translation></message>
+  <message><source>Label selector</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Picks this cluster where Prometheus holds several.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Prometheus</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Registry</source>
     <translation type="unfinished"></translation></message>
   <message><source>Schema registry</source>
@@ -14041,6 +16250,29 @@
   <message><source>The REST address of a worker, or several with commas. For Confluent Cloud, enter https://api.confluent.cloud/connect/v1/environments/ENVIRONMENT/clusters/CLUSTER and a Cloud API key.</source>
     <translation type="unfinished"></translation></message>
   <message><source>ksqlDB</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::connections::SignInForm</name>
+  <message><source>Could not forget the sign-in. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Could not look for a remembered sign-in. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Could not remember the sign-in. %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Forget sign-in</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Remember this sign-in in the keychain</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Remember this sign-in in the vault</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa filled in values from your environment variables.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa has forgotten the sign-in. Saved connections keep their own.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Sign in with</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This is the sign-in that Samsa remembers.</source>
     <translation type="unfinished"></translation></message>
 </context>
 <context>
@@ -16184,6 +18416,8 @@
     <translation type="unfinished"></translation></message>
   <message><source>Hide its producers</source>
     <translation type="unfinished"></translation></message>
+  <message><source>ID or topic</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No coordinator will end them. Abort them to unblock consumers.</source>
     <translation type="unfinished"></translation></message>
   <message><source>No idempotent or transactional producer has written recently.</source>
@@ -16865,6 +19099,68 @@
     <translation type="unfinished"></translation></message>
 </context>
 <context>
+  <name>ui::metrics::MeasureCard</name>
+  <message><source>Asking Prometheus…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No data for this period.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Prometheus has no metric for this in this period.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>broker %1</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>the %n highest</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>the %n lowest</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>whole cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>worst broker</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::metrics::MetricsPage</name>
+  <message><source>1 day</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>1 h</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>15 min</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>6 h</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>7 days</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Ask Prometheus again</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Brokers</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Busiest topics</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>How to split the charts</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka's protocol does not tell bytes in and out, request latency or idle handlers. If Prometheus watches this cluster, Samsa can chart them.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Metrics</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No Prometheus server</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Period</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Prometheus at %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Refresh</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Say which Prometheus server has this cluster's metrics</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Set the Prometheus server…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topic</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topics</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
   <name>ui::mirrors::MirrorsPage</name>
   <message numerus="yes"><source>%n missing on the target</source>
     <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
@@ -17226,6 +19522,31 @@
   <message><source>the address</source>
     <translation type="unfinished"></translation></message>
   <message><source>throttle still set</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::provider::LimitsPage</name>
+  <message><source>Consumer groups</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create a consumer group, so that consumers can join it</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Delete group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Delete the selected groups and their offsets</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Groups need not be created on this cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Limits</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Limits of the plan</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Select a group first</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>shared plan</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>that consumers may join</source>
     <translation type="unfinished"></translation></message>
 </context>
 <context>
@@ -18650,6 +20971,103 @@
   <message><source>Stop</source>
     <translation type="unfinished"></translation></message>
   <message><source>running</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::state::CompareView</name>
+  <message><source>%1 cannot be read: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Choose a state file first.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Choose a state file or drop one here to see how the cluster differs from it. Nothing changes until you apply it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Compare %1 with a file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Comparing %1 with the file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Delete what the file does not list</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Drift</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Like --prune, it affects only the kinds and prefixes that the file and the scope cover.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Mistakes in the file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No drift</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No drift was found</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>Nothing can be applied, because %n difference(s) cannot be compared or removed.</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>The comparison is not ready yet.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The file could not be compared</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The file could not be compared.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The file has mistakes. Correct them, and then reload it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>There is nothing to apply.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it is not a regular file, or it is too large</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::state::ExportView</name>
+  <message><source>Cluster ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Environment ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Format</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>If this is empty, the export takes what the connection knows.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka resource</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Namespace</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Option of the format</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Preview of the export</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Project</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Project ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reading the state of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa's YAML</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Save the export</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Service name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Strimzi resources</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Terraform for Aiven</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Terraform for Confluent Cloud</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Terraform for OVHcloud</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Terraform for any Kafka</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The comments at the top have %n note(s) on what is left out or needs your attention.</source>
+    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+  <message><source>The export is incomplete.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The state could not be exported</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the export</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::state::ScopeFields</name>
+  <message><source>Only names that start with…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Prefixes</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Separate several prefixes with commas.</source>
     <translation type="unfinished"></translation></message>
 </context>
 <context>

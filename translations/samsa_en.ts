@@ -169,6 +169,11 @@
     <translation><numerusform>%n byte is left over</numerusform><numerusform>%n bytes are left over</numerusform></translation></message>
 </context>
 <context>
+  <name>Discovery</name>
+  <message numerus="yes"><source>Create %n API key(s) and add the connection %1</source>
+    <translation><numerusform>Create %n API key and add the connection %1</numerusform><numerusform>Create %n API keys and add the connection %1</numerusform></translation></message>
+</context>
+<context>
   <name>Events</name>
   <message numerus="yes"><source>%1, %n member(s)</source>
     <translation><numerusform>%1, %n member</numerusform><numerusform>%1, %n members</numerusform></translation></message>
@@ -371,6 +376,16 @@
     <translation><numerusform>leads %n partition</numerusform><numerusform>leads %n partitions</numerusform></translation></message>
 </context>
 <context>
+  <name>ProviderAdmin</name>
+  <message numerus="yes"><source>%1 needs at least %n replica(s)</source>
+    <translation><numerusform>%1 needs at least %n replica</numerusform><numerusform>%1 needs at least %n replicas</numerusform></translation></message>
+</context>
+<context>
+  <name>ProviderApi</name>
+  <message numerus="yes"><source>The rate limit of %1 was reached. Try again in %n second(s).</source>
+    <translation><numerusform>The rate limit of %1 was reached. Try again in %n second.</numerusform><numerusform>The rate limit of %1 was reached. Try again in %n seconds.</numerusform></translation></message>
+</context>
+<context>
   <name>Query</name>
   <message numerus="yes"><source>%1 and %n more topic(s)</source>
     <translation><numerusform>%1 and %n more topic</numerusform><numerusform>%1 and %n more topics</numerusform></translation></message>
@@ -413,6 +428,36 @@
   <name>SidebarHealth</name>
   <message numerus="yes"><source>%n broker(s) down</source>
     <translation><numerusform>%n broker down</numerusform><numerusform>%n brokers down</numerusform></translation></message>
+</context>
+<context>
+  <name>State</name>
+  <message numerus="yes"><source>%Ln created</source>
+    <translation><numerusform>%Ln created</numerusform><numerusform>%Ln created</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln deleted</source>
+    <translation><numerusform>%Ln deleted</numerusform><numerusform>%Ln deleted</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln updated</source>
+    <translation><numerusform>%Ln updated</numerusform><numerusform>%Ln updated</numerusform></translation></message>
+  <message numerus="yes"><source>%n ACL(s)</source>
+    <translation><numerusform>%n ACL</numerusform><numerusform>%n ACLs</numerusform></translation></message>
+  <message numerus="yes"><source>%n replica(s)</source>
+    <translation><numerusform>%n replica</numerusform><numerusform>%n replicas</numerusform></translation></message>
+  <message numerus="yes"><source>%n subject(s)</source>
+    <translation><numerusform>%n subject</numerusform><numerusform>%n subjects</numerusform></translation></message>
+  <message numerus="yes"><source>The cluster has %n ACL(s) of a kind that Samsa does not know.</source>
+    <translation><numerusform>The cluster has %n ACL of a kind that Samsa does not know.</numerusform><numerusform>The cluster has %n ACLs of a kind that Samsa does not know.</numerusform></translation></message>
+  <message numerus="yes"><source>The cluster has only %n running broker(s).</source>
+    <translation><numerusform>The cluster has only %n running broker.</numerusform><numerusform>The cluster has only %n running brokers.</numerusform></translation></message>
+  <message numerus="yes"><source>The drift has %n more obstacle(s).</source>
+    <translation><numerusform>The drift has %n more obstacle.</numerusform><numerusform>The drift has %n more obstacles.</numerusform></translation></message>
+  <message numerus="yes"><source>The file has %n more mistake(s).</source>
+    <translation><numerusform>The file has %n more mistake.</numerusform><numerusform>The file has %n more mistakes.</numerusform></translation></message>
+  <message numerus="yes"><source>The file lists %n version(s) of %1, and a reference counts them from 1.</source>
+    <translation><numerusform>The file lists %n version of %1, and a reference counts them from 1.</numerusform><numerusform>The file lists %n versions of %1, and a reference counts them from 1.</numerusform></translation></message>
+</context>
+<context>
+  <name>StateCopy</name>
+  <message numerus="yes"><source>There are %n more note(s).</source>
+    <translation><numerusform>There is %n more note.</numerusform><numerusform>There are %n more notes.</numerusform></translation></message>
 </context>
 <context>
   <name>Text</name>
@@ -482,6 +527,8 @@
   <name>ui::access::UsersPage</name>
   <message numerus="yes"><source>%Ln SCRAM user(s)</source>
     <translation><numerusform>%Ln SCRAM user</numerusform><numerusform>%Ln SCRAM users</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln user(s) at %1</source>
+    <translation><numerusform>%Ln user at %1</numerusform><numerusform>%Ln users at %1</numerusform></translation></message>
 </context>
 <context>
   <name>ui::alerts::AlertsPage</name>
@@ -550,6 +597,11 @@
   <name>ui::connect::StatusView</name>
   <message numerus="yes"><source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
     <translation><numerusform>The sink has not committed %n message before this one. A skip would pass over it too, and it may not have been delivered.</numerusform><numerusform>The sink has not committed %n messages before this one. A skip would pass over them too, and they may not have been delivered.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::connections::FindClustersDialog</name>
+  <message numerus="yes"><source>%n more could not be read.</source>
+    <translation><numerusform>%n more could not be read.</numerusform><numerusform>%n more could not be read.</numerusform></translation></message>
 </context>
 <context>
   <name>ui::connections::TestPanel</name>
@@ -706,6 +758,13 @@
     <translation><numerusform>Copied %1 character</numerusform><numerusform>Copied %1 characters</numerusform></translation></message>
 </context>
 <context>
+  <name>ui::metrics::MeasureCard</name>
+  <message numerus="yes"><source>the %n highest</source>
+    <translation><numerusform>the %n highest</numerusform><numerusform>the %n highest</numerusform></translation></message>
+  <message numerus="yes"><source>the %n lowest</source>
+    <translation><numerusform>the %n lowest</numerusform><numerusform>the %n lowest</numerusform></translation></message>
+</context>
+<context>
   <name>ui::mirrors::MirrorsPage</name>
   <message numerus="yes"><source>%n missing on the target</source>
     <translation><numerusform>%n missing on the target</numerusform><numerusform>%n missing on the target</numerusform></translation></message>
@@ -799,6 +858,16 @@
   <name>ui::shell::TabStrip</name>
   <message numerus="yes"><source>%n tab(s)</source>
     <translation><numerusform>%n tab</numerusform><numerusform>%n tabs</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::state::CompareView</name>
+  <message numerus="yes"><source>Nothing can be applied, because %n difference(s) cannot be compared or removed.</source>
+    <translation><numerusform>Nothing can be applied, because %n difference cannot be compared or removed.</numerusform><numerusform>Nothing can be applied, because %n differences cannot be compared or removed.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::state::ExportView</name>
+  <message numerus="yes"><source>The comments at the top have %n note(s) on what is left out or needs your attention.</source>
+    <translation><numerusform>The comments at the top have %n note on what is left out or needs your attention.</numerusform><numerusform>The comments at the top have %n notes on what is left out or needs your attention.</numerusform></translation></message>
 </context>
 <context>
   <name>ui::topics::CompactionCard</name>

@@ -36,11 +36,14 @@ add_subdirectory(flow)
 add_subdirectory(applications)
 add_subdirectory(connect)
 add_subdirectory(mirrors)
+add_subdirectory(metrics)
+add_subdirectory(provider)
+add_subdirectory(state)
 add_subdirectory(lab)
 
 # The PageSpecs are a library of their own, so that a feature and its tests do not link all of models/workbench.
 set(features access alerts applications audit compose connect deadletters flow groups ksql lab maintenance messages
-  mirrors overview replay schemas settings topics)
+  metrics mirrors overview provider replay schemas settings state topics)
 list(TRANSFORM features APPEND /page_specs.cpp OUTPUT_VARIABLE specs)
 list(TRANSFORM features PREPEND ui_ OUTPUT_VARIABLE libraries)
 samsa_ui_library(ui_page_specs SOURCES ${specs} LINKS models_workbench ${libraries})

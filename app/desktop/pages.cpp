@@ -1,4 +1,5 @@
 // The features whose pages the window has, in the order of the sidebar.
+#include "app/desktop/start_local_cluster.h"
 #include "app/desktop/welcome_page.h"
 #include "app/desktop/window.h"
 #include "ui/access/page_specs.h"
@@ -13,6 +14,9 @@
 #include "ui/flow/page_specs.h"
 #include "ui/groups/page_specs.h"
 #include "ui/ksql/page_specs.h"
+#include "ui/metrics/page_specs.h"
+#include "ui/provider/page_specs.h"
+#include "ui/state/page_specs.h"
 #include "ui/lab/page_specs.h"
 #include "ui/maintenance/page_specs.h"
 #include "ui/messages/hex_view.h"
@@ -89,7 +93,10 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::schemas::pageSpecs(services));
     pages.addAll(ui::settings::pageSpecs(services));
     pages.addAll(ui::maintenance::pageSpecs(services));
+    pages.addAll(ui::metrics::pageSpecs(services));
+    pages.addAll(ui::provider::pageSpecs(services));
     pages.addAll(ui::access::pageSpecs(services));
+    pages.addAll(ui::state::pageSpecs(services, std::bind_front(startLocalCluster, std::ref(services))));
     pages.addAll(ui::alerts::pageSpecs(services, std::bind_front(openVaultDialog, services.secrets.get())));
     pages.addAll(ui::audit::pageSpecs(services));
     pages.addAll(ui::lab::pageSpecs(services, makeBytesView));

@@ -64,6 +64,21 @@ void registerOperations(operations::Registry& registry);
 namespace models::flow {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::providers {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::prometheus {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::kubernetes {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::discovery {
+void registerOperations(operations::Registry& registry);
+}
+namespace models::state {
+void registerOperations(operations::Registry& registry);
+}
 
 namespace models::workbench {
 
@@ -85,6 +100,11 @@ const operations::Registry& allOperations() {
         applications::registerOperations(made);
         mirrors::registerOperations(made);
         flow::registerOperations(made);
+        providers::registerOperations(made);
+        prometheus::registerOperations(made);
+        kubernetes::registerOperations(made);
+        discovery::registerOperations(made);
+        state::registerOperations(made);
         alerts::registerOperations(made);
         connections::registerOperations(made);
         localcluster::registerOperations(made);

@@ -5,6 +5,10 @@
 #include "models/compaction/survey_estimator.h"
 #include "models/connect/connect_client.h"
 #include "models/ksql/ksql_client.h"
+#include "models/kubernetes/operator_guard.h"
+#include "models/prometheus/prometheus_client.h"
+#include "models/providers/provider_admin.h"
+#include "models/state/bulk_topics.h"
 #include "models/localcluster/local_control.h"
 #include "models/mirrors/topic_reader.h"
 #include "models/registry/subject_client.h"
@@ -19,7 +23,7 @@ void provideKafka(operations::Backends& backends, const Result<std::shared_ptr<c
     backends.provide<client::ClusterHandle>([handle] { return handle; });
     backends.provide<wire::AdminClient>([handle]() -> Result<std::shared_ptr<wire::AdminClient>> {
         const auto open = TRY(handle);
-        return std::make_shared<wire::AdminClient>(open->config(), open);
+        return providers::openAdmin(open->config(), open);
     });
     backends.provide<session::Observer>([handle]() -> Result<std::shared_ptr<session::Observer>> {
         const auto open = TRY(handle);
@@ -37,6 +41,9 @@ void provideServices(operations::Backends& backends, const Result<client::Client
     connect::provideBackends(backends, config);
     mirrors::provideBackends(backends, config);
     ksql::provideBackends(backends, config);
+    kubernetes::provideGuard(backends, config);
+    prometheus::provideBackends(backends, config);
+    state::provideBackends(backends, config);
 }
 
 void provideProfile(operations::Backends& backends, const Profile& profile) {

@@ -66,10 +66,10 @@ int brokerStep(const QString& name) {
 /// The folders of models/ and app/, lowest first. Names that are joined by "|" do not include each other.
 const QMap<QString, QString> kFolderOrder{
     {u"models"_s,
-     u"base < network < http < tokens < client < operations < store < metrics < wire < session < serdes < "
-     "audit < changes < registry < connect < secrets < alerts < localcluster < topics < compaction < "
-     "maintenance < access < groups < connections < masking < ksql|lab < messages < search < deadletters < replay < "
-     "compose < applications|mirrors < flow < workbench"_s},
+     u"base < yaml < network < http < tokens < client < operations < store < metrics < wire < providers < session < "
+     "serdes < audit < changes < registry < connect < prometheus < secrets < alerts < localcluster < topics < "
+     "compaction < maintenance < access < groups < connections < kubernetes|discovery < masking < ksql|lab < "
+     "messages < search < deadletters < replay < compose < applications|mirrors < flow|state < workbench"_s},
     {u"app"_s, u"common < cli < demo|registry|search|replay|watch|mcp|install < commands < desktop"_s}};
 
 /// For two folders under the same top-level folder. Files directly in app/ are programs, and may include all of it.

@@ -1,7 +1,7 @@
 # Only this folder knows QCustomPlot. Debian's package has neither a CMake nor a pkg-config file.
 find_package(Qt6 6.4 REQUIRED COMPONENTS PrintSupport)
 find_path(QCUSTOMPLOT_INCLUDE_DIR qcustomplot.h REQUIRED)
-find_library(QCUSTOMPLOT_LIBRARY QCustomPlotQt6 REQUIRED)
+find_library(QCUSTOMPLOT_LIBRARY NAMES QCustomPlotQt6 qcustomplot-qt6 REQUIRED)
 add_library(qcustomplot INTERFACE)
 target_include_directories(qcustomplot SYSTEM INTERFACE "${QCUSTOMPLOT_INCLUDE_DIR}")
 target_link_libraries(qcustomplot INTERFACE "${QCUSTOMPLOT_LIBRARY}" Qt6::Widgets Qt6::PrintSupport)

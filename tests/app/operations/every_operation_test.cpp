@@ -3,7 +3,12 @@
 #include "models/workbench/all_operations.h"
 #include "tests/app/operations/prepare_applications.h"
 #include "tests/app/operations/prepare_connect.h"
+#include "tests/app/operations/other_language.h"
+#include "tests/app/operations/prepare_kubernetes.h"
 #include "tests/app/operations/prepare_mirrors.h"
+#include "tests/app/operations/prepare_prometheus.h"
+#include "tests/app/operations/prepare_providers.h"
+#include "tests/app/operations/prepare_state.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
 #include "tests/support/fake_ksql.h"
@@ -158,6 +163,7 @@ class EveryOperationTest : public QObject {
         write(u"moves.json"_s, R"({"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3]}]})");
         write(u"password.txt"_s, "correct horse battery\n");
         write(u"webhook.url"_s, "https://hooks.example.org/horse\n");
+        tests::prepareState();
         qputenv("SAMSA_VAULT_PASSWORD_FILE", m_home->path().toUtf8() + "/password.txt");
         for (const auto& topic : {u"orders"_s, u"payments"_s}) {
             must(u"topic create %1 --partitions 3 --replicas 2"_s.arg(topic));
@@ -178,12 +184,15 @@ class EveryOperationTest : public QObject {
     }
     void startServices() {
         m_ksql = std::make_unique<tests::FakeKsql>();
-        must(u"connection set-services -c dev --connect-url %1 --ksql-url %2"_s.arg(tests::prepareConnect(),
-                                                                                    m_ksql->url()));
+        must(u"connection set-services -c dev --connect-url %1 --ksql-url %2 --prometheus-url %3"_s.arg(
+            tests::prepareConnect(), m_ksql->url(), tests::preparePrometheus()));
     }
-    /// Prepares the examples of queries and changes about mirrors and applications. Returns whether later examples
-    /// could notice.
+    /// Prepares the examples of queries and changes about other systems. Returns whether later examples could notice.
     static bool preparePipelines(const Operation& operation) {
+        if (operation.noun() == u"provider" && operation.id != u"provider limits")
+            return tests::prepareProviderAccount(operation.id);
+        if (operation.noun() == u"kubernetes")
+            tests::prepareKubernetes();
         if (operation.noun() == u"mirror")
             tests::prepareMirrors(workbench::Workbench({u"test"_s}).open({u"dev"_s}).value()->info().config);
         return tests::prepareApplications(operation.id, must);
@@ -253,6 +262,9 @@ class EveryOperationTest : public QObject {
         const auto plan = planOf(operation, exampleWords(operation, operation.examples.first()));
         VERIFY_RESULT(plan);
         QCOMPARE(missingParts(*plan), QStringList());
+        const auto pipeline = cluster->pipeline().value();
+        QCOMPARE(tests::comparedPartsInAnotherLanguage(pipeline, plan->change),
+                 tests::comparedPartsOf(pipeline, plan->change));
         if (plan->undo)
             QCOMPARE(missingParts(plan->undo, allOperations()), QStringList());
         const auto isSecret = [](const auto& each) {

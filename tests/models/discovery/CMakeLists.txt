@@ -1,3 +1,4 @@
+find_package(OpenSSL 3.0 REQUIRED)
 add_library(test_providers STATIC ../../support/fake_providers.cpp ../../support/fake_providers_listings.cpp
   ../../support/fake_providers_logins.cpp ../../support/fake_aiven.cpp ../../support/fake_heroku.cpp ../../support/fake_ovh.cpp)
 target_link_libraries(test_providers PUBLIC project_options models_providers Qt6::Core
