@@ -52,6 +52,7 @@ struct KeyToCreate {
     QString resource; ///< "lkc-..." or "lsrc-..."
     QString owner;    ///< "u-..." or "sa-..."
     bool forRegistry = false;
+    bool operator==(const KeyToCreate&) const = default;
 };
 
 struct FoundConnection {
@@ -62,6 +63,7 @@ struct FoundConnection {
     /// If there are any, the profile has no login yet. It cannot be tested, and only changeToAdd() can save it.
     QList<KeyToCreate> keys = {};
     client::ClientConfig signIn = {}; ///< With which the keys are created.
+    bool operator==(const FoundConnection&) const = default;
 };
 
 class Finder {

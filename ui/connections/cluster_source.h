@@ -15,6 +15,8 @@ struct ClusterListing {
     QHash<QString, int> widths = {};
     QStringList gaps = {};  ///< Sentences about what could not be read. The list is partial if there is any.
     QString emptyText = {}; ///< What to try if there are no rows.
+    /// Qt needs this for a signal that carries a Result.
+    bool operator==(const ClusterListing& other) const { return table.rows == other.table.rows && gaps == other.gaps; }
 };
 
 class ClusterSource : public QObject {
