@@ -133,7 +133,9 @@ struct FakeProvider::Private {
     void serve(const FakeProvider& fake, int fd) {
         QByteArray buffer;
         while (const auto request = receiveRequest(fd, buffer)) {
-            const auto reply = replyTo(fake, *request);
+            auto reply = replyTo(fake, *request);
+            if (provider == Provider::Ovh && reply.status == 200 && reply.json.isUndefined())
+                reply.json = QJsonValue::Null; // OVHcloud's own client rejects an empty body.
             if (reply.status == FakeReply::kClose)
                 break;
             if (reply.status == FakeReply::kHang)

@@ -15,11 +15,14 @@ int main(int argc, char** argv) {
     using namespace Qt::StringLiterals;
     using tests::FakeProvider;
     tests::FakeHeroku heroku;
+    tests::FakeHeroku sharedHeroku;
+    sharedHeroku.setPrefix(u"river-123."_s);
     tests::FakeAiven aiven;
     tests::FakeOvh ovh;
     FakeProvider confluent(FakeProvider::Provider::Confluent);
     FakeProvider msk(FakeProvider::Provider::Msk);
     QJsonObject all{{u"token"_s, FakeProvider::kToken},
+                    {u"sharedHerokuUrl"_s, sharedHeroku.url()},
                     {u"key"_s, FakeProvider::kKey},
                     {u"secret"_s, FakeProvider::kSecret},
                     {u"consumerKey"_s, FakeProvider::kConsumerKey},

@@ -129,7 +129,7 @@ def check_aiven(fakes: Any) -> None:
     def topics() -> list[str]:
         return [each["topic_name"] for each in api.list_service_topics(*place)]
 
-    limits = {"min_insync_replicas": 1, "retention_bytes": -1, "retention_hours": 24}
+    limits = {"min_insync_replicas": 1, "retention_bytes": -1, "retention_hours": None}
     api.create_service_topic(*place, "audit", partitions=2, replication=2, cleanup_policy="compact", **limits)
     eventually("the topic", lambda: "audit" in topics())
     api.update_service_topic(*place, "audit", partitions=3, retention_ms=7_200_000, **limits)
@@ -170,8 +170,9 @@ def check_ovh(fakes: Any) -> None:
 
     cluster = f"/cloud/project/{fakes['ovh']['project']}/database/kafka/{fakes['ovh']['cluster']}"
     assert api.get(cluster)["status"] == "READY"
+    retention = {"minInsyncReplicas": 1, "retentionHours": 24, "retentionBytes": -1}
     for kind, body in (
-        ("topic", {"name": "audit", "partitions": 2, "replication": 2, "minInsyncReplicas": 1, "retentionHours": 24}),
+        ("topic", {"name": "audit", "partitions": 2, "replication": 2, **retention}),
         ("user", {"name": "billing"}),
         ("topicAcl", {"username": "avnadmin", "topic": "audit", "permission": "read"}),
     ):
@@ -180,6 +181,8 @@ def check_ovh(fakes: Any) -> None:
         if kind == "topic":
             api.put(f"{cluster}/topic/{created}", partitions=3)
             assert api.get(f"{cluster}/topic/{created}")["partitions"] == 3
+        if kind == "user":
+            assert api.post(f"{cluster}/user/{created}/credentials/reset")["password"]
         api.delete(f"{cluster}/{kind}/{created}")
         eventually("the deletion", lambda kind=kind, created=created: created not in api.get(f"{cluster}/{kind}"))
     fails(ovh.ResourceNotFoundError, lambda: api.get(f"{cluster}/topic/missing"))
@@ -210,10 +213,10 @@ def check_msk(fakes: Any) -> None:
     assert len([name for name in servers if name.startswith("BootstrapBrokerString")]) == 5
 
 
-def check_heroku(fakes: Any, plugin: Path) -> None:
+def check_heroku(fakes: Any, plugin: Path, shared: bool) -> None:
     pem = Path.home() / "loopback.pem"
     pem.write_text(fakes["certificate"] + fakes["privateKey"])
-    url = fakes["heroku"]["url"]
+    url = fakes["sharedHerokuUrl"] if shared else fakes["heroku"]["url"]
     with behind_tls(url, pem) as host:
         environment = os.environ | {
             "HEROKU_HOST": f"https://{host}",
@@ -231,6 +234,13 @@ def check_heroku(fakes: Any, plugin: Path) -> None:
             assert not succeeds or ("undefined" not in ended.stdout and "NaN" not in ended.stdout), ended.stdout
             return ended.stdout + ended.stderr
 
+        if shared:
+            assert "river-123." in heroku("topics/create audit")
+            heroku("consumer-groups/create billing")
+            assert "billing" in heroku("consumer-groups/index")
+            heroku("consumer-groups/destroy billing --confirm shop")
+            assert "billing" not in heroku("consumer-groups/index")
+            return
         heroku("topics/create audit --partitions 2 --replication-factor 3 --retention-time 2d")
         heroku("topics/compaction audit enable KAFKA_URL")
         assert "Compaction is enabled" in heroku("topics/info audit")
@@ -300,7 +310,8 @@ def main() -> None:
                 check(fakes)
                 print("PASS", check.__name__, flush=True)
             if plugin:
-                check_heroku(fakes, plugin)
+                check_heroku(fakes, plugin, shared=False)
+                check_heroku(fakes, plugin, shared=True)
             print("PASS check_heroku" if plugin else "SKIP Heroku's plugin needs npm", flush=True)
         check_commands(engine + (["--port", options.port] if options.port else []))
         print("PASS check_commands")

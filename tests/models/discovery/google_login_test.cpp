@@ -95,10 +95,10 @@ private slots:
     }
 
     void bothClientsLogInAsAServiceAccount() {
-        qputenv("GOOGLE_APPLICATION_CREDENTIALS", writeServiceAccount().toUtf8());
         tests::WireBroker broker;
         broker.start();
-        const auto config = loginTo(QString::fromStdString(broker.address()), u"SASL_PLAINTEXT"_s);
+        auto config = loginTo(QString::fromStdString(broker.address()), u"SASL_PLAINTEXT"_s);
+        config.set(u"google.key.file"_s, writeServiceAccount());
         const auto source = client::tokenSourceOf(config).value(); // The clients share it, and so its token.
         const auto token = tokenFor(config);
         VERIFY_OK(token);
