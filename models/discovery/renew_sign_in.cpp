@@ -113,8 +113,8 @@ Result<operations::Change> signInToRenew(const operations::Arguments& arguments,
     change.signIn = TRY(signInFrom(*providers::providerOf(profile.config), arguments, fixed));
     if (profile.secretNames.isEmpty())
         change.place = TRY(connections::storageFor(arguments, context));
-    else
-        TRY(savedSecretsOf(profile, context));
+    else if (profile.place == connections::SecretStorage::Session)
+        TRY(savedSecretsOf(profile, context)); // It explains that they were not saved. A plan never opens the vault.
     return operations::Change(change);
 }
 
