@@ -68,8 +68,9 @@ const QMap<QString, QString> kFolderOrder{
     {u"models"_s,
      u"base < yaml < network < http < tokens < client < operations < store < metrics < wire < providers < session < "
      "serdes < audit < changes < registry < connect < prometheus < secrets < alerts < localcluster < topics < "
-     "compaction < maintenance < access < groups < connections < kubernetes|discovery < masking < ksql|lab < "
-     "messages < search < deadletters < replay < compose < applications|mirrors < flow|state < workbench"_s},
+     "compaction < maintenance < access < groups < connections < discovery < masking < ksql|lab < "
+     "messages < search < deadletters < replay < compose < applications|mirrors < kubernetes < flow|state < "
+     "workbench"_s},
     {u"app"_s, u"common < cli < demo|registry|search|replay|watch|mcp|install < commands < desktop"_s}};
 
 /// For two folders under the same top-level folder. Files directly in app/ are programs, and may include all of it.
@@ -116,11 +117,12 @@ QString refusal(const QString& from, const QString& to) {
                 {u"models/wire"_qs, {u"embedded-broker/protocol"_qs, u"embedded-broker/security"_qs}},
                 {u"models/serdes"_qs, {u"embedded-broker/protocol"_qs}},
                 {u"models/topics"_qs, {u"embedded-broker/settings"_qs}},
+                {u"models/state"_s, {u"embedded-broker/settings"_s}},
                 {u"models/localcluster"_qs, {u"embedded-broker/cluster"_qs, u"embedded-broker/inspect"_s}},
                 {u"models/lab"_s, {u"embedded-broker/cluster"_s, u"embedded-broker/faults"_s}}};
             return doors.value(from).contains(to)
                        ? QString()
-                       : u"of the broker, models/ may use base; wire: protocol, security; serdes: protocol; topics: settings; localcluster: cluster, inspect; lab: cluster, faults"_qs;
+                       : u"of the broker, models/ may use base; wire: protocol, security; serdes: protocol; topics and state: settings; localcluster: cluster, inspect; lab: cluster, faults"_qs;
         }
         return u"models/ never includes ui/ or app/"_qs;
     }

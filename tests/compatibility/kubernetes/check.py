@@ -11,6 +11,7 @@ import subprocess
 import tempfile
 import threading
 import time
+import traceback
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -121,7 +122,7 @@ class Checks:
             self.send(name, "orders", 100)
             assert self.count(name, "orders") == sent * 100
         self.samsa("topic", "set", "orders", "retention.ms=86400000", "-c", "support", "--yes")
-        self.samsa("undo", "--yes")
+        self.samsa("undo", "-c", "support", "--yes")
         wait_for("the port-forwards to end with Samsa", lambda: not self.running("port-forward"))
 
     def a_service_is_reached_and_its_name_verified(self) -> None:
@@ -144,7 +145,7 @@ class Checks:
 
     def a_killed_port_forward_is_restarted(self) -> None:
         self.samsa("topic", "create", "slow", "--partitions", "3", "--replicas", "3", "-c", "app", "--yes")
-        words = ["message", "send", "-t", "slow", '{"id": 1}', "--key", "{{uuid}}", "--generate", "400", "--rate", "40"]
+        words = ["message", "send", "-t", "slow", '{"id": 1}', "--key", "{{uuid}}", "--generate", "600", "--rate", "20"]
         with subprocess.Popen([SAMSA, *words, "-c", "app", "--yes"], env=self.env, stdin=subprocess.DEVNULL,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as sender:
             try:
@@ -157,7 +158,7 @@ class Checks:
             finally:
                 sender.kill()
         assert sender.returncode == 0, output
-        assert self.count("app", "slow") == 400
+        assert self.count("app", "slow") == 600
 
     def a_killed_broker_is_passed_over(self) -> None:
         self.cluster.kill_broker(0)  # Its pod still counts as ready.
@@ -201,7 +202,7 @@ class Checks:
         self.fails(["topic", "list", "-c", "restricted"], "“create” on pods/portforward")
         self.fails(["connection", "test", "restricted"], "The port-forward failed", "pods/portforward")
         self.grant("forwards", "", ["pods/portforward"], ["create"])
-        assert self.count("restricted", "slow") == 400
+        assert self.count("restricted", "slow") == 600
 
     def logins_that_fail_say_what_to_do(self) -> None:
         def plugin(script: str, mode: str = "IfAvailable") -> dict[str, Any]:
@@ -249,10 +250,17 @@ def main() -> None:
             if not options.core:
                 parts += [checks.a_service_is_reached_and_its_name_verified, checks.pods_that_are_not_ready_are_named,
                           checks.a_restricted_role_is_told_what_it_lacks, checks.logins_that_fail_say_what_to_do]
+            failures = 0
             for part in parts:
                 began = time.monotonic()
-                part()
+                try:
+                    part()
+                except AssertionError:
+                    failures += 1
+                    print(f"FAIL {part.__name__.replace('_', ' ')}\n{traceback.format_exc()}", flush=True)
+                    continue
                 print(f"PASS {part.__name__.replace('_', ' ')} ({time.monotonic() - began:.0f} s)", flush=True)
+            raise SystemExit(1 if failures else 0)
 
 
 if __name__ == "__main__":
