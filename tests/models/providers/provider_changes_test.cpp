@@ -166,7 +166,7 @@ private slots:
         auto outcome = run(u"state apply %1 --yes"_s.arg(state));
         QVERIFY2(outcome.code == 0, outcome.out + outcome.err);
         QCOMPARE(heroku.topic(u"c1"_s).value(u"retention_time_ms").toInteger(), 172'800'000);
-        outcome = run(u"state plan %1"_s.arg(state));
+        outcome = run(u"state plan %1 --prefix c"_s.arg(state));
         QVERIFY2(outcome.code == 0, outcome.out + outcome.err);
         outcome = run(u"send -t c1 hello --yes"_s);
         QVERIFY2(outcome.code == 0, outcome.out + outcome.err);
