@@ -221,7 +221,7 @@ Result<QList<ConfigChange>> decideSettings(const TopicRules& rules, QList<Config
     return changes;
 }
 
-client::NewTopic nearestTopic(const TopicRules& rules, client::NewTopic topic) {
+client::NewTopic nearestTopic(const TopicRules& rules, client::NewTopic topic, qint64 retentionNeededMs) {
     if (rules.provider.isEmpty())
         return topic;
     auto& settings = topic.configs;
@@ -237,7 +237,8 @@ client::NewTopic nearestTopic(const TopicRules& rules, client::NewTopic topic) {
     if (settings.contains(kRetentionSetting)) {
         qint64 ms = settings.value(kRetentionSetting).toLongLong();
         if (ms < 0 && rules.derivesPolicy && (!compacts || rules.needsRetention))
-            ms = std::max(rules.retentionMaxMs, rules.defaults.value(kRetentionSetting).toLongLong());
+            ms = std::max(
+                {rules.retentionMaxMs, retentionNeededMs, rules.defaults.value(kRetentionSetting).toLongLong()});
         if (ms >= 0) {
             ms = std::max(ms, rules.retentionMinMs);
             ms = rules.retentionMaxMs >= 0 ? std::min(ms, rules.retentionMaxMs) : ms;

@@ -18,6 +18,7 @@ Result<QList<client::ConfigChange>> decideSettings(const TopicRules& rules, QLis
                                                    const QList<client::ConfigEntry>& entries, QStringList& warnings);
 
 /// The nearest topic that the provider allows, for a topic that Samsa has shaped itself, such as a copy's target.
-client::NewTopic nearestTopic(const TopicRules& rules, client::NewTopic topic);
+/// If retention cannot be unlimited and the provider names no maximum, it is at least `retentionNeededMs`.
+client::NewTopic nearestTopic(const TopicRules& rules, client::NewTopic topic, qint64 retentionNeededMs = 0);
 
 } // namespace models::providers

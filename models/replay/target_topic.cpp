@@ -108,7 +108,8 @@ void planTargetTopic(Prepared& prepared) {
     if ((target.exists && !prepared.newTopic) || !prepared.order.options.createTopic || prepared.earlier)
         return;
     prepared.newTopic =
-        providers::nearestTopic(target.rules, topicLike(prepared.order, prepared.source, target.brokers));
+        providers::nearestTopic(target.rules, topicLike(prepared.order, prepared.source, target.brokers),
+                                prepared.source.configs.value(u"retention.ms"_s).toLongLong());
     target.exists = true;
     target.partitions = prepared.newTopic->partitions;
     for (const auto& [name, value] : prepared.newTopic->configs.asKeyValueRange())
