@@ -33,13 +33,19 @@ QString subjectOf(const AclRule& rule) {
     return rule.host == kWildcard ? subject : Text::tr("%1 from %2").arg(subject, shown(rule.host));
 }
 
+QHash<QString, QList<AclRule>> bySubject(const QList<AclRule>& rules) {
+    QHash<QString, QList<AclRule>> grouped;
+    for (const auto& rule : rules)
+        grouped[subjectOf(rule)].append(rule);
+    return grouped;
+}
+
 /// "Allow Read, Describe; Deny Write"
-QString grants(const QList<AclRule>& rules, const QString& subject) {
+QString grants(const QList<AclRule>& rules) {
     QMap<QString, QStringList> byVerb;
     for (const auto& rule : rules)
-        if (subjectOf(rule) == subject)
-            byVerb[rule.permission == AclPermission::Deny ? Text::tr("Deny") : Text::tr("Allow")].append(
-                nameOf(rule.operation));
+        byVerb[rule.permission == AclPermission::Deny ? Text::tr("Deny") : Text::tr("Allow")].append(
+            nameOf(rule.operation));
     QStringList parts;
     for (auto it = byVerb.begin(); it != byVerb.end(); ++it) {
         it->removeDuplicates();
@@ -120,8 +126,9 @@ QStringList subjectsOf(const AlterAcls& change) {
 QString aclFingerprint(const AlterAcls& effect, const providers::AclDecision& decision) {
     const language::InEnglish english; // It is stored, and compared by commands.
     QStringList facts{u"acls"_s};
+    const auto before = bySubject(decision.before);
     for (const auto& subject : subjectsOf(effect))
-        facts.append(subject + u'=' + grants(decision.before, subject));
+        facts.append(subject + u'=' + grants(before.value(subject)));
     for (const auto& acl : decision.remove.simple + decision.add.simple)
         facts.append(QStringList{acl.user, acl.topic, acl.permission}.join(u' '));
     return operations::fingerprint(facts);
@@ -321,8 +328,10 @@ Result<Plan> AlterAcls::plan(operations::Context& context) const {
     for (const auto& rule : real.remove + real.add)
         resources.append(resourceText(rule));
     resources.removeDuplicates();
+    const auto had = bySubject(before);
+    const auto has = bySubject(after);
     for (const auto& subject : subjectsOf(effect))
-        plan.lines.append({subject, grants(before, subject), grants(after, subject)});
+        plan.lines.append({subject, grants(had.value(subject)), grants(has.value(subject))});
     plan.target = resources.size() == 1 ? resources.first()
                                         : Text::tr("%n resource(s)", nullptr, static_cast<int>(resources.size()));
     const auto principals = principalsOf(real);

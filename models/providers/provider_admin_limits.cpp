@@ -19,18 +19,15 @@ PlainCell amountCell(qint64 amount, PlanLimit::Unit unit) {
 }
 
 PlainRow limitRow(const PlanLimit& limit) {
+    PlainCell title{.text = limit.title, .json = limit.id};
     PlainCell use = operations::nullCell();
     if (limit.used >= 0) {
         const double share = static_cast<double>(limit.used) / static_cast<double>(limit.limit);
         use = shareCell(share);
         use.share = std::min(share, 1.0);
-        use.state = share >= 1 ? CellState::Error : share >= 0.8 ? CellState::Warning : CellState::Normal;
+        title.state = share >= 1 ? CellState::Error : share >= 0.8 ? CellState::Warning : CellState::Normal;
     }
-    return {limit.id,
-            {{.text = limit.title, .json = limit.id},
-             amountCell(limit.used, limit.unit),
-             amountCell(limit.limit, limit.unit),
-             use}};
+    return {limit.id, {title, amountCell(limit.used, limit.unit), amountCell(limit.limit, limit.unit), use}};
 }
 
 Result<operations::Answer> limitsAnswer(ProviderAdmin& provider) {
