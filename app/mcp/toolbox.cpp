@@ -292,7 +292,7 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
         if (models::connect::isAddress(worker))
             return fail(ErrorCode::Refused, plan.title, u"only the user can undo this"_s);
         call.address.connect = worker;
-        call.address.onlyServices = true;
+        call.address.onlyServices = !plan.change->type().needs.kafka;
         const auto withWorker = TRY(m_workbench.open(call.address));
         locked = TRY(withWorker->pipeline()).setup().locked;
     }

@@ -45,6 +45,9 @@ Result<operations::Plan> AddLaterSchema::plan(operations::Context& context) cons
         plan.warnings.append(
             Text::tr("The registry can check its new version only when the earlier steps are applied."));
         plan.safety = operations::Safety::Disruptive;
+    } else if (version > 1) {
+        plan.consequences.append(
+            Text::tr("The versions of a new subject are registered even if they are incompatible."));
     }
     plan.undo = registry::DeleteSchemas{subject, {version}, false};
     plan.undoText = Text::tr("To undo it, delete the version.");

@@ -1,6 +1,5 @@
 #include "models/state/drift.h"
 
-#include "models/changes/cluster_reads.h"
 #include "models/state/comparison.h"
 #include "models/state/text.h"
 
@@ -9,6 +8,14 @@ namespace models::state {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Longer than changes::someOf(), because a note is the only place that names what was skipped.
+QString listOfNames(const QStringList& names) {
+    constexpr int kListedMax = 20;
+    const QString listed = names.mid(0, kListedMax).join(u", ");
+    const auto more = static_cast<int>(names.size()) - kListedMax;
+    return more > 0 ? Text::tr("%1 and %n more", nullptr, more).arg(listed) : listed;
+}
 
 Result<void> compareKind(Comparison& comparison, Kind kind) {
     switch (kind) {
@@ -39,7 +46,7 @@ void skipConnectors(const ClusterState& declared, const Scope& scope, QStringLis
             if (scope.includes(name))
                 names.append(name);
     if (!names.isEmpty())
-        notes.append(Text::tr("These connectors are skipped: %1.").arg(changes::someOf(names)));
+        notes.append(Text::tr("These connectors are skipped: %1.").arg(listOfNames(names)));
 }
 
 CellState cellStateOfAction(Difference::Action action) {
@@ -128,7 +135,7 @@ Result<Drift> findDrift(operations::Context& context, const ClusterState& declar
         drift.changes.append(changes);
     for (auto [sentence, names] : comparison.adaptations.asKeyValueRange()) {
         names.removeDuplicates();
-        drift.notes.append(sentence.arg(changes::someOf(names)));
+        drift.notes.append(sentence.arg(listOfNames(names)));
     }
     drift.notes.append(notes);
     for (const auto& gap : declared.gaps)

@@ -22,6 +22,9 @@ constexpr int kOpenBracketsMax = 2000;
 /// Aliases may add this many nodes, and one more for each character of the text.
 constexpr qint64 kAliasedNodesMax = 200'000;
 constexpr qsizetype kCharactersPerNode = 64;
+/// yaml-cpp accepts a quote that is never closed, and takes the rest of the file for its text. So this comment is
+/// appended to the input, and a value that contains it has swallowed the end.
+constexpr std::string_view kEndComment = "#\x01\x02end\x02\x01";
 
 /// Ends parsing from inside one of yaml-cpp's callbacks, which can return nothing.
 struct Refusal {
@@ -48,6 +51,8 @@ public:
     }
     void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                   const std::string& value) override {
+        if (value.contains(kEndComment))
+            throw Refusal{mark.line + 1, Text::tr("The text that starts here never ends. Check its quotes.")};
         // The extra character keeps Qt from dropping a byte order mark at the start of the value.
         Node node = Node::text(QString::fromStdString(' ' + value).sliced(1));
         node.isPlain = tag != "!" && tag != "tag:yaml.org,2002:str";
@@ -205,7 +210,8 @@ Result<Node> read(const QString& text) {
     QString lines = text.startsWith(QChar::ByteOrderMark) ? text.sliced(1) : text;
     lines.replace(u"\r\n"_s, u"\n"_s).replace(u'\r', u'\n');
     TRY(checkCharacters(lines));
-    std::istringstream stream(lines.toStdString());
+    std::istringstream stream(lines.toStdString() + (lines.endsWith(u'\n') ? "" : "\n") + std::string(kEndComment) +
+                              '\n');
     TreeBuilder builder(lines.size());
     try {
         YAML::Parser parser(stream);

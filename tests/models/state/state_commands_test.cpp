@@ -128,7 +128,8 @@ private slots:
     }
 
     void whatCannotBeReadIsNeverEmpty() {
-        const QString alice = u"-F %1/clusters/dev/security/alice.properties"_s.arg(m_home.path());
+        const QString alice = u"-F %1/clusters/dev/security/alice.properties -b %2"_s.arg(
+            m_home.path(), m_dev.value(u"bootstrapServers").toString());
         const auto partial = samsa(u"state export "_s + alice);
         VERIFY_EXIT(partial, 3);
         QVERIFY2(partial.out.contains("incomplete: [settings, topics, acls, quotas]"), partial.out.constData());

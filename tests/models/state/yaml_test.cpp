@@ -72,7 +72,7 @@ private slots:
         QTest::newRow("documents") << "a: 1\n---\nb: 2\n" << "line 3: A second document";
         QTest::newRow("recursion") << "a: &a [*a]\n" << "line 1: An alias cannot";
         QTest::newRow("comma") << ", a\n" << "line 1: This is not valid YAML";
-        QTest::newRow("open quote") << "a: 1\nb: \"x\nc: 2\n" << "line ";
+        QTest::newRow("open quote") << "a: 1\nb: \"x\nc: 2\n" << "line 2: The text that starts here never ends";
         QTest::newRow("binary") << "a: 1\n\x02" << "line 2: There is a control character";
         QTest::newRow("brackets") << QString(5'000'000, u'[') << "line 1: The document is nested too deeply";
         QTest::newRow("dashes") << u"- "_s.repeated(100'000) << "line 1: The document is nested too deeply";
