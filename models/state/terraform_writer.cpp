@@ -234,7 +234,10 @@ const registry::SchemaDraft* Writer::latestSchema(const QString& name, const Sub
 }
 
 void Writer::leaveOutAcl(const client::AclRule& rule) {
-    notes.add(tr("The provider cannot express these ACLs, so they are left out:"), access::sentenceOf(rule));
+    notes.add(isAllowed(rule) ? tr("The provider cannot express these ACLs, so they are left out:")
+                              : tr("The provider cannot express these denials. Without them, the other ACLs may allow "
+                                   "more than they do now:"),
+              access::sentenceOf(rule));
 }
 
 void Writer::leaveOutQuota(const client::Quota& quota, const QString& limit) {

@@ -15,7 +15,7 @@
 namespace ui::changes {
 namespace {
 
-constexpr qsizetype kCommandLinesMax = 10;
+constexpr qsizetype kCommandLinesMax = 15;
 
 QWidget* kubectlCommandView(const QString& command, QWidget* parent) {
     auto* view = new widgets::CodeEditor(widgets::Syntax::Plain, parent);
@@ -23,7 +23,8 @@ QWidget* kubectlCommandView(const QString& command, QWidget* parent) {
     view->setAccessibleName(OperatorNotice::tr("The kubectl command"));
     view->setText(command);
     const auto lines = static_cast<int>(std::min(command.count(u'\n') + 1, kCommandLinesMax));
-    view->setFixedHeight((lines + 2) * view->fontMetrics().lineSpacing()); // The margins and a scroll bar need room.
+    // The editor spaces its lines widely, and its margins and a scroll bar need room, too.
+    view->setFixedHeight((lines + 2) * view->fontMetrics().lineSpacing() * 5 / 4);
     return view;
 }
 

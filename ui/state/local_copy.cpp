@@ -1,10 +1,12 @@
 #include "ui/state/local_copy.h"
 
+#include "models/base/task.h"
 #include "models/state/apply_state.h"
 #include "ui/shell/error_text.h"
 
-#include <QCoreApplication>
+#include <QClipboard>
 #include <QDeadlineTimer>
+#include <QGuiApplication>
 #include <QTimer>
 #include <algorithm>
 
@@ -14,7 +16,6 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr int kLocalBrokersMax = 3;
-constexpr qsizetype kAdaptationsShown = 3;
 
 class StateCopy : public QObject {
     Q_DECLARE_TR_FUNCTIONS(StateCopy)
@@ -41,25 +42,42 @@ private:
         if (m_target->refusal() && !m_deadline.hasExpired())
             return;
         m_wait.stop();
+        // The plan's warnings also have those of its steps, such as one for each topic with a single replica.
+        models::task::run(
+            this,
+            [cluster = m_target->queryContext(), change = m_change]() mutable {
+                return models::state::findDrift(cluster, change.state, change.options);
+            },
+            [this](const models::Result<models::state::Drift>& drift) {
+                if (!drift)
+                    return fail(drift.error());
+                m_adaptations = drift->notes;
+                planAndApply();
+            },
+            models::task::Lane::Blocking);
+    }
+
+    void planAndApply() {
         m_target->plan(m_change, this, [this](const models::Result<models::operations::Plan>& plan) {
             if (!plan)
-                return plan.error().code == models::ErrorCode::NothingToDo ? succeed({}) : fail(plan.error());
-            m_target->apply(*plan, this,
-                            [this, warnings = plan->warnings](const models::Result<models::changes::Applied>& applied) {
-                                applied ? succeed(warnings) : fail(applied.error());
-                            });
+                return plan.error().code == models::ErrorCode::NothingToDo ? succeed() : fail(plan.error());
+            m_target->apply(*plan, this, [this](const models::Result<models::changes::Applied>& applied) {
+                applied ? succeed() : fail(applied.error());
+            });
         });
     }
 
-    void succeed(const QStringList& adaptations) {
+    void succeed() {
         QStringList sentences{tr("%1 now has the state of %2, without messages.").arg(m_targetName, m_sourceName)};
         for (const auto& gap : std::as_const(m_change.state.gaps))
             sentences.append(gap.text);
-        sentences += adaptations;
+        sentences += m_adaptations;
         sentences.removeDuplicates();
-        if (const auto more = static_cast<int>(sentences.size() - 1 - kAdaptationsShown); more > 0)
-            sentences = sentences.first(1 + kAdaptationsShown) << tr("There are %n more note(s).", nullptr, more);
-        finish({sentences.join(u' '), sentences.size() > 1 ? theme::Tone::Warn : theme::Tone::Good});
+        if (sentences.size() == 1)
+            return finish({sentences.first(), theme::Tone::Good});
+        // A notice has only one line.
+        finish({sentences.join(u' '), theme::Tone::Warn, tr("Copy"),
+                [text = sentences.join(u'\n')] { QGuiApplication::clipboard()->setText(text); }});
     }
 
     void fail(const models::Error& error) {
@@ -78,6 +96,7 @@ private:
     QString m_sourceName;
     QString m_targetName;
     models::changes::ChangeService* m_target;
+    QStringList m_adaptations;
     QTimer m_wait;
     QDeadlineTimer m_deadline{60s};
     std::shared_ptr<shell::TaskProgress> m_progress = std::make_shared<shell::TaskProgress>();
