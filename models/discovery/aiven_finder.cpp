@@ -22,7 +22,7 @@ QString aivenLoginId(const QJsonValue& component) {
 /// The URL of a registry or of Connect, on the same route as the brokers if it has one there.
 QString aivenUrl(const QJsonValue& service, QStringView name, const QString& route) {
     QString url;
-    for (const QJsonValue& component : service[u"components"].toArray()) {
+    for (const QJsonValue component : service[u"components"].toArray()) {
         const QString own = component[u"route"].toString();
         if (component[u"component"].toString() == name && (own == route || (own == u"dynamic" && url.isEmpty())))
             url = u"https://"_s + addressOf(component[u"host"], component[u"port"]);
@@ -32,7 +32,7 @@ QString aivenUrl(const QJsonValue& service, QStringView name, const QString& rou
 
 /// Aiven replaces the secrets that a token may not read.
 QString aivenSecret(const QJsonValue& service, const QString& user, QStringView name) {
-    for (const QJsonValue& each : service[u"users"].toArray())
+    for (const QJsonValue each : service[u"users"].toArray())
         if (each[u"username"].toString() == user && each[name].toString() != u"<redacted>")
             return each[name].toString();
     return {};
@@ -47,7 +47,7 @@ QString aivenMechanism(const QJsonValue& service) {
 
 QString aivenAllowlistWarning(const QJsonValue& service) {
     QStringList networks;
-    for (const QJsonValue& entry : service[u"user_config"][u"ip_filter"].toArray())
+    for (const QJsonValue entry : service[u"user_config"][u"ip_filter"].toArray())
         networks.append(entry.isObject() ? entry[u"network"].toString() : entry.toString());
     if (networks.isEmpty() || networks.contains(u"0.0.0.0/0"))
         return {};
@@ -73,7 +73,7 @@ private:
                                                .what = Text::tr("list the services of %1").arg(project)},
                                               u"services"_s));
         ClusterList list;
-        for (const QJsonValue& service : services) {
+        for (const QJsonValue service : services) {
             const QString name = service[u"service_name"].toString();
             const QString state = service[u"state"].toString();
             if (service[u"service_type"].toString() == u"kafka")
@@ -96,7 +96,7 @@ private:
         const auto service = TRY(readService(cluster.project, cluster.id, false));
         const Field user = userChoice(textsOf(service[u"users"].toArray(), u"username"_s));
         QMap<QString, Offer> offers; // The key puts public routes first, because a desktop is rarely in the VPC.
-        for (const QJsonValue& component : service[u"components"].toArray()) {
+        for (const QJsonValue component : service[u"components"].toArray()) {
             if (component[u"component"].toString() != u"kafka" ||
                 addressOf(component[u"host"], component[u"port"]).isEmpty())
                 continue;
@@ -117,7 +117,7 @@ private:
     Result<void> complete(const FoundCluster& cluster, Offer& offer, const Values& values) override {
         const auto service = TRY(readService(cluster.project, cluster.id, true));
         QJsonValue port;
-        for (const QJsonValue& component : service[u"components"].toArray())
+        for (const QJsonValue component : service[u"components"].toArray())
             if (port.isNull() && component[u"component"].toString() == u"kafka" &&
                 aivenLoginId(component) == offer.login.id)
                 port = component;
@@ -157,7 +157,7 @@ private:
     /// Connect can also run as a service of its own, with its own administrator.
     Result<void> addConnectServices(const FoundCluster& cluster, const QJsonValue& service, const QString& route,
                                     FoundConnection& found) {
-        for (const QJsonValue& integration : service[u"service_integrations"].toArray()) {
+        for (const QJsonValue integration : service[u"service_integrations"].toArray()) {
             if (integration[u"integration_type"].toString() != u"kafka_connect")
                 continue;
             const QString name = integration[u"dest_service"].toString();

@@ -53,7 +53,7 @@ private:
                                                .what = Text::tr("list the clusters of %1").arg(name)},
                                               u"data"_s));
         ClusterList list;
-        for (const QJsonValue& cluster : clusters) {
+        for (const QJsonValue cluster : clusters) {
             const QJsonValue spec = cluster[u"spec"];
             const QString state = cluster[u"status"][u"phase"].toString();
             list.clusters.append({.id = cluster[u"id"].toString(),

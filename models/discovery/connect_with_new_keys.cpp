@@ -64,7 +64,7 @@ operations::ChangeType ConnectWithNewKeys::type() {
 
 Result<ConnectWithNewKeys> ConnectWithNewKeys::fromJson(const QJsonObject& json) {
     ConnectWithNewKeys read{{connections::profileFromJson(json[u"connection"].toObject())}};
-    for (const QJsonValue& key : json[u"keys"].toArray())
+    for (const QJsonValue key : json[u"keys"].toArray())
         read.found.keys.append({key[u"resource"].toString(), key[u"owner"].toString(), key[u"forRegistry"].toBool()});
     if (read.found.keys.isEmpty())
         return fail(ErrorCode::Corrupt, u"ConnectWithNewKeys"_s, Text::tr("the stored change is incomplete"));

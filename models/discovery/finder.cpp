@@ -33,7 +33,7 @@ Result<ClusterList> readEach(const QStringList& ids, const ReadPart& read) {
 
 QStringList textsOf(const QJsonArray& items, const QString& name) {
     QStringList texts;
-    for (const QJsonValue& item : items)
+    for (const QJsonValue item : items)
         texts.append((name.isEmpty() ? item : item[name]).toString());
     return texts;
 }

@@ -19,7 +19,7 @@ private:
     Result<ClusterList> readClusters() override {
         const auto addOns = TRY(rest().list({.path = u"/addons"_s, .what = Text::tr("list Heroku's add-ons")}));
         ClusterList list;
-        for (const QJsonValue& addOn : addOns) {
+        for (const QJsonValue addOn : addOns) {
             if (addOn[u"addon_service"][u"name"].toString() != u"heroku-kafka")
                 continue;
             const QString app = addOn[u"app"][u"name"].toString();
@@ -40,7 +40,7 @@ private:
         const auto attachments = TRY(rest().list({.path = u"/addons/"_s + encoded(cluster.id) + u"/addon-attachments"_s,
                                                   .what = Text::tr("list the attachments of %1").arg(cluster.name)}));
         QList<Offer> offers;
-        for (const QJsonValue& attachment : attachments) {
+        for (const QJsonValue attachment : attachments) {
             const QString app = attachment[u"app"][u"name"].toString();
             const QString name = attachment[u"name"].toString();
             offers.insert(

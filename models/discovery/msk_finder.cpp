@@ -56,7 +56,7 @@ private:
             rest().list({.path = u"/api/v2/clusters?maxResults=100"_s, .what = Text::tr("list Amazon MSK's clusters")},
                         u"clusterInfoList"_s));
         ClusterList list;
-        for (const QJsonValue& cluster : clusters) {
+        for (const QJsonValue cluster : clusters) {
             const QString state = cluster[u"state"].toString();
             const QJsonValue provisioned = cluster[u"provisioned"];
             list.clusters.append({.id = cluster[u"clusterArn"].toString(),

@@ -17,7 +17,7 @@ QString ovhClusterPath(const QString& project, const QString& id) {
 }
 
 QString ovhAddress(const QJsonValue& service, QStringView component) {
-    for (const QJsonValue& endpoint : service[u"endpoints"].toArray())
+    for (const QJsonValue endpoint : service[u"endpoints"].toArray())
         if (endpoint[u"component"].toString() == component)
             return addressOf(endpoint[u"domain"], endpoint[u"port"]);
     return {};

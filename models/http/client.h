@@ -21,8 +21,8 @@ struct Request {
 struct Response {
     int status = 0;
     QByteArray body;
-    std::chrono::seconds retryAfter{0}; ///< Zero if the header is missing.
-    QString redirect;                   ///< The address in the Location header.
+    std::chrono::seconds retryAfter{0};        ///< Zero if the header is missing.
+    QString redirect;                          ///< The address in the Location header.
     QMap<QByteArray, QByteArray> headers = {}; ///< By their names in lower case.
 };
 

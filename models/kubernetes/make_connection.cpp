@@ -67,7 +67,7 @@ Result<Listener> chosenListener(const FoundCluster& cluster, const ConnectionCho
         return fail(ErrorCode::NotFound, cluster.name,
                     Text::tr("This cluster has no listener named %1. Choose one of these: %2.")
                         .arg(choice.listener, joinedNames(cluster.listeners)));
-    const Listener listener = candidates.listeners.at(index);
+    Listener listener = candidates.listeners.at(index);
     if (listener.bootstrapServers.isEmpty())
         return fail(ErrorCode::Busy, cluster.name,
                     Text::tr("The listener %1 has no address yet. Wait until the cluster is ready, or choose an "

@@ -297,7 +297,7 @@ private:
     }
 
     Result<QJsonValue> createUser(const QString& user) {
-        const auto created =
+        auto created =
             TRY(write("POST", u"/user"_s, QJsonObject{{u"username"_s, user}}, AdminText::tr("add user %1").arg(user)));
         waitUntil([&]() -> Result<bool> { return TRY(userNames()).contains(user); });
         return created;

@@ -172,7 +172,7 @@ private:
 
     Result<QJsonValue> cluster() {
         const QString what = AdminText::tr("read the Heroku plan");
-        const auto info = TRY(read({}, what));
+        auto info = TRY(read({}, what));
         if (!info[u"limits"].isObject())
             return fail(ErrorCode::Corrupt, what, AdminText::tr("Heroku's answer has no limits"));
         return info;

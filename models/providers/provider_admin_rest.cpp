@@ -237,7 +237,7 @@ Result<QJsonObject> RestAdmin::readConstant(const QString& path, const QString& 
     if (constants->byUrl.contains(url))
         return constants->byUrl.value(url);
     lock.unlock();
-    const auto object = TRY(read(path, what)).toObject();
+    auto object = TRY(read(path, what)).toObject();
     lock.lock();
     if (constants->byUrl.size() >= kConstantsMax)
         constants->byUrl.clear();

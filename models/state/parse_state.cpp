@@ -86,7 +86,7 @@ private:
     /// Turns "7d" into milliseconds. Ranges differ between versions of Kafka, so the comparison checks those.
     QString settingValue(Kind kind, const yaml::Entry& entry) {
         using topics::SettingKind;
-        const QString typed = m_check.text(entry.value, entry.key);
+        QString typed = m_check.text(entry.value, entry.key);
         const auto scope = kind == Kind::Topics ? broker::settings::Scope::Topic : broker::settings::Scope::Broker;
         bool isNumber = false;
         (void)typed.toLongLong(&isNumber);

@@ -48,7 +48,7 @@ Result<QJsonObject> readGoogleCredentials(const QString& path) {
                     "file as google.key.file or GOOGLE_APPLICATION_CREDENTIALS"_s.arg(path));
     const QByteArray bytes = file.read(kGoogleFileBytesMax);
     QStringDecoder decoder(QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8));
-    const auto credentials = QJsonDocument::fromJson(QString(decoder(bytes)).toUtf8()).object();
+    auto credentials = QJsonDocument::fromJson(QString(decoder(bytes)).toUtf8()).object();
     if (credentials[u"type"].toString().isEmpty())
         return fail(ErrorCode::Corrupt, u"Google credentials"_s, u"%1 is not a JSON credentials file"_s.arg(path));
     return credentials;
