@@ -5,6 +5,7 @@
 #include "models/kubernetes/text.h"
 
 #include <QJsonArray>
+#include <QUrl>
 #include <algorithm>
 #include <thread>
 
@@ -84,11 +85,12 @@ int listenerRank(const FoundCluster& cluster, const Listener& listener) {
 } // namespace
 
 Result<QList<KubeContext>> listContexts(const KubectlLimits& limits) {
-    // Without --raw, kubectl leaves out keys and tokens.
+    // Without --raw, kubectl leaves out keys and tokens, but not a login in a server's URL.
     const QJsonObject config = TRY(network::Kubectl({}, limits).json({u"config"_s, u"view"_s, u"--output=json"_s}));
     QHash<QString, QString> servers;
     for (const QJsonValue cluster : config[u"clusters"].toArray())
-        servers.insert(cluster[u"name"].toString(), cluster[u"cluster"][u"server"].toString());
+        servers.insert(cluster[u"name"].toString(),
+                       QUrl(cluster[u"cluster"][u"server"].toString()).toString(QUrl::RemoveUserInfo));
     QList<KubeContext> contexts;
     for (const QJsonValue context : config[u"contexts"].toArray())
         contexts.append({.name = context[u"name"].toString(),

@@ -6,6 +6,8 @@
 #include "models/kubernetes/text.h"
 
 #include <algorithm>
+#include <openssl/err.h>
+#include <openssl/pem.h>
 
 namespace models::kubernetes {
 
@@ -45,6 +47,20 @@ QString authoritiesIn(const SecretValues& secret) {
             !value.contains(u"PRIVATE KEY"))
             pem += value.trimmed() + u'\n';
     return pem;
+}
+
+bool hasSelfSignedCertificate(const QString& pem) {
+    const QByteArray bytes = pem.toLatin1();
+    BIO* input = ::BIO_new_mem_buf(bytes.constData(), static_cast<int>(bytes.size()));
+    char noPassword[] = ""; // Without one, OpenSSL may prompt on the terminal.
+    bool found = false;
+    while (X509* certificate = ::PEM_read_bio_X509(input, nullptr, nullptr, noPassword)) {
+        found = found || ::X509_self_signed(certificate, 0) == 1;
+        ::X509_free(certificate);
+    }
+    ::BIO_free(input);
+    ::ERR_clear_error();
+    return found;
 }
 
 Result<Listener> chosenListener(const FoundCluster& cluster, const ConnectionChoice& choice) {
@@ -142,6 +158,10 @@ QString saslMechanismOf(Authentication authentication) {
 Result<void> addListenerTrust(const network::Kubectl& kubectl, const FoundCluster& cluster, const Listener& listener,
                               MadeConnection& made) {
     QString pem = listener.certificates;
+    // For a listener with its own certificate, Strimzi's status has that certificate's chain, usually without the root.
+    // OpenSSL cannot verify against such a chain, and it would replace the CAs that this computer trusts.
+    if (!listener.caSecret.isEmpty() && !hasSelfSignedCertificate(pem))
+        pem.clear();
     if (pem.isEmpty() && !listener.caSecret.isEmpty()) {
         const auto secret = readKubernetesSecret(kubectl, cluster.nameSpace, listener.caSecret);
         if (secret)

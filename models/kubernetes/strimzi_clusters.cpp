@@ -36,9 +36,9 @@ Listener readStrimziListener(const QJsonValue& spec, const QJsonObject& kafka) {
         listener.bootstrapServers = u"%1-kafka-%2bootstrap.%3.svc:%4"_s.arg(
             metadataName(kafka), listener.type == u"internal" ? QString() : listener.name + u'-',
             metadataNamespace(kafka), QString::number(spec[u"port"].toInt()));
-    if (listener.tls && listener.certificates.isEmpty())
-        listener.caSecret = spec[u"configuration"][u"brokerCertChainAndKey"][u"secretName"].toString(
-            metadataName(kafka) + u"-cluster-ca-cert"_s);
+    const QJsonValue ownSecret = spec[u"configuration"][u"brokerCertChainAndKey"][u"secretName"];
+    if (listener.tls && (listener.certificates.isEmpty() || ownSecret.isString()))
+        listener.caSecret = ownSecret.toString(metadataName(kafka) + u"-cluster-ca-cert"_s);
     return listener;
 }
 

@@ -136,6 +136,24 @@ private slots:
         VERIFY_FAILS(makeConnection(cluster, {.user = "app"}), NotAuthorized, "“get” on secrets");
     }
 
+    void aListenersOwnCertificateIsNotTakenForItsCa() {
+        FakeKubectl kubectl;
+        kubectl.add(kKafkaResource,
+                    "{'metadata': {'name': 'main'}, 'spec': {'kafka': {'listeners': ["
+                    "  {'name': 'public', 'port': 9095, 'type': 'ingress', 'tls': true,"
+                    "   'configuration': {'brokerCertChainAndKey': {'secretName': 'own'}}}]}},"
+                    " 'status': {'listeners': ["
+                    "  {'name': 'public', 'bootstrapServers': 'kafka.example.org:443', 'certificates': ['leaf']}]}}");
+        const auto cluster = findClusters({}, {}).value().clusters.first();
+        const auto withoutCa = makeConnection(cluster, {.listener = "public"}).value();
+        QVERIFY(!withoutCa.profile.config.properties.contains("ssl.ca.pem"));
+        QVERIFY(withoutCa.warnings.join(' ').contains("CA was not found"));
+
+        addKubeSecret(kubectl, "own", {{"ca.crt", kSomeCertificate}, {"tls.crt", "leaf"}, {"tls.key", "planted"}});
+        const auto withCa = makeConnection(cluster, {.listener = "public"}).value();
+        QCOMPARE(withCa.profile.config.properties.value("ssl.ca.pem"), QString(kSomeCertificate));
+    }
+
     void aRegistryIsNotGuessedBetweenTwoClusters() {
         FakeKubectl kubectl;
         addStrimzi(kubectl);
