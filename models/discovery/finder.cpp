@@ -132,6 +132,7 @@ Result<FoundConnection> Finder::connection(const FoundCluster& cluster, const QS
     } else {
         config.properties.insert(m_signIn.properties);
         config.secrets.insert(m_signIn.secrets);
+        config.set(u"provider.servers"_s, config.bootstrapServers); // RestClient::open() compares them.
     }
     config.set(providers::setting::kProject, cluster.project);
     config.set(providers::setting::kCluster, cluster.id);

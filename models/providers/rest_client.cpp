@@ -59,6 +59,25 @@ Result<QString> nextPageQuery(Provider provider, const QJsonValue& page, const C
     return u"page_token="_s + encoded(token);
 }
 
+/// A plan reads the brokers and then changes provider.cluster, and the production lock goes by the brokers. So the API
+/// is closed to a connection whose servers were edited to those of another cluster. Ports only select a login.
+Result<void> checkProviderServers(Provider provider, const client::ClientConfig& config) {
+    const auto hostsOf = [](const client::ClientConfig& each) {
+        QSet<QString> hosts;
+        for (const auto& server : each.servers())
+            hosts.insert(server.left(server.lastIndexOf(u':')).toLower());
+        return hosts;
+    };
+    const QString original = valueOf(config, "provider.servers"_L1);
+    if (original.isEmpty() || hostsOf(config).intersects(hostsOf({original, {}, {}})))
+        return {};
+    return fail(ErrorCode::Refused, providerName(provider),
+                RestText::tr("the connection is signed in to the cluster at %1, but its servers are now %2. Restore "
+                             "them, detach the provider in the connection's form, or connect again with samsa provider "
+                             "connect")
+                    .arg(original, config.bootstrapServers));
+}
+
 } // namespace
 
 QString encoded(const QString& name) {
@@ -146,6 +165,7 @@ Result<std::shared_ptr<RestClient>> RestClient::open(const client::ClientConfig&
     if (state->cancelled.get() < 0)
         return fail(ErrorCode::Internal, {}, RestText::tr("too many files are open"));
     state->login = TRY(ApiLogin::of(config));
+    TRY(checkProviderServers(state->login->provider(), config));
     state->timing = timing;
     state->project = encoded(valueOf(config, setting::kProject));
     state->cluster = encoded(valueOf(config, setting::kCluster));

@@ -3,6 +3,7 @@
 #include "models/connections/connection_form.h"
 #include "models/connections/services.h"
 #include "models/discovery/finder.h"
+#include "models/providers/rest_client.h"
 #include "models/wire/admin_client.h"
 #include "tests/models/discovery/checks.h"
 #include "tests/support/wire_broker.h"
@@ -111,6 +112,17 @@ private slots:
             wire::AdminClient admin(connectionOf(fake).value().profile.config);
             const auto metadata = admin.metadata();
             VERIFY_OK(metadata);
+        }
+    }
+
+    void theApiIsClosedOnceTheServersAreAnotherClusters() {
+        for (const auto provider : {Provider::Heroku, Provider::Aiven, Provider::Ovh}) {
+            const FakeProvider fake(provider);
+            auto config = connections::configOf(connections::formOf(connectionOf(fake).value().profile.config)).config;
+            config.bootstrapServers = fake.servers().section(u':', 0, 0) + u":1"_s;
+            QVERIFY(providers::RestClient::open(config).has_value());
+            config.bootstrapServers = u"staging.invalid:9092"_s;
+            VERIFY_FAILS(providers::RestClient::open(config), Refused, "its servers are now staging.invalid:9092");
         }
     }
 
