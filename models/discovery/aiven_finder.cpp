@@ -166,12 +166,12 @@ private:
                 return std::unexpected(worker.error());
             const QString url = aivenUrl(worker.value_or(QJsonValue()), u"kafka_connect", route);
             const QJsonValue login = worker.value_or(QJsonValue())[u"service_uri_params"];
-            if (url.isEmpty() || login[u"password"].toString().isEmpty())
+            const QString password = login[u"password"].toString();
+            if (url.isEmpty() || password.isEmpty() || password == u"<redacted>")
                 found.warnings.append(
                     Text::tr("The Connect service %1 could not be read, so it was left out.").arg(name));
             else
-                useService(found.profile.config, u"connect.%1."_s.arg(name), url, login[u"user"].toString(),
-                           login[u"password"].toString());
+                useService(found.profile.config, u"connect.%1."_s.arg(name), url, login[u"user"].toString(), password);
         }
         return {};
     }

@@ -47,10 +47,9 @@ Result<operations::Answer> listProviderClusters(const operations::Arguments& arg
         list.gaps};
 }
 
-Result<FoundCluster> namedProviderCluster(Finder& finder, const operations::Arguments& arguments) {
+Result<FoundCluster> namedProviderCluster(const ClusterList& list, const operations::Arguments& arguments) {
     const QString name = arguments.text(u"kafka"_s);
     const QString project = arguments.text(u"project"_s);
-    const auto list = TRY(finder.clusters());
     QList<FoundCluster> matches;
     QStringList places;
     for (const auto& cluster : list.clusters) {
@@ -76,7 +75,8 @@ Result<FoundCluster> namedProviderCluster(Finder& finder, const operations::Argu
 Result<operations::Answer> listProviderLogins(const operations::Arguments& arguments,
                                               const operations::Context& context) {
     const auto finder = TRY(Finder::open(TRY(signInFrom(arguments, context))));
-    const auto cluster = TRY(namedProviderCluster(*finder, arguments));
+    const auto list = TRY(finder->clusters());
+    const auto cluster = TRY(namedProviderCluster(list, arguments));
     const auto logins = TRY(finder->logins(cluster));
     PlainTable table{{{u"login"_s, Text::tr("Login")},
                       {u"title"_s, Text::tr("Description")},
@@ -176,7 +176,8 @@ QStringList providerConnectWords(const operations::Arguments& arguments) {
 Result<operations::Change> providerConnectionToAdd(const operations::Arguments& arguments,
                                                    const operations::Context& context) {
     const auto finder = TRY(Finder::open(TRY(signInFrom(arguments, context))));
-    const auto cluster = TRY(namedProviderCluster(*finder, arguments));
+    const auto list = TRY(finder->clusters());
+    const auto cluster = TRY(namedProviderCluster(list, arguments));
     const auto logins = TRY(finder->logins(cluster));
     const auto login = TRY(chosenKafkaLogin(logins, arguments));
     auto found = finder->connection(cluster, login.id, valuesFrom(login.fields, arguments));
@@ -186,6 +187,9 @@ Result<operations::Change> providerConnectionToAdd(const operations::Arguments& 
             error.why = Text::tr("%1; or create a key with --login %2").arg(error.why, logins.last().id);
         return std::unexpected(error);
     }
+    if (!list.gaps.isEmpty() && !arguments.has(u"project"_s) && cluster.name == arguments.text(u"kafka"_s))
+        found->warnings.append(Text::tr("This is the cluster in %1. Another may have the same name. %2")
+                                   .arg(cluster.projectName, list.gaps.first()));
     auto& profile = found->profile;
     profile.name =
         TRY(connections::connectionNameFrom(arguments.has(u"name"_s) ? arguments.text(u"name"_s) : profile.name));
