@@ -44,6 +44,14 @@ bool areApart(const ConnectionProfile& profile, const ClusterIdentity& cluster) 
            (!profile.clusterId.isEmpty() && !cluster.id.isEmpty() && profile.clusterId != cluster.id);
 }
 
+/// Which cluster a connection changes through its provider's API. Empty if it names none.
+QStringList nameAtProvider(const ConnectionProfile& profile) {
+    QStringList parts;
+    for (const char* name : {"provider.name", "provider.project", "provider.cluster"})
+        parts.append(profile.config.properties.value(QLatin1String(name)).trimmed());
+    return parts.last().isEmpty() ? QStringList() : parts;
+}
+
 /// "10.0.0.7:9092" of every address that a host has; the host itself where nobody knows it, or where the far side of a
 /// route does.
 class Places {
@@ -85,11 +93,15 @@ private:
 QList<ConnectionProfile> locksOn(const QList<ConnectionProfile>& profiles, const ClusterIdentity& cluster) {
     Places places;
     std::optional<QSet<QString>> wanted;
+    const auto used = std::ranges::find(profiles, cluster.connection, &ConnectionProfile::id);
+    const QStringList atProvider = used == profiles.end() ? QStringList() : nameAtProvider(*used);
     const auto protects = [&](const ConnectionProfile& profile) {
         if (!profile.opensReadOnly())
             return false;
         if ((!cluster.connection.isEmpty() && profile.id == cluster.connection) ||
             (!cluster.id.isEmpty() && profile.clusterId == cluster.id))
+            return true;
+        if (!atProvider.isEmpty() && nameAtProvider(profile) == atProvider)
             return true;
         if (cluster.servers.isEmpty() || areApart(profile, cluster))
             return false;

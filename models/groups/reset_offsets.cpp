@@ -371,7 +371,7 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
     Plan plan;
     plan.title = Text::tr("Reset offsets of %1").arg(group);
     plan.action = Text::tr("Reset offsets");
-    plan.doneText = Text::tr("Reset the offsets of %1").arg(group);
+    plan.doneText = Text::tr("Reset the offsets of %1", "done").arg(group);
     plan.target = plan.subject = group;
     // The fingerprint covers the commits. The ends may move on, because the targets are decided here.
     QStringList facts{u"reset"_s, group};

@@ -213,7 +213,8 @@ private:
                 return fail(ErrorCode::TimedOut, what,
                             AdminText::tr("Aiven has not confirmed the topic, and may still create it: %1")
                                 .arg(sent.error().why));
-            if (!sent && sent.error().code == ErrorCode::AlreadyExists)
+            // Aiven also answers 409 when it refuses a setting, so only the message tells the two apart.
+            if (!sent && sent.error().code == ErrorCode::AlreadyExists && sent.error().why.contains(u"already exists"))
                 return {};
         }
         TRY(sent);

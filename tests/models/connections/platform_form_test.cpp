@@ -107,6 +107,21 @@ private slots:
         QCOMPARE(!locksOn({profile}, {id, {server}, route}).isEmpty(), isLocked);
     }
 
+    void aLockFollowsTheClusterAtItsProvider() {
+        const auto aiven = [](const QString& id, const QString& service) {
+            ConnectionProfile profile;
+            profile.id = id;
+            for (const auto& [name, value] : {std::pair(u"name"_s, u"aiven"_s), std::pair(u"cluster"_s, service)})
+                profile.config.set(u"provider."_s + name, value);
+            return profile;
+        };
+        auto production = aiven(u"prod"_s, u"orders"_s);
+        production.production = true;
+        const QList saved{production, aiven(u"copy"_s, u"orders"_s), aiven(u"staging"_s, u"orders-test"_s)};
+        QCOMPARE(locksOn(saved, {{}, {}, {}, u"copy"_s}).size(), 1);
+        QVERIFY(locksOn(saved, {{}, {}, {}, u"staging"_s}).isEmpty());
+    }
+
     void equalAddressesInTwoContextsHaveTwoKeys() {
         const auto prod = platformConfig(u"main:9092"_s, u"samsa.proxy=kubernetes://prod/kafka"_s);
         const auto staging = platformConfig(u"main:9092"_s, u"samsa.proxy=kubernetes://staging/kafka"_s);
