@@ -7,6 +7,7 @@
 #include "ui/charts/time_axis.h"
 #include "ui/metrics/measure_card.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/flow_layout.h"
 #include "ui/widgets/state_view.h"
 
 #include <QDateTime>
@@ -60,8 +61,8 @@ MetricsPage::MetricsPage(shell::PageContext& context, models::session::ClusterSe
 }
 
 QWidget* MetricsPage::makeContent() {
-    auto* content = new QWidget(this);
-    QWidget* inside = widgets::pageScroll(content)->widget();
+    auto* content = widgets::pageScroll(this);
+    QWidget* inside = content->widget();
     auto* layout = widgets::pageLayout(inside);
 
     m_by = new widgets::SegmentedChoice({tr("Cluster"), tr("Brokers"), tr("Topics")}, inside);
@@ -74,10 +75,9 @@ QWidget* MetricsPage::makeContent() {
     m_span = new widgets::SegmentedChoice({tr("15 min"), tr("1 h"), tr("6 h"), tr("1 day"), tr("7 days")}, inside);
     m_span->setAccessibleName(tr("Period"));
     m_span->setCurrent(kUsualSpan);
-    auto* choices = new QHBoxLayout;
+    auto* choices = new widgets::FlowLayout(theme::kCardGap);
     choices->addWidget(m_by);
     choices->addWidget(m_topics);
-    choices->addStretch(1);
     choices->addWidget(m_span);
     layout->addLayout(choices);
 

@@ -104,13 +104,20 @@ def make_backlog(bootstrap: str, replicas: int) -> None:
     for topic, partitions in (("orders", "2"), ("live", "1")):
         samsa("topic", "create", topic, "--partitions", partitions, "--replicas", str(replicas), "-c", "dev", "--yes")
     producer = Producer({"bootstrap.servers": bootstrap})
+    errors: list[Any] = []
+    written = int(time.time() - 3600) * 1000
     for number in range(100):
-        producer.produce("orders", b"x", partition=number % 2, timestamp=int(time.time() - 3600) * 1000)
-    assert producer.flush(120) == 0
+        producer.produce("orders", b"x", partition=number % 2, timestamp=written, on_delivery=lambda e, _: errors.append(e))
+    assert producer.flush(120) == 0 and not any(errors), errors
     admin = AdminClient({"bootstrap.servers": bootstrap})
-    for group in ("billing", ODD_GROUP):
-        offsets = [TopicPartition("orders", 0, 40), TopicPartition("orders", 1, 20)]
-        admin.alter_consumer_group_offsets([ConsumerGroupTopicPartitions(group, offsets)], request_timeout=120)[group].result()
+
+    def commit(group: str) -> bool:
+        """It fails while the coordinator is loading."""
+        offsets = ConsumerGroupTopicPartitions(group, [TopicPartition("orders", 0, 40), TopicPartition("orders", 1, 20)])
+        outcome = admin.alter_consumer_group_offsets([offsets], request_timeout=120)[group]
+        return not outcome.exception() and not any(each.error for each in outcome.result().topic_partitions)
+
+    wait_for("the commits", lambda: commit("billing") and commit(ODD_GROUP))
 
 
 class Checks:
@@ -126,7 +133,10 @@ class Checks:
         samsa("connection", "set-services", *options, "-c", "dev", "--yes")
 
     def wait_for_values(self, query: str, values: list[float]) -> None:
-        wait_for(f"{query} to be {values}", lambda: self.prometheus.values(query) == values)
+        try:
+            wait_for(f"{query} to be {values}", lambda: self.prometheus.values(query) == values, 90)
+        except TimeoutError as error:
+            raise AssertionError(f"{error}, but samsa watch serves:\n{self.scrape()}") from None
 
     def scrape(self) -> str:
         with servers.OPENER.open(f"http://{self.instance}/metrics", timeout=20) as answer:

@@ -7,6 +7,7 @@
 #include "tests/support/test_registry.h"
 #include "ui/charts/time_chart.h"
 #include "ui/metrics/metrics_page.h"
+#include "ui/theme/style.h"
 
 #include <QBoxLayout>
 #include <QDateTime>
@@ -76,6 +77,8 @@ class PrometheusChartsTest : public QObject {
     }
 
 private slots:
+    void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
+
     void outsideValuesFillOnlyTheHolesBeforeThisRun() {
         QCOMPARE(filled(u"   11"_s, u"22222"_s, 30), u"22211"_s);
         QCOMPARE(filled(u"1_  11_ 1"_s, u"222222222"_s, 40), u"122211_1"_s);
@@ -118,6 +121,7 @@ private slots:
         QVERIFY(window.shows(u"From Prometheus (JMX exporter, job=\"kafka\")."_s));
         QCOMPARE(window.charts().first()->lines().first().name, u"orders"_s);
         QCOMPARE(window.page->location().toText(), u"samsa:c-1/metrics/orders?by=topic&span=6h"_s);
+        QVERIFY(window.charts().first()->width() > window.widget.width() / 3);
         const auto* bytesOut = window.charts().at(1);
         QTRY_VERIFY_WITH_TIMEOUT(bytesOut->sourceNote().contains(u"no metric"), kPatienceMs);
         QVERIFY(bytesOut->lines().isEmpty());
