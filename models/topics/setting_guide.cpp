@@ -3,6 +3,7 @@
 #include "embedded-broker/settings/rules.h"
 #include "embedded-broker/settings/values.h"
 #include "models/base/format.h"
+#include "models/base/typed_words.h"
 #include "models/topics/typed_number.h"
 
 #include <QCoreApplication>
@@ -284,7 +285,8 @@ std::expected<QString, QString> settingValue(const QString& name, const QString&
         return within(typed); // also -2 of local.retention.ms
     switch (guide.kind) {
     case SettingKind::Duration:
-        return within(withUnit(typed, kDurations, guide.unit, QStringLiteral("7 d, 12 h, 30 min, 10 s"), locale));
+        return within(withUnit(withEnglishTimeWords(typed), kDurations, guide.unit,
+                               QStringLiteral("7 d, 12 h, 30 min, 10 s"), locale));
     case SettingKind::Size:
         return within(withUnit(typed, kSizes, 1, QStringLiteral("1 GiB, 512 MiB, 64 KiB"), locale));
     case SettingKind::Number: {

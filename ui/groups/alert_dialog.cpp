@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/base/moment.h"
 #include "models/groups/alert_service.h"
+#include "models/topics/typed_number.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/many.h"
@@ -76,9 +77,9 @@ models::Result<LagRule> AlertDialog::wanted() const {
         const auto length = TRY(models::parseDuration(text));
         rule.threshold = length / 1000;
     } else {
-        bool good = false;
-        rule.threshold = QString(text).remove(u',').remove(u' ').toLongLong(&good);
-        if (!good || rule.threshold < 0)
+        const auto number = models::topics::typedNumber(text, QLocale());
+        rule.threshold = number ? number->times(1).value_or(-1) : -1;
+        if (rule.threshold < 0)
             return models::fail(models::ErrorCode::Invalid, text, tr("Enter a number of messages, 0 or more."));
     }
     const auto length = TRY(models::parseDuration(m_length->text()));

@@ -4,6 +4,7 @@
 #include "models/base/moment.h"
 #include "models/groups/reset_offsets.h"
 #include "models/session/cluster_session.h"
+#include "models/topics/typed_number.h"
 #include "ui/changes/change_flow.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
@@ -150,7 +151,9 @@ models::Result<ResetOffsets> ResetDialog::wanted() const {
             return models::fail(models::ErrorCode::Invalid, change.topic, tr("Enter the name of a topic."));
     }
     const QString text = m_value->text().trimmed();
-    bool good = true;
+    const bool isNegative = text.startsWith(u'-');
+    const auto digits = models::topics::typedNumber(text.mid(isNegative || text.startsWith(u'+') ? 1 : 0), QLocale());
+    const auto amount = digits ? digits->times(isNegative ? -1 : 1) : std::nullopt;
     switch (change.to) {
     case To::Time: {
         const auto moment = TRY(models::parseMoment(text, QDateTime::currentMSecsSinceEpoch()));
@@ -158,13 +161,13 @@ models::Result<ResetOffsets> ResetDialog::wanted() const {
         break;
     }
     case To::Offset:
-        change.value = text.toLongLong(&good);
-        if (!good || change.value < 0)
+        change.value = amount.value_or(-1);
+        if (change.value < 0)
             return models::fail(models::ErrorCode::Invalid, text, tr("Enter an offset, 0 or more."));
         break;
     case To::Shift:
-        change.value = text.toLongLong(&good);
-        if (!good || change.value == 0)
+        change.value = amount.value_or(0);
+        if (change.value == 0)
             return models::fail(
                 models::ErrorCode::Invalid, text,
                 tr("Enter a number: -100 rereads the last 100 messages of each partition, 100 skips 100."));

@@ -143,11 +143,7 @@ void showTestGood(Stage& stage) {
 }
 
 void showCertificate(Stage& stage) {
-    auto* show = button(expired(stage), stage.main().tr("Show certificate"));
-    if (!show) // in another language: the first small button of the failed step
-        for (auto* one : stage.main().findChildren<QPushButton*>())
-            if (one->isVisible() && one->text().contains(u"certificate"_s))
-                show = one;
+    auto* show = button(expired(stage), QCoreApplication::translate("ui::connections::TestPanel", "Show certificate"));
     QVERIFY(show);
     show->click();
 }
@@ -158,7 +154,7 @@ void showRemove(Stage& stage) {
     QVERIFY(edit);
     edit->trigger();
     QTRY_VERIFY(stage.main().findChild<ConnectionDialog*>());
-    auto* remove = button(stage.main().findChild<ConnectionDialog*>(), u"Remove"_s);
+    auto* remove = button(stage.main().findChild<ConnectionDialog*>(), ConnectionDialog::tr("Remove…"));
     QVERIFY(remove);
     remove->click();
     QTRY_VERIFY_WITH_TIMEOUT(stage.main().findChild<ui::widgets::PlanDialog*>(), 30'000);

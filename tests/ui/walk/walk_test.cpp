@@ -1,6 +1,7 @@
 // Every page in every state, both themes, two sizes, three languages (the scale is the process's: see CMakeLists.txt). README.md says how
 // a page or a dialog joins.
 #include "models/base/format.h"
+#include "models/base/language.h"
 #include "models/maintenance/throttle_notes.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/lab/fake_lab.h"
@@ -12,6 +13,7 @@
 #include "ui/lab/page_specs.h"
 #include "ui/query/query_bar.h"
 #include "ui/shell/other_page_commands.h"
+#include "ui/shell/window_language.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/dialog.h"
@@ -48,6 +50,9 @@ class WalkTest : public QObject {
         QMap<QString, QString> view = {};
     };
     QTranslator m_english;
+    /// With SAMSA_TEST_LANGUAGE=de, `everywhere` and `theLab` run in that language alone.
+    const QString m_realLanguage = qEnvironmentVariable("SAMSA_TEST_LANGUAGE");
+    std::optional<models::language::Translation> m_translation;
     QMap<QString, bool> m_kinds; ///< The pages of a cluster, and whether each is about a topic.
     QString m_how;               ///< The language, theme, size and state.
     bool m_checksFocus = false;
@@ -261,6 +266,10 @@ private slots:
         Q_INIT_RESOURCE(samsa_translations);
         QVERIFY(m_english.load(u":/samsa/translations/samsa_en.qm"_s));
         QCoreApplication::installTranslator(&m_english);
+        if (!m_realLanguage.isEmpty()) {
+            QCOMPARE(ui::shell::prepareLanguage(m_realLanguage).code, m_realLanguage);
+            m_translation.emplace(m_realLanguage);
+        }
         Stage stage(State::Loading);
         ui::shell::PageRegistry pages;
         QTemporaryDir home;
@@ -368,6 +377,10 @@ private slots:
     void theLab_data() {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
+        if (m_translation) {
+            QTest::newRow(qPrintable(m_realLanguage)) << m_realLanguage << QSize(1024, 640);
+            return;
+        }
         QTest::newRow("English") << u"English"_s << QSize(1440, 900);
         QTest::newRow("long") << u"long"_s << QSize(1024, 640);
         QTest::newRow("mirrored") << u"mirrored"_s << QSize(1024, 640);
@@ -398,10 +411,10 @@ private slots:
     void everywhere_data() {
         QTest::addColumn<QString>("language");
         QTest::addColumn<int>("state");
-        for (const char* language : {"English", "long", "mirrored"})
+        for (const QString& language :
+             m_translation ? QStringList{m_realLanguage} : u"English long mirrored"_s.split(u' '))
             for (int state = 0; state < kStateNames.size(); ++state)
-                QTest::addRow("%s-%s", language, qPrintable(kStateNames[state]))
-                    << QString::fromLatin1(language) << state;
+                QTest::addRow("%s-%s", qPrintable(language), qPrintable(kStateNames[state])) << language << state;
     }
 
     void everywhere() {
