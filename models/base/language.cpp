@@ -16,13 +16,11 @@ constexpr const char* kAnyContext = "*";
 std::atomic<int> foreignTranslations = 0;
 thread_local int englishScopes = 0;
 
-bool isQtClass(const char* context) {
-    return context != nullptr && context[0] == 'Q' && context[1] >= 'A' && context[1] <= 'Z';
-}
-
 QString lookUp(const QTranslator& catalog, const char* context, const char* source, const char* note, int n) {
     const QString text = catalog.translate(context, source, note, n);
-    return text.isEmpty() && !isQtClass(context) ? catalog.translate(kAnyContext, source, note, n) : text;
+    // Qt parses shortcuts by these names, so the key "Delete" must not get the translation of the button.
+    const bool namesKey = qstrcmp(context, "QShortcut") == 0;
+    return text.isEmpty() && !namesKey ? catalog.translate(kAnyContext, source, note, n) : text;
 }
 
 } // namespace

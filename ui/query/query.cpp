@@ -1,6 +1,7 @@
 #include "ui/query/query.h"
 
 #include "models/base/format.h"
+#include "models/base/language.h"
 #include "models/base/moment.h"
 #include "models/base/time_zone.h"
 
@@ -52,6 +53,13 @@ std::optional<qint64> fixedMoment(const QString& text) {
 
 QString momentName(const QString& text) {
     const auto ms = fixedMoment(text);
+    // Presets and links are English. An age is reworded only if that loses nothing.
+    if (!ms && models::language::isTranslated() && text.endsWith(u" ago")) {
+        const auto length = models::parseDuration(text.chopped(4));
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        if (length && models::parseMoment(format::age(*length), now) == now - *length)
+            return format::age(*length);
+    }
     return ms ? dayName(models::zone::at(*ms).date()) + u' ' + shortClock(*ms) : text;
 }
 
@@ -89,7 +97,7 @@ QString partitionsText(const QList<int>& partitions) {
 }
 
 models::Result<QList<int>> parsePartitions(const QString& text) {
-    if (text.trimmed().isEmpty() || text.trimmed() == u"all")
+    if (text.trimmed().isEmpty() || text.trimmed() == u"all" || text.trimmed() == Query::tr("all"))
         return QList<int>();
     static const QRegularExpression dash(u"\\s*[-–]\\s*"_s), separator(u"[,\\s]+"_s);
     static const QRegularExpression range(u"^([0-9]{1,9})(?:-([0-9]{1,9}))?$"_s);

@@ -77,7 +77,9 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     if (numeric && figure && shown != line) {
         // "9,876,5…" would be read as another number: in short, or not at all. The tooltip has the whole.
         const bool plain = number.isValid() && !std::any_of(line.begin(), line.end(), [](QChar c) { return c.isLetter(); });
-        shown = plain ? models::format::countShort(number.toDouble()) : QString();
+        // A sign such as "≤" says that the number is only a bound, so it stays.
+        const auto sign = std::find_if(line.begin(), line.end(), [](QChar c) { return c.isDigit(); }) - line.begin();
+        shown = plain ? line.left(sign) + models::format::countShort(std::abs(number.toDouble())) : QString();
         if (shown.isEmpty() || theme::textWidth(font, shown) > box.width())
             shown = QStringLiteral("\u2026");
     }

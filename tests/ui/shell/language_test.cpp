@@ -42,7 +42,8 @@ private slots:
         const Translation german(u"de"_s);
         QCOMPARE(QCoreApplication::translate("ui::shell::PreferencesDialog", "Time zone"), u"Zeitzone"_s);
         QCOMPARE(QCoreApplication::translate("Unknown", "Time zone"), u"Zeitzone"_s);
-        QCOMPARE(QCoreApplication::translate("QUnknown", "Time zone"), u"Time zone"_s);
+        QCOMPARE(QCoreApplication::translate("QWidget", "Time zone"), u"Zeitzone"_s); // a class without Q_OBJECT
+        QCOMPARE(QCoreApplication::translate("QShortcut", "Time zone"), u"Time zone"_s);
         QCOMPARE(QCoreApplication::translate("Unknown", "Nobody wrote this."), u"Nobody wrote this."_s);
         QCOMPARE(QDialogButtonBox(QDialogButtonBox::Cancel).button(QDialogButtonBox::Cancel)->text().remove(u'&'),
                  u"Abbrechen"_s);
