@@ -72,6 +72,7 @@ void ConnectionDialog::presentFound(const QStringList& warnings) {
     setText(tr("Samsa has filled in the settings. Check the name and the access, and then connect."));
     m_paste->setVisible(false);
     m_find->setVisible(false);
+    m_fields->showChoicesFirst();
     if (!warnings.isEmpty()) {
         auto* note = makeNote(this, theme::Ink::Warn);
         auto* margins = new QVBoxLayout;

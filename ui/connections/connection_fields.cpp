@@ -214,6 +214,16 @@ void ConnectionFields::makePlaces() {
     addRow(QStringLiteral("further"), tr("More settings"), m_further);
 }
 
+void ConnectionFields::showChoicesFirst() {
+    for (auto* box : {m_place, m_production}) {
+        const auto taken = m_form->takeRow(box);
+        const std::unique_ptr<QLayoutItem> label(taken.labelItem), field(taken.fieldItem);
+        m_form->insertRow(1, label->widget(), box);
+        setTabOrder(m_lines[QStringLiteral("name")], box);
+    }
+    refresh();
+}
+
 Mechanism ConnectionFields::mechanism() const { return static_cast<Mechanism>(std::max(0, m_mechanism->currentIndex())); }
 
 /// Secrets that are kept and not in memory now (a locked vault): their fields may stay empty.

@@ -42,6 +42,8 @@ public:
     bool paste(const QString& text);
     /// Secrets of the profile that were fetched meanwhile: into their fields, unless something was typed there.
     void giveSecrets(const QMap<QString, QString>& secrets);
+    /// Moves the access and the place of the secrets up to the name, for a form whose other fields are filled in.
+    void showChoicesFirst();
 
 signals:
     void changed();

@@ -60,6 +60,7 @@ void FieldRows::setFields(const QList<Field>& fields, const Values& values) {
     for (const auto& field : fields) {
         Row row{field, makeEditor(field, values.value(field.setting))};
         m_layout->addRow(field.label, row.editor);
+        row.editor->show(); // Qt would wait for the event loop, and until then the field could not take the focus.
         if (!field.help.isEmpty()) {
             row.help =
                 (new widgets::PlainLabel(field.help, m_parent, theme::Face::Small, theme::Ink::Secondary))->asFormRow();

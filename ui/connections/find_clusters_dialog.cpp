@@ -284,7 +284,8 @@ void FindClustersDialog::refresh() {
     setFooterText(m_step == Step::Connecting ? tr("Reading the cluster's addresses, certificates and login…")
                   : !hasList                 ? QString()
                   : m_selectedKey.isEmpty()  ? tr("Select a cluster.")
-                                             : tr("Next, you can test the connection and save it."));
+                  : m_source->canConnect()   ? tr("Next, you can test the connection and save it.")
+                                             : QString());
     orderFocusByLayout(body());
 }
 

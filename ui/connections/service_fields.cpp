@@ -30,7 +30,7 @@ ServiceFields::ServiceFields(QFormLayout* layout, QWidget* parent)
     m_addButton->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     layout->addRow(QString(), m_addButton);
     m_rows.append(insertRows(layout->rowCount(), tr("ksqlDB"), tr("ksqlDB"), Extra::None));
-    m_rows.append(insertRows(layout->rowCount(), tr("Prometheus"), tr("Prometheus"), Extra::Selector));
+    m_rows.append(insertRows(layout->rowCount(), tr("Prometheus"), tr("Metrics"), Extra::Selector));
     m_rows.last().url->setToolTip(tr("Adds the brokers' own metrics, and their history, to the charts."));
     addConnectCluster();
 }
@@ -57,7 +57,7 @@ ServiceFields::Rows ServiceFields::insertRows(int row, const QString& title, con
     rows.password = line(tr("%1 password").arg(word), {});
     rows.password->setEchoMode(QLineEdit::Password);
     rows.authority = new PemField(tr("%1 CA").arg(word), m_parent);
-    rows.authority->setHint(tr("Empty: as for the brokers"));
+    rows.authority->setHint(tr("Empty: brokers' CA"));
     m_layout->insertRow(row, tr("%1 CA").arg(word), rows.authority);
     connect(rows.authority, &PemField::changed, this, &ServiceFields::changed);
     return rows;

@@ -190,6 +190,7 @@ void TestPanel::clear() {
     for (int i = 0; i < kTestSteps; ++i) {
         StepReport report;
         report.step = static_cast<TestStep>(i);
+        report.byKubectl = way.startsWith(QLatin1String("kubernetes://"));
         if (report.step == TestStep::Route)
             report.detail = way;
         m_reports.append(report);

@@ -35,8 +35,8 @@ QStringList linesOf(const QPlainTextEdit* field) {
 
 /// The proposal may be the name of a connection, which can contain anything.
 QString freeName(const QString& proposal, const QSet<QString>& taken) {
-    static const QRegularExpression forbidden(u"[^A-Za-z0-9._-]+"_s), badStart(u"^[.-]+"_s);
-    QString stem = QString(proposal).replace(forbidden, u"-"_s).remove(badStart).left(58);
+    static const QRegularExpression forbidden(u"[^A-Za-z0-9._-]+"_s), edges(u"^[.-]+|-+$"_s);
+    QString stem = QString(proposal).replace(forbidden, u"-"_s).remove(edges).left(58);
     if (stem.isEmpty())
         stem = u"dev"_s;
     QString name = stem;

@@ -1,5 +1,6 @@
 // Find clusters, and what a connection's form does with a provider, Kubernetes and Prometheus.
 #include "models/connections/stored_connections.h"
+#include "tests/support/fake_kubectl.h"
 #include "tests/support/fake_providers.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/wire_broker.h"
@@ -255,6 +256,39 @@ private slots:
         QVERIFY(pressButton(finder, u"Stop"_s));
         QVERIFY(pressButton(finder, u"Find clusters"_s));
         QVERIFY(selectCluster(finder, u"orders"_s));
+    }
+
+    void aStrimziClusterIsFoundTestedAndConnected() {
+        tests::FakeKubectl kubectl;
+        kubectl.add(u"kafkas.kafka.strimzi.io"_s,
+                    "{'metadata': {'name': 'main'}, 'spec': {'kafka': {'listeners': ["
+                    "{'name': 'plain', 'port': 9092, 'type': 'internal', 'tls': false}]}}}");
+        kubectl.add(u"services"_s,
+                    "{'metadata': {'name': 'main-kafka-bootstrap', 'labels': {'strimzi.io/cluster': 'main'}},"
+                    " 'spec': {'selector': {'app': 'kafka'}, 'ports': [{'port': 9092}]}}");
+        kubectl.addPod(u"main-pool-1"_s,
+                       {{"app", "kafka"}, {"strimzi.io/cluster", "main"}, {"strimzi.io/broker-role", "true"}});
+        kubectl.forward(u"main-pool-1"_s, 9092, m_broker->port());
+        kubectl.forward(u"main-pool-1"_s, m_broker->port(), m_broker->port());
+        {
+            const auto lock = m_broker->lock();
+            m_broker->advertisedHost = "main-pool-1.main-kafka-brokers.kafka.svc";
+        }
+        m_desk->action("file.addConnection")->trigger();
+        const QPointer<QWidget> emptyForm = m_desk->dialog();
+        QVERIFY(pressButton(emptyForm, u"Find clusters…"_s));
+        auto* finder = m_desk->dialog();
+        QVERIFY(pressButton(finder, u"Find clusters"_s));
+        QVERIFY(pressButton(finder, u"Continue"_s)); // The only cluster is selected.
+        QTRY_VERIFY_WITH_TIMEOUT(!emptyForm, kFinderWaitMs);
+        auto* form = m_desk->dialog();
+        TRY_SHOWS(form, u"Connected: 1 broker"_s);
+        QCOMPARE(Desk::field(form, u"Context"_s)->text(), tests::FakeKubectl::kContext);
+        QVERIFY(pressButton(form, u"Connect"_s));
+        const auto saved = m_desk->services->connections->profiles().value(0);
+        QCOMPARE(saved.config.properties.value(u"kubernetes.cluster"_s), u"main"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(m_desk->services->session(saved.id)->state() == session::SessionState::Connected,
+                                 kFinderWaitMs);
     }
 
     void withoutKubectlItSaysSo() {

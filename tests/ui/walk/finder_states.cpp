@@ -1,5 +1,6 @@
 #include "tests/ui/walk/finder_states.h"
 
+#include "app/desktop/start_local_cluster.h"
 #include "tests/ui/connections/made_up_kubernetes.h"
 #include "ui/connections/connection_dialog.h"
 #include "ui/connections/find_clusters_dialog.h"
@@ -8,6 +9,7 @@
 #include "ui/widgets/button.h"
 #include "ui/widgets/table_view.h"
 
+#include <QLineEdit>
 #include <QListWidget>
 #include <QTest>
 
@@ -89,6 +91,14 @@ QList<Over> finderOvers() {
             {"finding failed", "welcome", false,
              showList(models::fail(models::ErrorCode::AuthenticationFailed, {}, gaps.join(u' ')))},
             {"a connection that was found", "welcome", false, showFoundConnection},
+            {"a local cluster like another", "welcome", false,
+             [](Stage& stage) {
+                 models::localcluster::StartOptions proposal;
+                 proposal.name = u"Payments (EU)"_s;
+                 app::desktop::startLocalCluster(stage.services(), proposal, u"It gets the topics of Payments (EU)."_s,
+                                                 &stage.main(), [](const QString&) {});
+                 QCOMPARE(overIn(stage.main())->findChild<QLineEdit*>()->text(), u"Payments-EU"_s);
+             }},
             {"sign in again", "welcome", false,
              [](Stage& stage) {
                  showFoundConnection(stage);

@@ -81,6 +81,7 @@ class WalkTest : public QObject {
     [[nodiscard]] QList<Place> placesIn(State state) const {
         QList<Place> places{{u"messages"_s, u"orders"_s},
                             {u"topic-settings"_s, u"orders"_s, u"compaction"_s, {{u"compaction"_s, u"1"_s}}},
+                            {u"state"_s, {}, u"compare"_s, {{u"show"_s, u"compare"_s}}},
                             {u"groups"_s, Stage::hostileGroup(), u"one"_s},
                             {u"access"_s,
                              u"User:"_s + Stage::hostileGroup(),
