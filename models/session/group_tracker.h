@@ -79,7 +79,7 @@ private:
         bool hasWholeLag = true;    ///< Otherwise the chart has a gap and there is no trend.
         std::optional<Error> error;
         std::deque<LagPoint> history;
-        QHash<client::TopicPartition, Progress> progress;
+        QMap<client::TopicPartition, Progress> progress; ///< A QHash would allocate 48 entries for the smallest group.
         GroupPace pace = GroupPace::Unknown;
         qint64 paceSinceMs = 0;
         GroupPace firstPace = GroupPace::Unknown; ///< of this run: it may have lasted before

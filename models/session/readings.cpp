@@ -4,6 +4,27 @@ namespace models::session {
 
 using client::TopicPartition;
 
+namespace {
+
+/// Bounds the memory of all histories together. Up to 1,500 partitions, each keeps as many points as it can.
+constexpr qsizetype kTrailPointsMax = 192'000;
+constexpr qsizetype kPointsPerTrailMin = 16;
+
+/// Drops every second point of the older half. The oldest stays, because it says how far back the history reaches.
+OffsetHistory thinned(const OffsetHistory& history) {
+    const auto& points = history.points();
+    std::vector<OffsetHistory::Point> kept;
+    kept.reserve(points.size());
+    for (std::size_t i = 0; i < points.size(); ++i)
+        if (i >= points.size() / 2 || i % 2 == 0)
+            kept.push_back(points[i]);
+    OffsetHistory smaller;
+    smaller.prepend(kept);
+    return smaller;
+}
+
+} // namespace
+
 void Readings::setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs) {
     for (const auto& answer : answers) {
         if (answer.error || answer.offset < 0)
@@ -34,10 +55,13 @@ void Readings::setLogDirs(int broker, const wire::LogDirs& dirs, qint64 monotoni
 }
 
 void Readings::noteEnds(qint64 nowMs, qint64 monotonicNs) {
+    const qsizetype pointsMax = std::max(kPointsPerTrailMin, kTrailPointsMax / std::max<qsizetype>(1, m_trails.size()));
     for (auto it = m_trails.begin(); it != m_trails.end(); ++it) {
         const auto reading = m_offsets.constFind(it.key());
         if (reading != m_offsets.cend() && reading->end >= 0 && monotonicNs - reading->takenNs <= m_offsetsFreshNs)
             it->note(nowMs, reading->end);
+        if (std::ssize(it->points()) > pointsMax)
+            *it = thinned(*it);
     }
 }
 
