@@ -678,6 +678,8 @@
     <translation>Samsa hat die Gruppe noch nicht lange genug beobachtet</translation></message>
   <message><source>Set the webhook of %1</source>
     <translation>Webhook von %1 festlegen</translation></message>
+  <message><source>Set the webhook of %1</source><comment>done</comment>
+    <translation type="unfinished"></translation></message>
   <message><source>Set webhook</source>
     <translation>Webhook festlegen</translation></message>
   <message><source>Silence</source>
@@ -2363,6 +2365,8 @@
     <translation>Offsets zurücksetzen</translation></message>
   <message><source>Reset the offsets of %1</source>
     <translation>Offsets von %1 zurücksetzen</translation></message>
+  <message><source>Reset the offsets of %1</source><comment>done</comment>
+    <translation type="unfinished"></translation></message>
   <message><source>Restart</source>
     <translation>Neu starten</translation></message>
   <message><source>Restart %1 and all its tasks</source>
@@ -3902,6 +3906,8 @@
     <translation>Das Passwort des Benutzers; bei Confluent Cloud das Secret des Schlüssels, statt KAFKA_API_SECRET.</translation></message>
   <message><source>These brokers are reachable only from a VPC. Connect through a VPN, or add an SSH host to the connection.</source>
     <translation>Diese Broker sind nur aus einer VPC erreichbar. Verbinden Sie sich über ein VPN oder fügen Sie der Verbindung einen SSH-Host hinzu.</translation></message>
+  <message><source>This is the cluster in %1. Another may have the same name. %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This is the region of your account, not that of the cluster.</source>
     <translation>Das ist die Region Ihres Kontos, nicht die des Clusters.</translation></message>
   <message><source>This login sees no Kafka cluster.</source>
@@ -4791,45 +4797,45 @@
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> und %n weitere</numerusform><numerusform> und %n weitere</numerusform></translation></message>
   <message><source>%1 ends before the committed offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 endet vor dem committeten Offset.</translation></message>
   <message><source>%1 exists</source>
     <translation>%1 existiert</translation></message>
   <message><source>%1 has not advanced for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist %2 lang nicht vorangekommen.</translation></message>
   <message><source>%1 is not a share group, so Kafka does not count its deliveries.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist keine Share-Gruppe, daher zählt Kafka ihre Zustellungen nicht.</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 wird noch nicht aufgeführt</translation></message>
   <message><source>%1 message behind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Nachricht im Rückstand</translation></message>
   <message><source>%1 messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Nachrichten</translation></message>
   <message><source>%1 messages behind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Nachrichten im Rückstand</translation></message>
   <message><source>%1 messages waiting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Nachrichten warten</translation></message>
   <message><source>%1 of %2 partitions as planned</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 von %2 Partitionen wie geplant</translation></message>
   <message><source>%1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf %2</translation></message>
   <message><source>%1 read again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 erneut gelesen</translation></message>
   <message><source>%1 skipped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 übersprungen</translation></message>
   <message><source>%1 still exists</source>
     <translation>%1 existiert noch</translation></message>
   <message><source>%1, about %2 to go</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, noch etwa %2</translation></message>
   <message><source>%1, since %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, seit %2</translation></message>
   <message><source>%1, steady</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, gleichbleibend</translation></message>
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
   <message numerus="yes"><source>%n partition(s) as planned</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Partition wie geplant</numerusform><numerusform>%n Partitionen wie geplant</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Partition hat danach keinen committeten Offset, daher entscheidet auto.offset.reset, wo Consumer beginnen.</numerusform><numerusform>%n Partitionen haben danach keinen committeten Offset, daher entscheidet auto.offset.reset, wo Consumer beginnen.</numerusform></translation></message>
   <message><source>--%1 takes a whole number, but got '%2'</source>
     <translation>--%1 erwartet eine ganze Zahl, erhielt aber „%2“</translation></message>
   <message><source>--set names %1 twice</source>
@@ -4841,37 +4847,37 @@
   <message><source>--topic takes a name, or a name with partitions such as orders:0,2, but got '%1'</source>
     <translation>--topic erwartet einen Namen oder einen Namen mit Partitionen wie orders:0,2, erhielt aber „%1“</translation></message>
   <message><source>0 s</source>
-    <translation type="unfinished"></translation></message>
+    <translation>0 s</translation></message>
   <message><source>1 message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Nachricht</translation></message>
   <message><source>1 message waiting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Nachricht wartet</translation></message>
   <message numerus="yes"><source>; %n more partition(s) affected</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>; %n weitere Partition betroffen</numerusform><numerusform>; %n weitere Partitionen betroffen</numerusform></translation></message>
   <message><source>; earlier messages were deleted unread</source>
-    <translation type="unfinished"></translation></message>
+    <translation>; frühere Nachrichten wurden ungelesen gelöscht</translation></message>
   <message><source>A topic, or some of its partitions: orders:0,2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Topic oder einige seiner Partitionen: orders:0,2.</translation></message>
   <message><source>An open transaction at offset %1 of %2 holds up read_committed consumers; %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine offene Transaktion bei Offset %1 von %2 hält Consumer mit read_committed auf; %3</translation></message>
   <message><source>An open transaction holds up %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine offene Transaktion hält %1 auf.</translation></message>
   <message><source>Assignor</source>
     <translation>Assignor</translation></message>
   <message><source>Behind</source>
     <translation>Rückstand</translation></message>
   <message><source>Cannot be undone: Kafka cannot restore acknowledgements.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht rückgängig zu machen: Kafka kann Bestätigungen nicht wiederherstellen.</translation></message>
   <message><source>Cannot be undone: some partitions have no start offset to return to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht rückgängig zu machen: Einige Partitionen haben keinen Start-Offset, zu dem sie zurückkehren könnten.</translation></message>
   <message><source>Cannot be undone: there are no offsets to restore.</source>
     <translation>Lässt sich nicht rückgängig machen: Es gibt keine Offsets zum Wiederherstellen.</translation></message>
   <message><source>Changelogs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Changelogs</translation></message>
   <message><source>Changes where the group continues reading. Its consumers must be stopped. Without --topic, it covers every partition in which the group has an offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ändert, wo die Gruppe weiterliest. Ihre Consumer müssen gestoppt sein. Ohne --topic gilt das für jede Partition, in der die Gruppe einen Offset hat.</translation></message>
   <message numerus="yes"><source>Commits an offset for %n partition(s) that had none.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Committet einen Offset für %n Partition, die keinen hatte.</numerusform><numerusform>Committet einen Offset für %n Partitionen, die keinen hatten.</numerusform></translation></message>
   <message><source>Consumers can join it.</source>
     <translation>Consumer können ihr beitreten.</translation></message>
   <message><source>Consumers cannot join it until it is created again.</source>
@@ -4879,9 +4885,9 @@
   <message><source>Consumers that restart in this group begin as set by %1.</source>
     <translation>Consumer, die in dieser Gruppe neu starten, beginnen gemäß %1.</translation></message>
   <message><source>Continue at this offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bei diesem Offset fortfahren.</translation></message>
   <message><source>Continue with the first message at or after this time, such as yesterday or 2026-03-01T12:00.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit der ersten Nachricht ab diesem Zeitpunkt fortfahren, etwa gestern oder 2026-03-01T12:00.</translation></message>
   <message><source>Coordinator</source>
     <translation>Koordinator</translation></message>
   <message><source>Create a consumer group</source>
@@ -4895,7 +4901,7 @@
   <message><source>Created group %1</source>
     <translation>Gruppe %1 erstellt</translation></message>
   <message><source>Creates the group, which does not exist yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erstellt die Gruppe, die noch nicht existiert.</translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>
     <translation><numerusform>%n Gruppe löschen</numerusform><numerusform>%n Gruppen löschen</numerusform></translation></message>
   <message><source>Delete group</source>
@@ -4915,11 +4921,11 @@
   <message><source>Deletes its start offsets, acknowledgements and delivery counts.</source>
     <translation>Löscht ihre Start-Offsets, Bestätigungen und Zustellzähler.</translation></message>
   <message><source>Deliveries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustellungen</translation></message>
   <message><source>From offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ab Offset</translation></message>
   <message><source>Fully caught up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vollständig aufgeholt.</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message><source>Groups</source>
@@ -4927,31 +4933,31 @@
   <message><source>Groups that no consumer has used yet may be missing, because %1 could not be asked: %2</source>
     <translation>Gruppen, die noch kein Consumer verwendet hat, fehlen vielleicht, weil %1 nicht abgefragt werden konnte: %2</translation></message>
   <message><source>Hands the member's partitions to the others without waiting for its session to time out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Übergibt die Partitionen des Mitglieds an die anderen, ohne auf den Ablauf seiner Sitzung zu warten.</translation></message>
   <message><source>If the consumer is still running, it joins again by itself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Läuft der Consumer noch, tritt er von selbst wieder bei.</translation></message>
   <message><source>If the group does not exist, create it as a share group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe als Share-Gruppe erstellen, falls sie nicht existiert.</translation></message>
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie hält die Position eines Replays, das läuft oder unterbrochen wurde.</translation></message>
   <message><source>Its consumers begin at these offsets.</source>
     <translation>Ihre Consumer beginnen bei diesen Offsets.</translation></message>
   <message><source>Its consumers stopped a moment ago.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Consumer haben gerade gestoppt.</translation></message>
   <message><source>Its members have no partitions.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Mitglieder haben keine Partitionen.</translation></message>
   <message><source>Its offsets expired, or its topics were deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Offsets sind abgelaufen, oder ihre Topics wurden gelöscht.</translation></message>
   <message><source>Kafka cannot remove members of a %1 group; stop the client instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka kann keine Mitglieder einer Gruppe vom Typ %1 entfernen; stoppen Sie stattdessen den Client</translation></message>
   <message><source>Kafka records a delivery only when it ends. The login needs Read on __share_group_state.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka erfasst eine Zustellung erst, wenn sie endet. Die Anmeldung braucht Read auf __share_group_state.</translation></message>
   <message><source>Keeping up: its lag keeps returning to near zero.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hält Schritt: Der Lag kehrt immer wieder auf nahezu null zurück.</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
   <message><source>Lag growing by %1 per second</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag wächst um %1 pro Sekunde</translation></message>
   <message><source>List groups with their lag</source>
     <translation>Gruppen mit ihrem Lag auflisten</translation></message>
   <message><source>List only the groups that match. * stands for any text.</source>
@@ -4959,33 +4965,33 @@
   <message><source>Members</source>
     <translation>Mitglieder</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten</translation></message>
   <message><source>Messages of %1 were deleted before the group read them.</source>
     <translation>Nachrichten von %1 wurden gelöscht, bevor die Gruppe sie gelesen hat.</translation></message>
   <message><source>Move by this many offsets. A negative number moves back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um so viele Offsets verschieben. Eine negative Zahl geht zurück.</translation></message>
   <message><source>Nearly caught up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fast aufgeholt.</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Keine Änderung für %n Partition.</numerusform><numerusform>Keine Änderung für %n Partitionen.</numerusform></translation></message>
   <message><source>No committed offset to shift, so left unchanged: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein committeter Offset zum Verschieben, daher unverändert: %1.</translation></message>
   <message><source>No group was found.</source>
     <translation>Es wurde keine Gruppe gefunden.</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Nachricht wartet auf eine erneute Zustellung.</translation></message>
   <message><source>Nobody has read %1 for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Niemand hat %1 gelesen, schon %2 lang.</translation></message>
   <message><source>Nobody has read %1 for %2; %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Niemand hat %1 gelesen, schon %2 lang; %3</translation></message>
   <message><source>Nothing is committed in %1, although messages arrived %2 ago; up to %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In %1 ist nichts committet, obwohl Nachrichten schon %2 lang vorliegen; bis zu %3</translation></message>
   <message><source>Nothing is committed in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In %1 ist nichts committet.</translation></message>
   <message><source>Nothing is committed in %1; up to %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In %1 ist nichts committet; bis zu %2.</translation></message>
   <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset %1 von %2 ist committet, aber die Partition endet bei %3: Das Topic wurde neu erstellt oder hat Nachrichten verloren.</translation></message>
   <message><source>On Heroku's shared plans, a group has to be created before consumers can join it. Elsewhere, create one so that it gets every message that arrives from now on.</source>
     <translation>In Herokus geteilten Tarifen muss eine Gruppe erstellt werden, bevor Consumer ihr beitreten können. Anderswo erstellen Sie eine, damit sie jede Nachricht erhält, die ab jetzt ankommt.</translation></message>
   <message><source>On this %1 plan, every group's name begins with “%2”. Clients use the whole name.</source>
@@ -4993,109 +4999,109 @@
   <message><source>One look cannot tell whether a lag is growing or a consumer is stalled. `samsa watch` and the window follow groups over time.</source>
     <translation>Ein einzelner Blick zeigt nicht, ob ein Lag wächst oder ein Consumer stockt. `samsa watch` und das Fenster verfolgen Gruppen über die Zeit.</translation></message>
   <message><source>Out of range, so set to the nearest offset: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Außerhalb des Bereichs, daher auf den nächstgelegenen Offset gesetzt: %1.</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Partitions</source>
     <translation>Partitionen</translation></message>
   <message><source>Protocol</source>
     <translation>Protokoll</translation></message>
   <message><source>Read all messages again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Nachrichten erneut lesen.</translation></message>
   <message><source>Reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Liest</translation></message>
   <message><source>Remove a member from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mitglied aus %1 entfernen</translation></message>
   <message><source>Remove a member from a group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mitglied aus einer Gruppe entfernen</translation></message>
   <message><source>Remove member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mitglied entfernen</translation></message>
   <message><source>Removed a member from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mitglied aus %1 entfernt</translation></message>
   <message><source>Repartitions to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Repartitioniert nach</translation></message>
   <message><source>Reset a group's offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets einer Gruppe zurücksetzen</translation></message>
   <message><source>Reset offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets zurücksetzen</translation></message>
   <message><source>Reset offsets of %1</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>Reset the offsets of %1</source>
     <translation>Offsets von %1 zurücksetzen</translation></message>
-  <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it.</source>
+  <message><source>Reset the offsets of %1</source><comment>done</comment>
     <translation type="unfinished"></translation></message>
+  <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it.</source>
+    <translation>Den Offset einer Partition setzen: orders:0=42. Der Offset „none“ löscht ihn.</translation></message>
   <message><source>Show a group's offsets, lag and members</source>
     <translation>Offsets, Lag und Mitglieder einer Gruppe anzeigen</translation></message>
   <message><source>Show a share group's messages in flight</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten einer Share-Gruppe in Zustellung anzeigen</translation></message>
   <message><source>Skip all unread messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle ungelesenen Nachrichten überspringen.</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
   <message><source>Status</source>
     <translation>Status</translation></message>
   <message><source>Subtopology</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Subtopologie</translation></message>
   <message><source>The cluster does not report this group's lag, so the numbers ignore messages that were acknowledged after the start offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster meldet den Lag dieser Gruppe nicht, daher berücksichtigen die Zahlen keine Nachrichten, die nach dem Start-Offset bestätigt wurden.</translation></message>
   <message><source>The consumer of %1 has not advanced for %2; %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Consumer von %1 ist %2 lang nicht vorangekommen; %3</translation></message>
   <message><source>The consumers of this group commit without joining it, as Flink's do, and Samsa could not check whether they are running. Stop them first, or their next commit overwrites this change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Consumer dieser Gruppe committen, ohne ihr beizutreten, wie die von Flink, und Samsa konnte nicht prüfen, ob sie laufen. Stoppen Sie sie zuerst, sonst überschreibt ihr nächster Commit diese Änderung.</translation></message>
   <message><source>The group could not be read completely: %1</source>
     <translation>Die Gruppe konnte nicht vollständig gelesen werden: %1</translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe vergisst ihre Zustellzähler und welche späteren Nachrichten bestätigt wurden.</translation></message>
   <message><source>The group has no members but still commits, most recently %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe hat keine Mitglieder, committet aber noch, zuletzt %1. Wahrscheinlich läuft ein Job, etwa von Flink. Stoppen Sie ihn zuerst, sonst überschreibt sein nächster Commit diese Änderung.</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>Die Gruppe hat noch keine Topologie.</translation></message>
   <message><source>The group may have more offsets than are listed, because %1. They are deleted too, and undo cannot restore them.</source>
     <translation>Die Gruppe hat vielleicht mehr Offsets als aufgeführt. Grund: %1. Auch sie werden gelöscht und lassen sich nicht wiederherstellen.</translation></message>
   <message><source>The group may have offsets in other topics, which are not reset, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe hat möglicherweise Offsets in anderen Topics, die nicht zurückgesetzt werden. Grund: %1.</translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe führt ein Rebalancing durch. Nachrichten, die das Mitglied gelesen, aber nicht committet hat, werden erneut gelesen.</translation></message>
   <message><source>The group starts at the present end of this topic.</source>
     <translation>Die Gruppe beginnt am aktuellen Ende dieses Topics.</translation></message>
   <message><source>The group.</source>
     <translation>Die Gruppe.</translation></message>
   <message><source>The group. It is created if --topic is given and it does not exist.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe. Sie wird erstellt, wenn --topic angegeben ist und sie nicht existiert.</translation></message>
   <message><source>The groups to delete.</source>
     <translation>Die zu löschenden Gruppen.</translation></message>
   <message><source>The lag is the number of messages that a group can still read. Behind is the age of the oldest of them.</source>
     <translation>Der Lag ist die Zahl der Nachrichten, die eine Gruppe noch lesen kann. Rückstand ist das Alter der ältesten davon.</translation></message>
   <message><source>The lag is unknown because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Lag ist unbekannt. Grund: %1.</translation></message>
   <message><source>The lag may be higher because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Lag kann höher sein. Grund: %1.</translation></message>
   <message><source>The lag of %1 has not fallen for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Lag von %1 ist %2 lang nicht gesunken.</translation></message>
   <message><source>The lag of %1 has not fallen for %2: it went from %3 to %4</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Lag von %1 ist %2 lang nicht gesunken: Er ging von %3 auf %4</translation></message>
   <message numerus="yes"><source>The lag of %n more group(s) is not exact.</source>
     <translation><numerusform>Der Lag von %n weiteren Gruppe ist nicht exakt.</numerusform><numerusform>Der Lag von %n weiteren Gruppen ist nicht exakt.</numerusform></translation></message>
   <message><source>The member's ID, its instance ID, or a client ID that no other member has.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ID des Mitglieds, seine Instanz-ID oder eine Client-ID, die kein anderes Mitglied hat.</translation></message>
   <message><source>The name of the new group.</source>
     <translation>Der Name der neuen Gruppe.</translation></message>
   <message><source>The offset of %1 went back from %2 to %3, %4</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Offset von %1 ging von %2 auf %3 zurück, %4</translation></message>
   <message><source>The share group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Share-Gruppe.</translation></message>
   <message><source>The workers of a Kafka Connect cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Worker eines Kafka-Connect-Clusters.</translation></message>
   <message><source>These numbers are %1 old, because %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Zahlen sind %1 alt. Grund: %2.</translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
     <translation>Diese Offsets konnten nicht gelesen werden und lassen sich daher nicht wiederherstellen: %1.</translation></message>
   <message><source>These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Offsets existieren nicht mehr, daher entscheidet auto.offset.reset, wo Consumer beginnen: %1.</translation></message>
   <message><source>This login may not see all of the group's offsets.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Anmeldung sieht möglicherweise nicht alle Offsets der Gruppe.</translation></message>
   <message><source>This login sees all of the group's offsets.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Anmeldung sieht alle Offsets der Gruppe.</translation></message>
   <message><source>To undo it, delete the group.</source>
     <translation>Löschen Sie die Gruppe, um das rückgängig zu machen.</translation></message>
   <message><source>Topology</source>
@@ -5105,2320 +5111,2320 @@
   <message><source>Undo creates the group again, with its offsets.</source>
     <translation>Rückgängigmachen erstellt die Gruppe samt ihren Offsets neu.</translation></message>
   <message><source>Undo restores the current offsets if the group has not read since.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig stellt die aktuellen Offsets wieder her, sofern die Gruppe seitdem nicht gelesen hat.</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig stellt die Start-Offsets wieder her, aber nicht die Bestätigungen danach.</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them: up to %1 would be delivered again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig stellt die Start-Offsets wieder her, aber nicht die Bestätigungen danach. Erneut zugestellt würden: bis zu %1.</translation></message>
   <message><source>Undo restores these offsets.</source>
     <translation>Rückgängigmachen stellt diese Offsets wieder her.</translation></message>
   <message><source>Up to %1 message will be read again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bis zu %1 Nachricht wird erneut gelesen.</translation></message>
   <message><source>Up to %1 message will be skipped: this group will never read it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bis zu %1 Nachricht wird übersprungen: Diese Gruppe wird sie nie lesen.</translation></message>
   <message><source>Up to %1 messages will be read again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bis zu %1 Nachrichten werden erneut gelesen.</translation></message>
   <message><source>Up to %1 messages will be skipped: this group will never read them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bis zu %1 Nachrichten werden übersprungen: Diese Gruppe wird sie nie lesen.</translation></message>
   <message><source>Waiting for more commits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wartet auf weitere Commits.</translation></message>
   <message><source>a group needs a name</source>
     <translation>eine Gruppe braucht einen Namen</translation></message>
   <message><source>a group with this name already exists</source>
     <translation>eine Gruppe mit diesem Namen gibt es bereits</translation></message>
   <message><source>acknowledged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>bestätigt</translation></message>
   <message><source>an offset cannot be negative; to go back, use --shift-by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein Offset kann nicht negativ sein; verwenden Sie --shift-by, um zurückzugehen</translation></message>
   <message><source>archived</source>
-    <translation type="unfinished"></translation></message>
+    <translation>archiviert</translation></message>
   <message><source>behind</source>
     <translation>im Rückstand</translation></message>
   <message><source>broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>caught up</source>
     <translation>aufgeholt</translation></message>
   <message><source>choose exactly one of %1</source>
     <translation>wählen Sie genau eines davon: %1</translation></message>
   <message><source>committing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>committet</translation></message>
   <message><source>create group %1</source>
     <translation>Gruppe %1 erstellen</translation></message>
   <message><source>delete group %1</source>
     <translation>Gruppe %1 löschen</translation></message>
   <message><source>deliveries of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustellungen von %1</translation></message>
   <message><source>describe group %1</source>
     <translation>Gruppe %1 abfragen</translation></message>
   <message><source>empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>leer</translation></message>
   <message><source>every partition is already at that offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jede Partition steht bereits auf diesem Offset</translation></message>
   <message><source>fine</source>
-    <translation type="unfinished"></translation></message>
+    <translation>in Ordnung</translation></message>
   <message><source>gone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>entfernt</translation></message>
   <message><source>group</source>
     <translation>Gruppe</translation></message>
   <message numerus="yes"><source>it has %n member(s) (%1): stop all consumers before resetting offsets</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>sie hat %n Mitglied (%1): Stoppen Sie alle Consumer, bevor Sie Offsets zurücksetzen</numerusform><numerusform>sie hat %n Mitglieder (%1): Stoppen Sie alle Consumer, bevor Sie Offsets zurücksetzen</numerusform></translation></message>
   <message numerus="yes"><source>it has %n member(s): stop them first</source>
     <translation><numerusform>sie hat %n Mitglied: Stoppen Sie es zuerst</numerusform><numerusform>sie hat %n Mitglieder: Stoppen Sie diese zuerst</numerusform></translation></message>
   <message><source>it has already left the group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es hat die Gruppe bereits verlassen</translation></message>
   <message><source>lag growing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag wächst</translation></message>
   <message><source>lagging</source>
-    <translation type="unfinished"></translation></message>
+    <translation>im Rückstand</translation></message>
   <message><source>no offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine Offsets</translation></message>
   <message><source>none skipped or read again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nichts übersprungen oder erneut gelesen</translation></message>
   <message><source>not acknowledged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht bestätigt</translation></message>
   <message><source>not known yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>noch unbekannt</translation></message>
   <message><source>not ready</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht bereit</translation></message>
   <message><source>past the end</source>
-    <translation type="unfinished"></translation></message>
+    <translation>hinter dem Ende</translation></message>
   <message><source>rebalancing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rebalancing</translation></message>
   <message><source>recovering</source>
-    <translation type="unfinished"></translation></message>
+    <translation>holt auf</translation></message>
   <message><source>remove a member from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein Mitglied aus %1 entfernen</translation></message>
   <message><source>replay</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replay</translation></message>
   <message><source>reset offsets</source>
     <translation>Offsets zurücksetzen</translation></message>
   <message><source>reset offsets of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets von %1 zurücksetzen</translation></message>
   <message><source>rewound</source>
-    <translation type="unfinished"></translation></message>
+    <translation>zurückgespult</translation></message>
   <message><source>several members are called %1; use a member ID from `samsa group describe`</source>
-    <translation type="unfinished"></translation></message>
+    <translation>mehrere Mitglieder heißen %1; verwenden Sie eine Mitglieds-ID aus `samsa group describe`</translation></message>
   <message><source>stable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>stabil</translation></message>
   <message><source>stalled</source>
-    <translation type="unfinished"></translation></message>
+    <translation>stockt</translation></message>
   <message><source>stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gestoppt</translation></message>
   <message><source>the group exists, but %1</source>
     <translation>die Gruppe existiert, aber: %1</translation></message>
   <message numerus="yes"><source>the group has %n member(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>die Gruppe hat %n Mitglied</numerusform><numerusform>die Gruppe hat %n Mitglieder</numerusform></translation></message>
   <message><source>the group has active members (%1)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe hat aktive Mitglieder (%1)</translation></message>
   <message><source>the group has no member %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe hat kein Mitglied %1</translation></message>
   <message><source>the group has no offsets; choose a topic to give it some</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe hat keine Offsets; wählen Sie ein Topic, um ihr welche zu geben</translation></message>
   <message><source>the group is %1; offsets can only be reset while it has no members</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe ist im Zustand %1; Offsets lassen sich nur zurücksetzen, solange sie keine Mitglieder hat</translation></message>
   <message><source>the offset of %1 could not be committed: %2</source>
     <translation>der Offset von %1 konnte nicht committet werden: %2</translation></message>
   <message><source>the offset of %1 could not be read: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Offset von %1 konnte nicht gelesen werden: %2</translation></message>
   <message><source>the offsets of %1 are not available; it may have no leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Offsets von %1 sind nicht verfügbar; die Partition hat möglicherweise keinen Leader</translation></message>
   <message><source>the stored offsets cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die gespeicherten Offsets sind nicht lesbar</translation></message>
   <message><source>there is no partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Partition %1 gibt es nicht</translation></message>
   <message><source>there is no such group</source>
     <translation>diese Gruppe gibt es nicht</translation></message>
   <message><source>there is no such group; choose a topic to create the group with offsets for that topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Gruppe gibt es nicht; wählen Sie ein Topic, um die Gruppe mit Offsets dafür zu erstellen</translation></message>
   <message><source>there is no topic %1</source>
     <translation>das Topic %1 gibt es nicht</translation></message>
   <message><source>this cluster creates a group when its first consumer joins; to create it earlier, name its topics with --topic</source>
     <translation>dieser Cluster erstellt eine Gruppe, wenn ihr erster Consumer beitritt; um sie früher zu erstellen, nennen Sie ihre Topics mit --topic</translation></message>
   <message><source>this login no longer sees the same topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung sieht nicht mehr dieselben Topics</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
 </context>
 <context>
   <name>HealthEvidence</name>
   <message><source>%1 of its %2 voters do not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 seiner %2 Voter antworten nicht</translation></message>
   <message><source>the brokers cannot reach an active controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Broker erreichen keinen aktiven Controller</translation></message>
   <message><source>the cluster does not describe its quorum (%1)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster beschreibt sein Quorum nicht (%1)</translation></message>
   <message><source>the cluster drops requests for its quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster verwirft Anfragen nach seinem Quorum</translation></message>
   <message><source>the quorum has not answered yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Quorum hat noch nicht geantwortet</translation></message>
   <message><source>the quorum is not answering</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Quorum antwortet nicht</translation></message>
   <message><source>this cluster does not report a KRaft quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dieser Cluster meldet kein KRaft-Quorum</translation></message>
   <message><source>this login may not describe the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf den Cluster nicht beschreiben (Describe)</translation></message>
 </context>
 <context>
   <name>InterruptedReplays</name>
   <message><source>Pause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anhalten</translation></message>
   <message><source>Resume</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fortsetzen</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stoppen</translation></message>
   <message><source>paused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>angehalten</translation></message>
   <message><source>running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>läuft</translation></message>
 </context>
 <context>
   <name>JsonNode</name>
   <message><source>(%1 bytes)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>(%1 Bytes)</translation></message>
   <message><source>array, %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Array, %1</translation></message>
   <message><source>no bytes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine Bytes</translation></message>
   <message numerus="yes"><source>object, %n field(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Objekt, %n Feld</numerusform><numerusform>Objekt, %n Felder</numerusform></translation></message>
 </context>
 <context>
   <name>Ksql</name>
   <message><source>%1 is now stored in another topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist jetzt in einem anderen Topic gespeichert</translation></message>
   <message><source>%1 is stored in the topic %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist im Topic %2 gespeichert.</translation></message>
   <message><source>%1 stands for a value that Samsa does not store. Write the value again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 steht für einen Wert, den Samsa nicht speichert. Geben Sie den Wert erneut ein</translation></message>
   <message><source>A file with the statements.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Datei mit den Anweisungen.</translation></message>
   <message><source>A push query reads only new messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Push-Abfrage liest nur neue Nachrichten.</translation></message>
   <message><source>A terminated query loses its state and cannot be resumed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine beendete Abfrage verliert ihren Zustand und lässt sich nicht fortsetzen.</translation></message>
   <message><source>Deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gelöscht</translation></message>
   <message><source>Details</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Details</translation></message>
   <message><source>End a SELECT after this many rows.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein SELECT nach so vielen Zeilen beenden.</translation></message>
   <message><source>End a SELECT after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein SELECT nach so vielen Sekunden beenden.</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe</translation></message>
   <message><source>Key format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key-Format</translation></message>
   <message><source>Latest error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzter Fehler</translation></message>
   <message><source>List ksqlDB's streams, tables and queries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Streams, Tabellen und Abfragen von ksqlDB auflisten</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>No query is running.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es läuft keine Abfrage.</translation></message>
   <message><source>No row has arrived so far.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bisher ist keine Zeile eingetroffen.</translation></message>
   <message><source>PRINT is not supported. Open the topic in Messages, or use samsa search</source>
-    <translation type="unfinished"></translation></message>
+    <translation>PRINT wird nicht unterstützt. Öffnen Sie das Topic unter Nachrichten, oder verwenden Sie samsa search</translation></message>
   <message><source>Queries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abfragen</translation></message>
   <message><source>Query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abfrage</translation></message>
   <message><source>RUN SCRIPT works only in ksqlDB's own shell. Paste the script, or use --file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>RUN SCRIPT funktioniert nur in der Shell von ksqlDB. Fügen Sie das Skript ein, oder verwenden Sie --file</translation></message>
   <message numerus="yes"><source>Ran %n ksqlDB statement(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n ksqlDB-Anweisung ausgeführt</numerusform><numerusform>%n ksqlDB-Anweisungen ausgeführt</numerusform></translation></message>
   <message><source>Reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Liest</translation></message>
   <message><source>Rows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeilen</translation></message>
   <message><source>Run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausführen</translation></message>
   <message numerus="yes"><source>Run %n ksqlDB statement(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n ksqlDB-Anweisung ausführen</numerusform><numerusform>%n ksqlDB-Anweisungen ausführen</numerusform></translation></message>
   <message><source>Run a SELECT although the cluster has masking rules. The audit log records it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein SELECT ausführen, obwohl der Cluster Maskierungsregeln hat. Das Audit-Log hält das fest.</translation></message>
   <message><source>Run ksqlDB statements</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB-Anweisungen ausführen</translation></message>
   <message><source>Run ksqlDB statements that change something</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ändernde ksqlDB-Anweisungen ausführen</translation></message>
   <message><source>Run ksqlDB statements that only read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur lesende ksqlDB-Anweisungen ausführen</translation></message>
   <message><source>Samsa cannot undo this. It can undo only CREATE STREAM, CREATE TABLE, PAUSE and RESUME.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann das nicht rückgängig machen. Das geht nur bei CREATE STREAM, CREATE TABLE, PAUSE und RESUME.</translation></message>
   <message numerus="yes"><source>Samsa ended the query after %n row(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Samsa hat die Abfrage nach %n Zeile beendet</numerusform><numerusform>Samsa hat die Abfrage nach %n Zeilen beendet</numerusform></translation></message>
   <message numerus="yes"><source>Samsa ended the query after %n second(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Samsa hat die Abfrage nach %n Sekunde beendet</numerusform><numerusform>Samsa hat die Abfrage nach %n Sekunden beendet</numerusform></translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustand</translation></message>
   <message><source>Streams</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Streams</translation></message>
   <message><source>Tables</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tabellen</translation></message>
   <message><source>The list is empty.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Liste ist leer.</translation></message>
   <message><source>The query %1, which writes to %2, ends.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Abfrage %1, die nach %2 schreibt, endet.</translation></message>
   <message><source>The query returned no rows.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Abfrage hat keine Zeilen geliefert.</translation></message>
   <message><source>The server has no streams.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Server hat keine Streams.</translation></message>
   <message><source>The server has no tables.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Server hat keine Tabellen.</translation></message>
   <message><source>The server is the connection's setting ksql.url.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Server steht in der Einstellung ksql.url der Verbindung.</translation></message>
   <message><source>The statements run in order. If one fails, those before it stay in effect.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Anweisungen laufen der Reihe nach. Schlägt eine fehl, bleiben die vorherigen wirksam.</translation></message>
   <message><source>The statements, separated by semicolons.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Anweisungen, durch Semikolons getrennt.</translation></message>
   <message><source>The topic %1 and its messages stay.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic %1 und seine Nachrichten bleiben erhalten.</translation></message>
   <message><source>The topic %1 is deleted with all its messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic %1 wird mit allen seinen Nachrichten gelöscht.</translation></message>
   <message><source>The topic behind the stream or table is deleted with all its messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic hinter dem Stream oder der Tabelle wird mit allen seinen Nachrichten gelöscht.</translation></message>
   <message><source>These are SELECT, SHOW, LIST, DESCRIBE, EXPLAIN and ASSERT.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das sind SELECT, SHOW, LIST, DESCRIBE, EXPLAIN und ASSERT.</translation></message>
   <message><source>These include CREATE, DROP, INSERT, PAUSE and TERMINATE. SET and DEFINE apply to the statements that follow them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dazu gehören CREATE, DROP, INSERT, PAUSE und TERMINATE. SET und DEFINE gelten für die nachfolgenden Anweisungen.</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>Undo runs %1 Topics and their messages stay.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig führt aus: %1 Topics und ihre Nachrichten bleiben erhalten.</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
   <message><source>Value format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wertformat</translation></message>
   <message><source>Writes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schreibt</translation></message>
   <message><source>a SELECT must be the last statement, because it may never end</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein SELECT muss die letzte Anweisung sein, denn es endet möglicherweise nie</translation></message>
   <message><source>a proxy got no answer from the server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein Proxy hat vom Server keine Antwort erhalten</translation></message>
   <message><source>a row is larger than 64 MB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eine Zeile ist größer als 64 MB</translation></message>
   <message><source>deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gelöscht</translation></message>
   <message><source>failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>fehlgeschlagen</translation></message>
   <message><source>give either the statements or --file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>geben Sie entweder die Anweisungen oder --file an</translation></message>
   <message><source>it has no statement to run. SET and DEFINE apply only to statements that follow them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es enthält keine ausführbare Anweisung. SET und DEFINE gelten nur für nachfolgende Anweisungen</translation></message>
   <message><source>it is longer than 4 million characters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es ist länger als 4 Millionen Zeichen</translation></message>
   <message><source>it must be between 1 and %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Wert muss zwischen 1 und %1 liegen</translation></message>
   <message><source>ksqlDB at %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB unter %1</translation></message>
   <message><source>line %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeile %1</translation></message>
   <message><source>paused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>angehalten</translation></message>
   <message><source>running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>läuft</translation></message>
   <message><source>setting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellung</translation></message>
   <message><source>statement %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anweisung %1</translation></message>
   <message><source>statement %1 of %2 failed, and those before it stay in effect: %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anweisung %1 von %2 ist fehlgeschlagen, die vorherigen bleiben wirksam: %3</translation></message>
   <message><source>the answer (HTTP %1) is not that of a ksqlDB server; check the address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Antwort (HTTP %1) stammt nicht von einem ksqlDB-Server; prüfen Sie die Adresse</translation></message>
   <message><source>the answer to SHOW %1 has no list</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Antwort auf SHOW %1 enthält keine Liste</translation></message>
   <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster hat Maskierungsregeln, und die Zeilen von ksqlDB lassen sich nicht maskieren</translation></message>
   <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked. Add --show-originals to see them; the audit log records that</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster hat Maskierungsregeln, und die Zeilen von ksqlDB lassen sich nicht maskieren. Mit --show-originals sehen Sie sie; das Audit-Log hält das fest</translation></message>
   <message><source>the comment is not closed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Kommentar wird nicht geschlossen</translation></message>
   <message><source>the connection names no ksqlDB server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Verbindung nennt keinen ksqlDB-Server</translation></message>
   <message><source>the connection names no ksqlDB server. Add ksql.url to its settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Verbindung nennt keinen ksqlDB-Server. Fügen Sie ihren Einstellungen ksql.url hinzu</translation></message>
   <message><source>the login may not do this</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Anmeldung darf das nicht</translation></message>
   <message><source>the quote %1 is not closed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Anführungszeichen %1 wird nicht geschlossen</translation></message>
   <message><source>the response is not that of a ksqlDB server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Antwort stammt nicht von einem ksqlDB-Server</translation></message>
   <message><source>the response was cut off</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Antwort wurde abgeschnitten</translation></message>
   <message><source>the rows of a query on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Zeilen einer Abfrage auf %1</translation></message>
   <message><source>the script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Skript</translation></message>
   <message><source>the server confirmed it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Server hat es bestätigt</translation></message>
   <message><source>the server is starting or overloaded; try again shortly</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Server startet gerade oder ist überlastet; versuchen Sie es gleich noch einmal</translation></message>
   <message><source>the server queued the statement, but has not confirmed that it ran</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Server hat die Anweisung eingereiht, ihre Ausführung aber nicht bestätigt</translation></message>
   <message><source>the server refused the login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Server hat die Anmeldung abgelehnt</translation></message>
   <message><source>the server sent a row that does not match its columns</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Server hat eine Zeile gesendet, die nicht zu den Spalten passt</translation></message>
   <message><source>the server sent a row that is not JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Server hat eine Zeile gesendet, die kein JSON ist</translation></message>
   <message><source>this statement does not only read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anweisung liest nicht nur</translation></message>
   <message><source>this statement may change something. Run it with ksql run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anweisung kann etwas ändern. Führen Sie sie mit ksql run aus</translation></message>
   <message><source>this statement only reads. Run it with ksql query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anweisung liest nur. Führen Sie sie mit ksql query aus</translation></message>
   <message><source>unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbekannt</translation></message>
 </context>
 <context>
   <name>Kubectl</name>
   <message><source>%1 kubectl says: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 kubectl meldet: %2</translation></message>
   <message><source>Kubernetes forbids this. Ask its administrator for access, or use another context.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kubernetes verbietet das. Bitten Sie den Administrator um Zugriff, oder verwenden Sie einen anderen Kontext.</translation></message>
   <message><source>Kubernetes has no such object. Check its name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieses Objekt gibt es in Kubernetes nicht. Prüfen Sie den Namen.</translation></message>
   <message><source>No pod behind %1 is ready. Wait until one is, or find out why with “%2”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Pod hinter %1 ist bereit. Warten Sie, bis einer bereit ist, oder suchen Sie die Ursache mit „%2“.</translation></message>
   <message><source>No service or pod in the namespace %1 has the address %2:%3. Compare it with what “%4” lists. If it is an external listener's, connect without Kubernetes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Service und kein Pod im Namespace %1 hat die Adresse %2:%3. Vergleichen Sie sie mit der Ausgabe von „%4“. Gehört sie zu einem externen Listener, verbinden Sie sich ohne Kubernetes.</translation></message>
   <message><source>Several Strimzi clusters advertise %1: %2. Add ?cluster=NAME to the route.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mehrere Strimzi-Cluster geben %1 bekannt: %2. Ergänzen Sie die Route um ?cluster=NAME.</translation></message>
   <message><source>Several brokers or listeners of %1 advertise %2. Use another listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mehrere Broker oder Listener von %1 geben %2 bekannt. Verwenden Sie einen anderen Listener.</translation></message>
   <message><source>The Kubernetes API server cannot be reached. Check your network and VPN, and that your address is on the server's allowlist.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Kubernetes-API-Server ist nicht erreichbar. Prüfen Sie Netzwerk und VPN und ob Ihre Adresse auf der Freigabeliste des Servers steht.</translation></message>
   <message><source>The login plug-in %1 was not found. Install it, and make sure that its folder is in PATH.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Anmelde-Plug-in %1 wurde nicht gefunden. Installieren Sie es, und achten Sie darauf, dass sein Ordner in PATH steht.</translation></message>
   <message><source>The pod %1 is not running. Wait until it is ready, or find out why with “%2”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Pod %1 läuft nicht. Warten Sie, bis er bereit ist, oder suchen Sie die Ursache mit „%2“.</translation></message>
   <message><source>The pod %1 refuses connections to port %2. It may not be ready. Wait until it is, or find out why with “%3”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Pod %1 lehnt Verbindungen zu Port %2 ab. Vielleicht ist er nicht bereit. Warten Sie darauf, oder suchen Sie die Ursache mit „%3“.</translation></message>
   <message><source>The port-forward to the pod %1 ended. Try again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Port-Forward zum Pod %1 wurde beendet. Versuchen Sie es erneut.</translation></message>
   <message><source>The port-forward to the pod %1 failed. Check the pod with “%2”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Port-Forward zum Pod %1 ist fehlgeschlagen. Prüfen Sie den Pod mit „%2“.</translation></message>
   <message><source>The service %1 has no port %2. Use one of its ports: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Service %1 hat keinen Port %2. Verwenden Sie einen seiner Ports: %3.</translation></message>
   <message><source>The service %1 selects no pods, so it cannot be forwarded. Use the address that it points to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Service %1 wählt keine Pods aus und lässt sich daher nicht weiterleiten. Verwenden Sie die Adresse, auf die er zeigt.</translation></message>
   <message><source>There is no pod %1. It may be restarting. Compare its name with what “%2” lists.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Pod %1 gibt es nicht. Vielleicht startet er gerade neu. Vergleichen Sie seinen Namen mit der Ausgabe von „%2“.</translation></message>
   <message><source>This Kubernetes cluster has no such kind of resource.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Kubernetes-Cluster kennt diese Art von Ressource nicht.</translation></message>
   <message><source>Your Kubernetes login has expired or needs your input. Log in again, until “%1” works in a terminal without prompting.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Kubernetes-Anmeldung ist abgelaufen oder braucht eine Eingabe. Melden Sie sich erneut an, bis „%1“ im Terminal ohne Rückfrage funktioniert.</translation></message>
   <message><source>Your Kubernetes role does not allow port-forwards. Ask an administrator for the verb “create” on pods/portforward, or use an external listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Kubernetes-Rolle erlaubt keine Port-Forwards. Bitten Sie einen Administrator um das Verb „create“ auf pods/portforward, oder verwenden Sie einen externen Listener.</translation></message>
   <message><source>Your Kubernetes role does not allow this. Ask an administrator for the verb “%1” on %2, or use another context.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Kubernetes-Rolle erlaubt das nicht. Bitten Sie einen Administrator um das Verb „%1“ auf %2, oder verwenden Sie einen anderen Kontext.</translation></message>
   <message><source>Your kubeconfig has no context named %1. Check the variable KUBECONFIG, or choose one of those that “kubectl config get-contexts” lists.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre kubeconfig hat keinen Kontext namens %1. Prüfen Sie die Variable KUBECONFIG, oder wählen Sie einen, den „kubectl config get-contexts“ auflistet.</translation></message>
   <message><source>kubectl cannot use your kubeconfig. Correct that file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl kann Ihre kubeconfig nicht verwenden. Korrigieren Sie diese Datei.</translation></message>
   <message><source>kubectl did not answer in time. Its login may be waiting for you, or you may need a VPN. Run “%1” in a terminal, and then try again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl hat nicht rechtzeitig geantwortet. Vielleicht wartet die Anmeldung auf Sie, oder Sie brauchen ein VPN. Führen Sie „%1“ im Terminal aus, und versuchen Sie es dann erneut.</translation></message>
   <message><source>kubectl did not print JSON. Check that no script around it adds text.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl hat kein JSON ausgegeben. Prüfen Sie, ob ein umgebendes Skript Text hinzufügt.</translation></message>
   <message><source>kubectl failed. Check that “%1” works in a terminal.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl ist fehlgeschlagen. Prüfen Sie, ob „%1“ im Terminal funktioniert.</translation></message>
   <message><source>kubectl printed too much. Search a single namespace.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl hat zu viel ausgegeben. Durchsuchen Sie einen einzelnen Namespace.</translation></message>
   <message><source>kubectl was not found. Install it, and make sure that its folder is in PATH.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl wurde nicht gefunden. Installieren Sie es, und achten Sie darauf, dass sein Ordner in PATH steht.</translation></message>
   <message><source>“%1” cannot be a name in Kubernetes. Use lower-case letters, digits and hyphens.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„%1“ ist in Kubernetes kein gültiger Name. Verwenden Sie Kleinbuchstaben, Ziffern und Bindestriche.</translation></message>
 </context>
 <context>
   <name>Kubernetes</name>
   <message><source>%1 does not name exactly one service. Use a URL that samsa kubernetes describe lists.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 bezeichnet nicht genau einen Dienst. Verwenden Sie eine URL, die samsa kubernetes describe auflistet.</translation></message>
   <message><source>%1, client certificate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, Client-Zertifikat</translation></message>
   <message><source>%1, custom login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, eigene Anmeldung</translation></message>
   <message><source>%1, no login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, keine Anmeldung</translation></message>
   <message><source>A client.properties file with further settings, such as a login of your own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Datei client.properties mit weiteren Einstellungen, etwa einer eigenen Anmeldung.</translation></message>
   <message><source>Accept settings that send a password without TLS.</source>
     <translation>Einstellungen akzeptieren, die ein Passwort ohne TLS senden.</translation></message>
   <message><source>An external listener is reached without kubectl, so these services inside Kubernetes are left out: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein externer Listener wird ohne kubectl erreicht, daher entfallen diese Dienste innerhalb von Kubernetes: %1.</translation></message>
   <message><source>Authentication</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Authentifizierung</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster</translation></message>
   <message><source>Cluster ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster-ID</translation></message>
   <message><source>Context</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kontext</translation></message>
   <message><source>Contexts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kontexte</translation></message>
   <message><source>Could not list %1. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 konnte nicht aufgelistet werden. %2</translation></message>
   <message><source>Could not read the secret %1 in the namespace %2. %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Secret %1 im Namespace %2 konnte nicht gelesen werden. %3</translation></message>
   <message><source>Could not read the security settings of %1. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Sicherheitseinstellungen von %1 konnten nicht gelesen werden. %2</translation></message>
   <message><source>Current</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktuell</translation></message>
   <message><source>Find Kafka clusters in Kubernetes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka-Cluster in Kubernetes finden</translation></message>
   <message><source>Headless service</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Headless Service</translation></message>
   <message><source>It finds those of Strimzi, Bitnami and Confluent for Kubernetes, and headless services with a Kafka port.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Findet die von Strimzi, Bitnami und Confluent for Kubernetes sowie Headless Services mit einem Kafka-Port.</translation></message>
   <message><source>It reads your kubeconfig, and contacts no server.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Liest Ihre kubeconfig und kontaktiert keinen Server.</translation></message>
   <message><source>Its operator reports that the cluster is not ready: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sein Operator meldet, dass der Cluster nicht bereit ist: %1</translation></message>
   <message><source>Kafka clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka-Cluster</translation></message>
   <message><source>Kind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Art</translation></message>
   <message><source>Kubernetes does not say how this cluster is secured. If it needs TLS or a login, add them to the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kubernetes gibt nicht an, wie dieser Cluster gesichert ist. Braucht er TLS oder eine Anmeldung, ergänzen Sie das in der Verbindung.</translation></message>
   <message><source>List the contexts of your kubectl</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kontexte Ihres kubectl auflisten</translation></message>
   <message><source>Listeners</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Listener</translation></message>
   <message><source>Lock the cluster against changes.</source>
     <translation>Den Cluster gegen Änderungen sperren.</translation></message>
   <message><source>Mark the cluster as production, which locks it against changes.</source>
     <translation>Den Cluster als Produktion markieren, was ihn gegen Änderungen sperrt.</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>Name the namespace that has your Kafka cluster. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nennen Sie den Namespace, in dem Ihr Kafka-Cluster liegt. %1</translation></message>
   <message><source>Namespace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Namespace</translation></message>
   <message><source>No Kafka cluster was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde kein Kafka-Cluster gefunden.</translation></message>
   <message><source>No Kafka cluster was found. Check --context and --namespace.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde kein Kafka-Cluster gefunden. Prüfen Sie --context und --namespace.</translation></message>
   <message><source>No TLS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein TLS</translation></message>
   <message><source>No cluster with this name was found, only these: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde kein Cluster mit diesem Namen gefunden, nur diese: %1.</translation></message>
   <message><source>No listener of this cluster takes the login of %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Listener dieses Clusters akzeptiert die Anmeldung von %1.</translation></message>
   <message><source>No service was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde kein Dienst gefunden.</translation></message>
   <message><source>No user was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde kein Benutzer gefunden.</translation></message>
   <message><source>Platform</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Plattform</translation></message>
   <message><source>Ready</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bereit</translation></message>
   <message><source>Samsa knows of no login at the listener %1. Leave out the user, or choose another listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kennt am Listener %1 keine Anmeldung. Lassen Sie den Benutzer weg, oder wählen Sie einen anderen Listener.</translation></message>
   <message><source>Save a connection to a cluster in Kubernetes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung zu einem Cluster in Kubernetes speichern</translation></message>
   <message><source>Schema registry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema Registry</translation></message>
   <message><source>Secret</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Secret</translation></message>
   <message><source>Server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Server</translation></message>
   <message><source>Servers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Server</translation></message>
   <message><source>Services</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dienste</translation></message>
   <message><source>Several namespaces have a cluster with this name. Choose one with --namespace: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mehrere Namespaces haben einen Cluster mit diesem Namen. Wählen Sie einen mit --namespace: %1.</translation></message>
   <message><source>Show the listeners, users and services of a cluster in Kubernetes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Listener, Benutzer und Dienste eines Clusters in Kubernetes anzeigen</translation></message>
   <message><source>TLS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>TLS</translation></message>
   <message><source>The KafkaUser, or the chart's user, whose secret has the login.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der KafkaUser oder der Benutzer des Charts, dessen Secret die Anmeldung enthält.</translation></message>
   <message><source>The cluster's CA was not found. Unless this computer trusts it already, add its certificate to the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die CA des Clusters wurde nicht gefunden. Fügen Sie ihr Zertifikat der Verbindung hinzu, sofern dieser Computer ihr nicht schon vertraut.</translation></message>
   <message><source>The connection reaches brokers and services through port-forwards of your kubectl. The CA and the user's login are copied from the cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Verbindung erreicht Broker und Dienste über Port-Forwards Ihres kubectl. Die CA und die Anmeldung des Benutzers werden aus dem Cluster kopiert.</translation></message>
   <message><source>The list is partial: your role may not list all namespaces, so only these were searched: %1. Name another namespace to search it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Liste ist unvollständig: Ihre Rolle darf nicht alle Namespaces auflisten, daher wurden nur diese durchsucht: %1. Nennen Sie einen anderen Namespace, um ihn zu durchsuchen.</translation></message>
   <message><source>The listener %1 has no address yet. Wait until the cluster is ready, or choose an internal listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Listener %1 hat noch keine Adresse. Warten Sie, bis der Cluster bereit ist, oder wählen Sie einen internen Listener.</translation></message>
   <message><source>The listener %1 needs a login (%2). Add one to the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Listener %1 braucht eine Anmeldung (%2). Fügen Sie der Verbindung eine hinzu.</translation></message>
   <message><source>The listener %1 needs a login (%2). Give it with --file, or choose one of these users with --user: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Listener %1 braucht eine Anmeldung (%2). Geben Sie sie mit --file an, oder wählen Sie mit --user einen dieser Benutzer: %3.</translation></message>
   <message><source>The listener %1 needs a login (%2). Name a user with --user, or give the login with --file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Listener %1 braucht eine Anmeldung (%2). Nennen Sie einen Benutzer mit --user, oder geben Sie die Anmeldung mit --file an.</translation></message>
   <message><source>The listener. The default is an internal one, with TLS if there is one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Listener. Standard ist ein interner, möglichst mit TLS.</translation></message>
   <message><source>The name of the new connection. The default is the cluster's.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Name der neuen Verbindung. Standard ist der des Clusters.</translation></message>
   <message><source>The secret %1 has no %2 for this user. Choose another user or listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Im Secret %1 fehlt %2 für diesen Benutzer. Wählen Sie einen anderen Benutzer oder Listener.</translation></message>
   <message><source>The user %1 cannot log in at the listener %2 (%3). Choose another user or listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Benutzer %1 kann sich am Listener %2 nicht anmelden (%3). Wählen Sie einen anderen Benutzer oder Listener.</translation></message>
   <message><source>The user %1 has no secret. Wait until its KafkaUser is ready, or supply its login yourself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Benutzer %1 hat kein Secret. Warten Sie, bis sein KafkaUser bereit ist, oder geben Sie die Anmeldung selbst an.</translation></message>
   <message><source>This cluster has no listener for clients.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Cluster hat keinen Listener für Clients.</translation></message>
   <message><source>This cluster has no listener named %1. Choose one of these: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Cluster hat keinen Listener namens %1. Wählen Sie einen von diesen: %2.</translation></message>
   <message><source>This cluster has no user named %1, nor any other for the listener %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Cluster hat keinen Benutzer namens %1 und auch keinen anderen für den Listener %2.</translation></message>
   <message><source>This cluster has no user named %1. Choose one of these: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Cluster hat keinen Benutzer namens %1. Wählen Sie einen von diesen: %2.</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Typ</translation></message>
   <message><source>URL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>URL</translation></message>
   <message><source>Unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unbekannt</translation></message>
   <message><source>Use none of the services by default.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keinen der Dienste standardmäßig verwenden.</translation></message>
   <message><source>Use this service, by its name or URL, instead of those that are used by default.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diesen Dienst (Name oder URL) statt der standardmäßig verwendeten nutzen.</translation></message>
   <message><source>Used by default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Standardmäßig genutzt</translation></message>
   <message><source>Users</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version</translation></message>
   <message><source>Where to save secrets. The default is the keychain if there is one, and else the vault.</source>
     <translation>Wo Secrets gespeichert werden. Standard ist der Schlüsselbund, falls vorhanden, sonst der Tresor.</translation></message>
   <message><source>Your kubeconfig has no context named %1. Choose one of these: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre kubeconfig hat keinen Kontext namens %1. Wählen Sie einen von diesen: %2.</translation></message>
   <message><source>Your kubeconfig has no contexts.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre kubeconfig hat keine Kontexte.</translation></message>
   <message><source>Your kubeconfig has no contexts. Get one from the administrator of the Kubernetes cluster, or set the variable KUBECONFIG.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre kubeconfig hat keine Kontexte. Lassen Sie sich einen vom Administrator des Kubernetes-Clusters geben, oder setzen Sie die Variable KUBECONFIG.</translation></message>
   <message><source>Your kubeconfig has no current context. Choose one of these: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre kubeconfig hat keinen aktuellen Kontext. Wählen Sie einen von diesen: %1.</translation></message>
   <message><source>not everything could be listed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht alles konnte aufgelistet werden</translation></message>
 </context>
 <context>
   <name>Lab</name>
   <message><source>%1 (fault %2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 (Störung %2)</translation></message>
   <message><source>%1 did not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat nicht geantwortet</translation></message>
   <message><source>%1 ms</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ms</translation></message>
   <message><source>%1, taken %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, erstellt %2</translation></message>
   <message><source>'%1' is not a whole number</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„%1“ ist keine ganze Zahl</translation></message>
   <message><source>--limit was reached</source>
-    <translation type="unfinished"></translation></message>
+    <translation>--limit wurde erreicht</translation></message>
   <message><source>A .faults file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine .faults-Datei.</translation></message>
   <message><source>A deleted snapshot cannot be restored.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein gelöschter Snapshot lässt sich nicht wiederherstellen.</translation></message>
   <message><source>A topic whose cleanup.policy has compact.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Topic, dessen cleanup.policy compact enthält.</translation></message>
   <message><source>Add fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung hinzufügen</translation></message>
   <message><source>Add the fault again to bring it back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fügen Sie die Störung erneut hinzu, um sie zurückzuholen.</translation></message>
   <message><source>Added a fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung hinzugefügt</translation></message>
   <message><source>Advance clock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Uhr vorstellen</translation></message>
   <message><source>Advance the clock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Uhr vorstellen</translation></message>
   <message><source>Age the data by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Daten um %1 altern lassen</translation></message>
   <message><source>Age the data of a local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Daten eines lokalen Clusters altern lassen</translation></message>
   <message><source>Aged the data by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Daten um %1 gealtert</translation></message>
   <message><source>At most this many.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Höchstens so viele.</translation></message>
   <message><source>Batches</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Batches</translation></message>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Capture keys, values and headers too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auch Keys, Werte und Header aufzeichnen.</translation></message>
   <message><source>Capture the requests of a local cluster's clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anfragen der Clients eines lokalen Clusters aufzeichnen</translation></message>
   <message><source>Caused a fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung ausgelöst</translation></message>
   <message><source>Change how the cluster fails</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausfallverhalten des Clusters ändern</translation></message>
   <message><source>Client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client</translation></message>
   <message><source>Clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Clients</translation></message>
   <message><source>Compact %1 now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 jetzt kompaktieren</translation></message>
   <message><source>Compact a topic of a local cluster now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic eines lokalen Clusters jetzt kompaktieren</translation></message>
   <message><source>Compact now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jetzt kompaktieren</translation></message>
   <message><source>Compact topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic kompaktieren</translation></message>
   <message><source>Compacted %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 kompaktiert</translation></message>
   <message><source>Compression</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Komprimierung</translation></message>
   <message><source>Connected clients carry on; those that need a restart are named.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbundene Clients laufen weiter; wer einen Neustart braucht, wird genannt.</translation></message>
   <message><source>Connections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindungen</translation></message>
   <message><source>Data aged by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Daten gealtert um</translation></message>
   <message><source>Delete a snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot löschen</translation></message>
   <message><source>Delete snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot löschen</translation></message>
   <message><source>Delete the new cluster to remove it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löschen Sie den neuen Cluster, um ihn zu entfernen.</translation></message>
   <message><source>Delete the snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot %1 löschen</translation></message>
   <message><source>Delete the snapshot.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löschen Sie den Snapshot.</translation></message>
   <message><source>Deleted the snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot %1 gelöscht</translation></message>
   <message><source>Details</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Details</translation></message>
   <message><source>End one fault, or all faults and the running script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Störung beenden, oder alle Störungen und das laufende Skript</translation></message>
   <message><source>Ended</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beendet</translation></message>
   <message><source>Evidence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Belege</translation></message>
   <message><source>Fail like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wie Apache Kafka ausfallen</translation></message>
   <message><source>Fails like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fällt aus wie Apache Kafka</translation></message>
   <message><source>Fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung</translation></message>
   <message><source>Faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störungen</translation></message>
   <message><source>Faults that a correct application survives follow each other.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es folgen Störungen aufeinander, die eine korrekte Anwendung übersteht.</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Feld</translation></message>
   <message><source>File</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datei</translation></message>
   <message><source>Finding</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befund</translation></message>
   <message><source>Findings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befunde</translation></message>
   <message><source>First offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erster Offset</translation></message>
   <message><source>Forget what was seen so far.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das bisher Gesehene vergessen.</translation></message>
   <message><source>Fork</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abzweigen</translation></message>
   <message><source>Fork %1@%2 as %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1@%2 als %3 abzweigen</translation></message>
   <message><source>Fork cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster abzweigen</translation></message>
   <message><source>Groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppen</translation></message>
   <message><source>Heal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beheben</translation></message>
   <message><source>Heal all faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Störungen beheben</translation></message>
   <message><source>Heal all faults to stop it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beheben Sie alle Störungen, um es zu stoppen.</translation></message>
   <message><source>Heal fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung %1 beheben</translation></message>
   <message><source>Heal faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störungen beheben</translation></message>
   <message><source>Heal the fault to end it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beheben Sie die Störung, um sie zu beenden.</translation></message>
   <message><source>Healed all faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Störungen behoben</translation></message>
   <message><source>Healed fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung %1 behoben</translation></message>
   <message><source>Hits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Treffer</translation></message>
   <message><source>How long to capture.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dauer der Aufzeichnung.</translation></message>
   <message><source>How much: 90m, 12h or 8d.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um wie viel: 90m, 12h oder 8d.</translation></message>
   <message><source>ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ID</translation></message>
   <message><source>It has the messages, offsets, schemas, ACLs and the clock.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er enthält Nachrichten, Offsets, Schemas, ACLs und die Uhr.</translation></message>
   <message><source>It returns when retention, compaction and expiry have run.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Endet, wenn Retention, Compaction und Ablauf ausgeführt sind.</translation></message>
   <message><source>Kind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Art</translation></message>
   <message><source>Lab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Labor</translation></message>
   <message><source>Latency</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Latenz</translation></message>
   <message><source>Leader epoch</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader-Epoche</translation></message>
   <message><source>Level</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stufe</translation></message>
   <message><source>Library</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bibliothek</translation></message>
   <message><source>List the clients that are connected to a local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit einem lokalen Cluster verbundene Clients auflisten</translation></message>
   <message><source>List the faults of a local cluster, with their hits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störungen eines lokalen Clusters mit ihren Treffern auflisten</translation></message>
   <message><source>List the snapshots of a local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshots eines lokalen Clusters auflisten</translation></message>
   <message><source>Make a local cluster as slow to recover as Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen lokalen Cluster so langsam erholen lassen wie Apache Kafka</translation></message>
   <message><source>Marker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Marker</translation></message>
   <message><source>Messages are removed if a later one has the same key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten werden entfernt, wenn eine spätere denselben Key hat.</translation></message>
   <message><source>Messages that only a leader has may be lost.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten, die nur ein Leader hat, können verloren gehen.</translation></message>
   <message><source>Messages that only the leader has are lost.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten, die nur der Leader hat, gehen verloren.</translation></message>
   <message><source>Messages, offsets and transactional IDs that outlive their retention are deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten, Offsets und Transaktions-IDs, die ihre Retention überschreiten, werden gelöscht.</translation></message>
   <message><source>Messages, offsets, topics, schemas and ACLs from after the snapshot are removed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten, Offsets, Topics, Schemas und ACLs aus der Zeit nach dem Snapshot werden entfernt.</translation></message>
   <message><source>Metadata records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Metadaten-Records</translation></message>
   <message><source>Modified</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geändert</translation></message>
   <message><source>No client is connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Client ist verbunden.</translation></message>
   <message><source>No request was captured.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde keine Anfrage aufgezeichnet.</translation></message>
   <message><source>None was captured.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde keine aufgezeichnet.</translation></message>
   <message><source>Note</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hinweis</translation></message>
   <message><source>Nothing has happened.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es ist nichts geschehen.</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset</translation></message>
   <message><source>Only a rewind to an earlier snapshot brings the data back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur das Zurückspulen auf einen früheren Snapshot bringt die Daten zurück.</translation></message>
   <message><source>Only this client ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur diese Client-ID.</translation></message>
   <message><source>Play random faults, or a script of faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zufällige Störungen oder ein Störungsskript abspielen</translation></message>
   <message><source>Process</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prozess</translation></message>
   <message><source>Producer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Producer</translation></message>
   <message><source>Program</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Programm</translation></message>
   <message><source>Reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Liest</translation></message>
   <message><source>Record</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Record</translation></message>
   <message><source>Records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Records</translation></message>
   <message><source>Recover quickly</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schnell erholen</translation></message>
   <message><source>Report the mistakes of a local cluster's clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehler der Clients eines lokalen Clusters melden</translation></message>
   <message><source>Request</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anfrage</translation></message>
   <message><source>Requests</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anfragen</translation></message>
   <message><source>Response</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Antwort</translation></message>
   <message><source>Restart %1 afterwards: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Starten Sie %1 danach neu: %2</translation></message>
   <message><source>Result</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ergebnis</translation></message>
   <message><source>Rewind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurückspulen</translation></message>
   <message><source>Rewind %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf %2 zurückspulen</translation></message>
   <message><source>Rewind a local cluster to a snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lokalen Cluster auf einen Snapshot zurückspulen</translation></message>
   <message><source>Rewind cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster zurückspulen</translation></message>
   <message><source>Rewound %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf %2 zurückgespult</translation></message>
   <message><source>Rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regel</translation></message>
   <message><source>Run a fault script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störungsskript ausführen</translation></message>
   <message><source>Run chaos</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Chaos starten</translation></message>
   <message><source>Seed of the running script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seed des laufenden Skripts</translation></message>
   <message><source>Seen</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gesehen</translation></message>
   <message><source>Segments on broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Segmente auf Broker %1</translation></message>
   <message><source>Sequence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sequenz</translation></message>
   <message><source>Show a partition's segments and batches</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Segmente und Batches einer Partition anzeigen</translation></message>
   <message><source>Show faults, elections, in-sync changes, repairs and rebalances</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störungen, Wahlen, ISR-Änderungen, Reparaturen und Rebalancings anzeigen</translation></message>
   <message><source>Show the entries after this ID, instead of the newest.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einträge nach dieser ID statt der neuesten anzeigen.</translation></message>
   <message><source>Show the fields of this captured request and of its response.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Felder dieser aufgezeichneten Anfrage und ihrer Antwort anzeigen.</translation></message>
   <message><source>Show the records of the metadata log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Records des Metadaten-Logs anzeigen</translation></message>
   <message><source>Size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Größe</translation></message>
   <message><source>Snapshots</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshots</translation></message>
   <message><source>Start a new cluster from a snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neuen Cluster aus einem Snapshot starten</translation></message>
   <message><source>Started chaos</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Chaos gestartet</translation></message>
   <message><source>Started the fork %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abzweig %1 gestartet</translation></message>
   <message><source>Started the script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Skript gestartet</translation></message>
   <message><source>Stop watching afterwards.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Danach nicht weiter beobachten.</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zusammenfassung</translation></message>
   <message><source>Switch it back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schalten Sie es zurück.</translation></message>
   <message><source>Tag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tag</translation></message>
   <message><source>Take a snapshot of a local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot eines lokalen Clusters erstellen</translation></message>
   <message><source>Take snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot erstellen</translation></message>
   <message><source>Take the snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot %1 erstellen</translation></message>
   <message><source>Taken</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erstellt</translation></message>
   <message><source>The active segments are closed, and the dirty ratio is ignored.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die aktiven Segmente werden geschlossen, und die Dirty Ratio wird ignoriert.</translation></message>
   <message><source>The broker whose files are read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Broker, dessen Dateien gelesen werden.</translation></message>
   <message><source>The brokers pause while their files are copied.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Broker halten an, während ihre Dateien kopiert werden.</translation></message>
   <message><source>The brokers restart, open transactions are aborted and groups rebalance.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Broker starten neu, offene Transaktionen werden abgebrochen, und Gruppen führen ein Rebalancing durch.</translation></message>
   <message><source>The check-up has not seen enough to say anything.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Diagnose hat noch nicht genug gesehen, um etwas zu sagen.</translation></message>
   <message><source>The check-up has watched since %1. Brokers see what was delivered, not what was processed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Diagnose beobachtet seit %1. Broker sehen, was zugestellt wurde, nicht, was verarbeitet wurde.</translation></message>
   <message><source>The clock only goes forward.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Uhr geht nur vorwärts.</translation></message>
   <message><source>The cluster can no longer be rewound to it. Forks of it are not affected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster lässt sich nicht mehr darauf zurückspulen. Davon abgezweigte Cluster sind nicht betroffen.</translation></message>
   <message><source>The cluster has no faults.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster hat keine Störungen.</translation></message>
   <message><source>The cluster has no snapshots.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster hat keine Snapshots.</translation></message>
   <message><source>The cluster now fails like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster fällt jetzt wie Apache Kafka aus</translation></message>
   <message><source>The cluster now recovers quickly</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster erholt sich jetzt schnell</translation></message>
   <message><source>The fault, as 'samsa cluster faults' lists it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Störung, wie „samsa cluster faults“ sie auflistet.</translation></message>
   <message><source>The first offset to show.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der erste anzuzeigende Offset.</translation></message>
   <message><source>The fork gets ports of its own, and runs until it is stopped.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Abzweig erhält eigene Ports und läuft, bis er gestoppt wird.</translation></message>
   <message><source>The name of the new cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Name des neuen Clusters.</translation></message>
   <message><source>The partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Partition.</translation></message>
   <message><source>The running script stops.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das laufende Skript stoppt.</translation></message>
   <message><source>The same seed gives the same schedule.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Derselbe Seed ergibt denselben Ablauf.</translation></message>
   <message><source>The segments have no batches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Segmente enthalten keine Batches.</translation></message>
   <message><source>The snapshot's name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Name des Snapshots.</translation></message>
   <message><source>The snapshot. NAME@TAG names the cluster and its snapshot at once.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Snapshot. NAME@TAG nennt Cluster und Snapshot zugleich.</translation></message>
   <message><source>The topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic.</translation></message>
   <message><source>There is none yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt noch keine.</translation></message>
   <message><source>They continue in the background until 'samsa cluster heal'.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie laufen im Hintergrund weiter bis zu „samsa cluster heal“.</translation></message>
   <message><source>This lasts until the cluster stops.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das gilt, bis der Cluster stoppt.</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeit</translation></message>
   <message><source>Timeline</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeitleiste</translation></message>
   <message><source>Timestamps do not change, and clients keep real time.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeitstempel ändern sich nicht, und Clients behalten die echte Zeit.</translation></message>
   <message><source>To go back, rewind to a snapshot.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um zurückzukehren, spulen Sie auf einen Snapshot zurück.</translation></message>
   <message><source>To keep the present state, take a snapshot first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um den jetzigen Zustand zu behalten, erstellen Sie zuerst einen Snapshot.</translation></message>
   <message><source>To undo it, rewind to the snapshot %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um es rückgängig zu machen, spulen Sie auf den Snapshot %1 zurück.</translation></message>
   <message><source>Took the snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot %1 erstellt</translation></message>
   <message><source>Transactional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transaktional</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Typ</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer</translation></message>
   <message><source>Valid</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gültig</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version</translation></message>
   <message><source>Watch for this long first, such as 30s. Watching begins with the first check-up or fault.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zuerst so lange beobachten, etwa 30s. Die Beobachtung beginnt mit der ersten Diagnose oder Störung.</translation></message>
   <message><source>What happened</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ereignis</translation></message>
   <message><source>What to change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was zu ändern ist</translation></message>
   <message><source>Whether the cluster fails like Apache Kafka.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ob der Cluster wie Apache Kafka ausfällt.</translation></message>
   <message><source>Writes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schreibt</translation></message>
   <message><source>a copy of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eine Kopie von %1</translation></message>
   <message><source>aged by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gealtert um</translation></message>
   <message><source>as it is now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jetziger Zustand</translation></message>
   <message><source>broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>brokers %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster %1</translation></message>
   <message><source>data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Daten</translation></message>
   <message><source>fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung</translation></message>
   <message><source>fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung %1</translation></message>
   <message><source>it can be at most 1h</source>
-    <translation type="unfinished"></translation></message>
+    <translation>höchstens 1h ist möglich</translation></message>
   <message><source>it exists; delete it, or choose another tag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>er existiert bereits; löschen Sie ihn, oder wählen Sie ein anderes Tag</translation></message>
   <message><source>it is not complete on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es ist auf %1 nicht vollständig</translation></message>
   <message><source>its replicas went from %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Replikate wechselten von %1 zu %2</translation></message>
   <message><source>like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>wie Apache Kafka</translation></message>
   <message><source>min.compaction.lag.ms and delete.retention.ms still apply.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>min.compaction.lag.ms und delete.retention.ms gelten weiterhin.</translation></message>
   <message><source>more follow with --from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>weitere folgen mit --from %1</translation></message>
   <message><source>quick</source>
-    <translation type="unfinished"></translation></message>
+    <translation>schnell</translation></message>
   <message><source>recovery</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erholung</translation></message>
   <message><source>restart %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 neu starten</translation></message>
   <message><source>seed %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seed %1</translation></message>
   <message><source>snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot %1</translation></message>
   <message><source>step %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schritt %1</translation></message>
   <message><source>the clients of %1 could not be checked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Clients von %1 konnten nicht geprüft werden</translation></message>
   <message><source>the cluster already fails like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster fällt bereits wie Apache Kafka aus</translation></message>
   <message><source>the cluster already recovers quickly</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster erholt sich bereits schnell</translation></message>
   <message><source>the cluster as it is now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster im jetzigen Zustand</translation></message>
   <message><source>the cluster has no faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster hat keine Störungen</translation></message>
   <message><source>the cluster has no snapshots</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster hat keine Snapshots</translation></message>
   <message><source>the fault's ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die ID der Störung</translation></message>
   <message><source>the lab could not keep everything</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Labor konnte nicht alles aufbewahren</translation></message>
   <message><source>the lab works only on local clusters; 'samsa cluster list' shows them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Labor funktioniert nur mit lokalen Clustern; „samsa cluster list“ zeigt sie</translation></message>
   <message><source>the seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Seed</translation></message>
   <message><source>the stored change is incomplete</source>
     <translation>die gespeicherte Änderung ist unvollständig</translation></message>
   <message><source>there is no such fault; choose one of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Störung gibt es nicht; zur Wahl stehen %1</translation></message>
   <message><source>there is no such snapshot; choose one of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diesen Snapshot gibt es nicht; zur Wahl stehen %1</translation></message>
   <message><source>this change was made for the cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Änderung wurde für den Cluster %1 erstellt</translation></message>
   <message><source>this cluster has masking rules, which cannot be applied to traffic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dieser Cluster hat Maskierungsregeln, die sich nicht auf den Traffic anwenden lassen</translation></message>
 </context>
 <context>
   <name>LabText</name>
   <message><source>Break a local cluster on purpose</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen lokalen Cluster absichtlich stören</translation></message>
   <message><source>The fault's verb and its arguments.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Verb der Störung und seine Argumente.</translation></message>
   <message><source>The faults are: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Störungen sind: %1.</translation></message>
   <message><source>The snapshot %1 is not replaced meanwhile.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Snapshot %1 wird inzwischen nicht ersetzt.</translation></message>
   <message><source>the snapshot %1 was replaced</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Snapshot %1 wurde ersetzt</translation></message>
 </context>
 <context>
   <name>Lag</name>
   <message><source>%1 has no leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat keinen Leader</translation></message>
   <message><source>%1 has offsets that are not messages, left by transactions or compaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat Offsets, die keine Nachrichten sind; sie stammen von Transaktionen oder der Compaction</translation></message>
   <message><source>broker %1 has not listed its groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat seine Gruppen nicht aufgelistet</translation></message>
   <message><source>some groups have no coordinator that answers</source>
     <translation>manche Gruppen haben keinen Koordinator, der antwortet</translation></message>
   <message><source>some groups may not be visible to this login</source>
     <translation>manche Gruppen sind für diese Anmeldung möglicherweise nicht sichtbar</translation></message>
   <message><source>the committed offset of %1 could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der committete Offset von %1 konnte nicht gelesen werden</translation></message>
   <message><source>the committed offset of %1 lies beyond its end</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der committete Offset von %1 liegt hinter dem Ende</translation></message>
   <message><source>the group has no committed offset in %1, so its lag is counted from the first message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe hat in %1 keinen committeten Offset, daher zählt ihr Lag ab der ersten Nachricht</translation></message>
   <message><source>the group has no committed offset in %1, which it may also read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe hat keinen committeten Offset in %1, das sie möglicherweise ebenfalls liest</translation></message>
   <message><source>the group has no committed offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe hat keine committeten Offsets</translation></message>
   <message><source>the group may read topics that are not visible to this login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe liest möglicherweise Topics, die für diese Anmeldung nicht sichtbar sind</translation></message>
   <message><source>the group's coordinator has not answered</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Koordinator der Gruppe hat nicht geantwortet</translation></message>
   <message><source>the group's offsets have not been read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Offsets der Gruppe wurden nicht gelesen</translation></message>
   <message><source>the leader of %1 has not answered</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Leader von %1 hat nicht geantwortet</translation></message>
   <message><source>the members of the group could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Mitglieder der Gruppe konnten nicht gelesen werden</translation></message>
   <message><source>the offsets of %1 were counted, but not its messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Offsets von %1 wurden gezählt, nicht aber die Nachrichten</translation></message>
   <message><source>the timestamp of the oldest unread message is not known</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Zeitstempel der ältesten ungelesenen Nachricht ist unbekannt</translation></message>
   <message><source>the topic %1 is not visible to this login, or does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Topic %1 ist für diese Anmeldung nicht sichtbar oder existiert nicht</translation></message>
   <message><source>this login may no longer see the group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf die Gruppe nicht mehr sehen</translation></message>
   <message><source>this login may not read %1, so its offsets are counted instead of its messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf %1 nicht lesen, daher werden Offsets statt Nachrichten gezählt</translation></message>
   <message><source>this login may not see everything that the group reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung sieht möglicherweise nicht alles, was die Gruppe liest</translation></message>
 </context>
 <context>
   <name>LocalCluster</name>
   <message><source>%1 is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist leer</translation></message>
   <message><source>%1 is gone</source>
     <translation>%1 ist entfernt</translation></message>
   <message><source>%1 still has its data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat seine Daten noch</translation></message>
   <message><source>%1 was deleted or reset, and holds other data now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wurde gelöscht oder zurückgesetzt und enthält jetzt andere Daten</translation></message>
   <message numerus="yes"><source>%n setting(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Einstellung</numerusform><numerusform>%n Einstellungen</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Topic wird endgültig gelöscht (Nachrichten: bis zu %1).</numerusform><numerusform>%n Topics werden endgültig gelöscht (Nachrichten: bis zu %1).</numerusform></translation></message>
   <message><source>; choose another port, or leave it empty to use a free one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>; wählen Sie einen anderen Port, oder lassen Sie ihn leer, um einen freien zu verwenden</translation></message>
   <message><source>Add broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker hinzufügen</translation></message>
   <message><source>All its topics and messages will be permanently deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle seine Topics und Nachrichten werden endgültig gelöscht.</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>Kann nicht rückgängig gemacht werden.</translation></message>
   <message><source>Change cluster settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster-Einstellungen ändern</translation></message>
   <message><source>Change it back in the cluster's settings.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ändern Sie es in den Einstellungen des Clusters zurück.</translation></message>
   <message><source>Change settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen ändern</translation></message>
   <message><source>Change the settings of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen von %1 ändern</translation></message>
   <message><source>Connected now: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jetzt verbunden: %1.</translation></message>
   <message><source>Create a secure cluster, or explicitly allow access without a password.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erstellen Sie einen gesicherten Cluster, oder erlauben Sie den Zugriff ohne Passwort ausdrücklich.</translation></message>
   <message><source>Delete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löschen</translation></message>
   <message><source>Delete cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster löschen</translation></message>
   <message><source>Delete the cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster %1 löschen</translation></message>
   <message><source>Delete the data of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Daten von %1 löschen</translation></message>
   <message><source>Deleted the cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster %1 gelöscht</translation></message>
   <message><source>Deleted the data of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Daten von %1 gelöscht</translation></message>
   <message><source>It keeps its name, its ports and the settings that it starts with.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er behält seinen Namen, seine Ports und seine Starteinstellungen.</translation></message>
   <message><source>It keeps its name, its ports, the settings that it starts with, its certificates and the users that it was created with.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er behält seinen Namen, seine Ports, seine Starteinstellungen, seine Zertifikate und die Benutzer, mit denen er erstellt wurde.</translation></message>
   <message><source>Its consumer groups, schemas and quotas will be deleted, too, as will the users, ACLs and settings that were added while it was running.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auch seine Consumer-Gruppen, Schemas und Quotas werden gelöscht, ebenso die Benutzer, ACLs und Einstellungen, die im Betrieb hinzukamen.</translation></message>
   <message><source>Kill broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker hart beenden</translation></message>
   <message><source>Kill broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hart beenden</translation></message>
   <message><source>Killed broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hart beendet</translation></message>
   <message><source>Nobody has deleted the data of %1 since this plan was made.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Niemand hat die Daten von %1 gelöscht, seit dieser Plan erstellt wurde.</translation></message>
   <message><source>Pause broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker anhalten</translation></message>
   <message><source>Pause broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 anhalten</translation></message>
   <message><source>Paused broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 angehalten</translation></message>
   <message><source>Replace disk</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datenträger ersetzen</translation></message>
   <message><source>Reset cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster zurücksetzen</translation></message>
   <message><source>Restart broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker neu starten</translation></message>
   <message><source>Restart broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 neu starten</translation></message>
   <message><source>Restarted broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 neu gestartet</translation></message>
   <message><source>Resume broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker fortsetzen</translation></message>
   <message><source>Resume broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 fortsetzen</translation></message>
   <message><source>Resumed broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 fortgesetzt</translation></message>
   <message><source>Start broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker starten</translation></message>
   <message><source>Start broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 starten</translation></message>
   <message><source>Started broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 gestartet</translation></message>
   <message><source>Stop or start broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker stoppen oder starten</translation></message>
   <message><source>The cluster is stopped and started again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster wird gestoppt und wieder gestartet.</translation></message>
   <message><source>Updated the settings of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen von %1 geändert</translation></message>
   <message><source>Upgrade cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster upgraden</translation></message>
   <message><source>a line takes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>a line takes</translation></message>
   <message><source>a program run by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein von %1 ausgeführtes Programm</translation></message>
   <message><source>broker %1 of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 von %2</translation></message>
   <message><source>cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster</translation></message>
   <message><source>crashed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>abgestürzt</translation></message>
   <message><source>data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Daten</translation></message>
   <message><source>killed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>hart beendet</translation></message>
   <message><source>listeners</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Listener</translation></message>
   <message><source>only brokers of a local cluster can be stopped and started from here</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nur Broker eines lokalen Clusters lassen sich von hier stoppen und starten</translation></message>
   <message><source>paused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>angehalten</translation></message>
   <message><source>running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>läuft</translation></message>
   <message><source>running again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>läuft wieder</translation></message>
   <message><source>specify after the address how</source>
-    <translation type="unfinished"></translation></message>
+    <translation>specify after the address how</translation></message>
   <message><source>starting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>startet</translation></message>
   <message><source>stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gestoppt</translation></message>
   <message><source>stopping</source>
-    <translation type="unfinished"></translation></message>
+    <translation>stoppt</translation></message>
   <message><source>the address must be followed by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>the address must be followed by</translation></message>
   <message><source>the stored change is incomplete</source>
     <translation>die gespeicherte Änderung ist unvollständig</translation></message>
   <message><source>there is no such broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diesen Broker gibt es nicht</translation></message>
   <message><source>there is no such local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diesen lokalen Cluster gibt es nicht</translation></message>
 </context>
 <context>
   <name>Main</name>
   <message><source>Samsa's database cannot be used, so nothing is saved: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Datenbank von Samsa ist nicht nutzbar, daher wird nichts gespeichert: %1</translation></message>
 </context>
 <context>
   <name>Maintenance</name>
   <message><source>"%1" is not a limit for %2. Use one of these: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„%1“ ist kein Limit für %2. Verwenden Sie eines von diesen: %3.</translation></message>
   <message><source>"%1" is not a partition. Write the topic and the number, as in orders-3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„%1“ ist keine Partition. Schreiben Sie Topic und Nummer, wie in orders-3.</translation></message>
   <message><source>"%1" is not a throttle. Give a rate such as 10MB/s, or "none".</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„%1“ ist keine Drosselung. Geben Sie eine Rate wie 10MB/s oder „none“ an.</translation></message>
   <message><source>"%1" needs a list of broker IDs, as in orders-0=2,3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„%1“ braucht eine Liste von Broker-IDs, wie in orders-0=2,3.</translation></message>
   <message><source>"log_dirs" must have one path, or "any", for each replica</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"log_dirs" muss für jedes Replikat einen Pfad oder "any" enthalten</translation></message>
   <message><source>"partition" must be the number of a partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"partition" muss die Nummer einer Partition sein</translation></message>
   <message><source>"replicas" must be a list of broker IDs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"replicas" muss eine Liste von Broker-IDs sein</translation></message>
   <message><source>"samsa broker disks" lists the directories.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„samsa broker disks“ listet die Verzeichnisse auf.</translation></message>
   <message><source>"samsa partition throttle --remove" also removes it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auch „samsa partition throttle --remove“ entfernt sie.</translation></message>
   <message><source>"topic" must be the name of a topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"topic" muss der Name eines Topics sein</translation></message>
   <message><source>"version" must be 1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"version" muss 1 sein</translation></message>
   <message><source>%1 cannot go to broker %2, which is down or does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 kann nicht auf Broker %2, der ausgefallen ist oder nicht existiert</translation></message>
   <message><source>%1 has no leader to copy from; start one of its brokers first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat keinen Leader, von dem kopiert werden kann; starten Sie zuerst einen der zugehörigen Broker</translation></message>
   <message><source>%1 has only %2 free.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat nur %2 frei.</translation></message>
   <message><source>%1 is already moving, and this replaces its move.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wird bereits verschoben, und dies ersetzt die Verschiebung.</translation></message>
   <message><source>%1 is already moving; wait for it, or cancel its move</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wird bereits verschoben; warten Sie darauf, oder brechen Sie die Verschiebung ab</translation></message>
   <message><source>%1 is assigned twice.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist doppelt zugewiesen.</translation></message>
   <message><source>%1 is not one of the online log directories of broker %2, which are %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 gehört nicht zu den Log-Verzeichnissen von Broker %2, die online sind: %3</translation></message>
   <message><source>%1 keeps no replica that is in sync, so its move waits until one catches up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 behält kein synchrones Replikat, daher wartet die Verschiebung, bis eines aufgeholt hat.</translation></message>
   <message><source>%1 needs a list of different brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 braucht eine Liste verschiedener Broker</translation></message>
   <message><source>%1 on broker %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf Broker %2</translation></message>
   <message><source>%1 out of sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 nicht synchron</translation></message>
   <message><source>%1 out, %2 in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 aus, %2 ein</translation></message>
   <message><source>%1 still moving</source>
-    <translation type="unfinished"></translation></message>
+    <translation>noch in Verschiebung: %1</translation></message>
   <message><source>%1 still moving; wait with "samsa partition moves --wait"</source>
-    <translation type="unfinished"></translation></message>
+    <translation>noch in Verschiebung: %1; warten Sie mit „samsa partition moves --wait“</translation></message>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 bis %2</translation></message>
   <message><source>%1 will span fewer racks.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Danach auf weniger Racks verteilt: %1.</translation></message>
   <message><source>%1, from offset %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, ab Offset %2</translation></message>
   <message><source>%1, overdue</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, überfällig</translation></message>
   <message><source>%1; overrides %2 for %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; hat Vorrang vor %2 (%3)</translation></message>
   <message><source>%1; use a login that may describe all topics, or name the topics to move</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; verwenden Sie eine Anmeldung mit Describe auf allen Topics, oder nennen Sie die zu verschiebenden Topics</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Verschiebung nicht gestartet</numerusform><numerusform>%Ln Verschiebungen nicht gestartet</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Replikat</numerusform><numerusform>%Ln Replikate</numerusform></translation></message>
   <message numerus="yes"><source>%n new leader(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n neuer Leader</numerusform><numerusform>%n neue Leader</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Topic</numerusform><numerusform>%n Topics</numerusform></translation></message>
   <message><source>--start-offset must be a whole number.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>--start-offset muss eine ganze Zahl sein.</translation></message>
   <message><source>--timeout needs --wait and a number of seconds above zero.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>--timeout braucht --wait und eine Sekundenzahl über null.</translation></message>
   <message><source>A broker is up only if it answers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Broker gilt nur als laufend, wenn er antwortet.</translation></message>
   <message><source>A move cannot finish while its partitions grow faster than the throttle.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Verschiebung kann nicht enden, solange ihre Partitionen schneller wachsen, als die Drosselung erlaubt.</translation></message>
   <message><source>A partition and its brokers, as in orders-0=2,3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Partition und ihre Broker, wie in orders-0=2,3.</translation></message>
   <message><source>A quota for an IP address cannot also name a user or a client ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Quota für eine IP-Adresse kann nicht zugleich einen Benutzer oder eine Client-ID nennen.</translation></message>
   <message><source>Abort an open or hanging transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offene oder hängende Transaktion abbrechen</translation></message>
   <message><source>Abort hanging transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hängende Transaktion abbrechen</translation></message>
   <message><source>Abort the hanging transaction on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hängende Transaktion auf %1 abbrechen</translation></message>
   <message><source>Abort the transaction of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transaktion von %1 abbrechen</translation></message>
   <message><source>Abort transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transaktion abbrechen</translation></message>
   <message><source>Aborted the hanging transaction on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hängende Transaktion auf %1 abgebrochen</translation></message>
   <message><source>Aborted the transaction of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transaktion von %1 abgebrochen</translation></message>
   <message><source>Aborting an open transaction fences its producer. A hanging one is unknown to its coordinator, so it is named by its partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Abbruch einer offenen Transaktion sperrt ihren Producer aus. Eine hängende kennt ihr Koordinator nicht, daher wird sie über ihre Partition benannt.</translation></message>
   <message><source>Age</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alter</translation></message>
   <message><source>Also list the producers that the partitions remember.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auch die Producer auflisten, die sich die Partitionen merken.</translation></message>
   <message><source>Also list the replicas in each directory, largest first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auch die Replikate in jedem Verzeichnis auflisten, die größten zuerst.</translation></message>
   <message><source>Applies to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gilt für</translation></message>
   <message><source>Balance partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen ausgleichen</translation></message>
   <message><source>Balance the brokers by size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker nach Größe ausgleichen</translation></message>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Broker %1 already has a lower throttle of %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat bereits eine niedrigere Drosselung von %2.</translation></message>
   <message><source>Broker %1 already has a throttle and does not reveal its rate.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat bereits eine Drosselung und gibt ihre Rate nicht preis.</translation></message>
   <message><source>Broker %1 did not answer, so the levels that it supports are unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat nicht geantwortet, daher ist unbekannt, welche Stufen er unterstützt.</translation></message>
   <message><source>Broker %1 does not report its log directories. If it holds the only replica of a topic that this login cannot see, that replica stays.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 meldet seine Log-Verzeichnisse nicht. Hält er das einzige Replikat eines Topics, das diese Anmeldung nicht sieht, bleibt dieses Replikat dort.</translation></message>
   <message><source>Broker %1 has no other replicas.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat keine weiteren Replikate.</translation></message>
   <message><source>Broker %1 needs %2 but has only %3 free.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 braucht %2, hat aber nur %3 frei.</translation></message>
   <message><source>Brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Brokers down</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausgefallene Broker</translation></message>
   <message><source>Brokers that are down keep their throttle until it is removed again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausgefallene Broker behalten ihre Drosselung, bis sie erneut entfernt wird.</translation></message>
   <message><source>By every broker that responded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von jedem Broker, der geantwortet hat</translation></message>
   <message><source>Cancel moves</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verschiebungen abbrechen</translation></message>
   <message><source>Cancel moves between brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verschiebungen zwischen Brokern abbrechen</translation></message>
   <message numerus="yes"><source>Cancelled %Ln move(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Verschiebung abgebrochen</numerusform><numerusform>%Ln Verschiebungen abgebrochen</numerusform></translation></message>
   <message><source>Cannot be undone, but you can set a throttle whenever partitions are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht rückgängig zu machen, aber Sie können jederzeit eine Drosselung setzen, solange Partitionen verschoben werden.</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>Kann nicht rückgängig gemacht werden.</translation></message>
   <message numerus="yes"><source>Change %n quota(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Quota ändern</numerusform><numerusform>%n Quotas ändern</numerusform></translation></message>
   <message><source>Change all topics, also internal ones.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Topics ändern, auch interne.</translation></message>
   <message><source>Change or remove the replication throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung der Replikation ändern oder entfernen</translation></message>
   <message><source>Change quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quota ändern</translation></message>
   <message><source>Change the quota of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quota von %1 ändern</translation></message>
   <message><source>Change the replication factor of topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikationsfaktor von Topics ändern</translation></message>
   <message><source>Change throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung ändern</translation></message>
   <message><source>Changed the quota of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quota von %1 geändert</translation></message>
   <message><source>Changes the leader of %1. Clients switch over by themselves, and no data is copied.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ändert den Leader für %1. Clients wechseln von selbst, und es werden keine Daten kopiert.</translation></message>
   <message><source>Check the cluster's health</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustand des Clusters prüfen</translation></message>
   <message><source>Checks that every broker answers, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login may not see every topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüft, ob jeder Broker antwortet, das Quorum einen Leader hat und alle Replikate synchron sind. Die Prüfung schlägt auch fehl, wenn sich das nicht feststellen lässt, etwa weil die Anmeldung nicht jedes Topic sehen darf.</translation></message>
   <message><source>Choose the brokers of partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker von Partitionen wählen</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster</translation></message>
   <message><source>Connections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindungen</translation></message>
   <message><source>Consumers with read_committed never get its messages, and can read what follows them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Consumer mit read_committed erhalten ihre Nachrichten nie und können lesen, was darauf folgt.</translation></message>
   <message><source>Controllers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Controller</translation></message>
   <message><source>Copied</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopiert</translation></message>
   <message><source>Copies %1 to %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopiert %1 nach %2.</translation></message>
   <message><source>Copies %1, which takes about %2 at %3 per broker. Incoming messages make it take longer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopiert %1, was bei %3 pro Broker etwa %2 dauert. Eingehende Nachrichten verlängern das.</translation></message>
   <message><source>Copies %1. How long that takes is unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopiert %1. Wie lange das dauert, ist unbekannt.</translation></message>
   <message><source>Directory</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verzeichnis</translation></message>
   <message><source>Disk used</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Belegt</translation></message>
   <message><source>Drain the broker and stop it first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leeren und stoppen Sie den Broker zuerst.</translation></message>
   <message><source>Each broker applies the limits separately, and slows down clients that exceed them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jeder Broker wendet die Limits einzeln an und bremst Clients, die sie überschreiten.</translation></message>
   <message><source>Effective quotas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wirksame Quotas</translation></message>
   <message><source>Elect leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader wählen</translation></message>
   <message><source>Elect partition leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader von Partitionen wählen</translation></message>
   <message><source>Elect preferred leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bevorzugte Leader wählen</translation></message>
   <message><source>Elect unclean leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader unsauber wählen</translation></message>
   <message><source>Elected preferred leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bevorzugte Leader gewählt</translation></message>
   <message><source>Elected unclean leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader unsauber gewählt</translation></message>
   <message><source>Endpoints</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Endpunkte</translation></message>
   <message><source>Enter a number above zero.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie eine Zahl über null ein.</translation></message>
   <message><source>Enter a rate above zero, such as 10 MB/s.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie eine Rate über null ein, etwa 10 MB/s.</translation></message>
   <message><source>Enter a whole number.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie eine ganze Zahl ein.</translation></message>
   <message><source>Epoch</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Epoche</translation></message>
   <message><source>Feature</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Feature</translation></message>
   <message><source>Features</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Features</translation></message>
   <message><source>Fetch</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fetch</translation></message>
   <message><source>Fewer replicas than min.insync.replicas, so producers with acks=all may fail: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weniger Replikate als min.insync.replicas, daher können Producer mit acks=all fehlschlagen: %1.</translation></message>
   <message><source>Free</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Frei</translation></message>
   <message><source>From</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von</translation></message>
   <message><source>From the progress of the last minute, or else from the throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach dem Fortschritt der letzten Minute, sonst nach der Drosselung</translation></message>
   <message><source>Give a broker its share of the replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einem Broker seinen Anteil an den Replikaten geben</translation></message>
   <message><source>Give either a name after --%1, or --default-%1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie entweder einen Namen nach --%1 oder --default-%1 an.</translation></message>
   <message><source>Give either a transactional ID, or --partition for a hanging transaction.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie entweder eine Transaktions-ID an oder --partition für eine hängende Transaktion.</translation></message>
   <message><source>Give offline partitions a leader that is out of sync. Messages may be lost.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offline-Partitionen einen nicht synchronen Leader geben. Nachrichten können verloren gehen.</translation></message>
   <message><source>Give one of a rate, --remove and --remove-all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie entweder eine Rate, --remove oder --remove-all an.</translation></message>
   <message><source>Health</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustand</translation></message>
   <message><source>Host</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Host</translation></message>
   <message><source>How far a broker may be from the mean size, in percent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wie weit ein Broker von der mittleren Größe abweichen darf, in Prozent.</translation></message>
   <message><source>In sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Synchron</translation></message>
   <message><source>Include the partitions of this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Partitionen dieses Topics einbeziehen.</translation></message>
   <message><source>It copies few bytes, keeps each partition in as many racks as now, and never makes the fullest broker fuller. Partitions that are moving or out of sync stay where they are.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopiert wenige Bytes, hält jede Partition in so vielen Racks wie jetzt und macht den vollsten Broker nie voller. Partitionen, die verschoben werden oder nicht synchron sind, bleiben, wo sie sind.</translation></message>
   <message><source>It includes moves that other tools started.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Umfasst auch Verschiebungen, die andere Werkzeuge gestartet haben.</translation></message>
   <message><source>It is unknown which throttles are Samsa's: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es ist unbekannt, welche Drosselungen von Samsa stammen: %1.</translation></message>
   <message><source>It may hold replicas that are not counted because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er hält möglicherweise Replikate, die nicht mitgezählt sind. Grund: %1.</translation></message>
   <message><source>It refuses if the broker holds replicas of topics that the login cannot see. "samsa partition moves --wait" waits for the end.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird abgelehnt, wenn der Broker Replikate von Topics hält, die die Anmeldung nicht sieht. „samsa partition moves --wait“ wartet auf das Ende.</translation></message>
   <message><source>It returns leadership to the first replica of each partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gibt die Leader-Rolle an das erste Replikat jeder Partition zurück.</translation></message>
   <message><source>It still holds replicas of %1, which stay under-replicated until you move them off it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er hält noch Replikate für %1; diese bleiben unterrepliziert, bis Sie sie von ihm wegschieben.</translation></message>
   <message><source>Kafka keeps a throttle after the moves end. Samsa's window removes Samsa's own; a script runs "samsa partition moves --wait" and then this command with --remove.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka behält eine Drosselung nach dem Ende der Verschiebungen bei. Das Fenster von Samsa entfernt die eigene; ein Skript führt „samsa partition moves --wait“ aus und danach diesen Befehl mit --remove.</translation></message>
   <message><source>Kafka leaves out the transactional IDs that the login may not describe.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka lässt die Transaktions-IDs aus, auf denen die Anmeldung kein Describe hat.</translation></message>
   <message><source>Lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag</translation></message>
   <message><source>Last fetch</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzter Fetch</translation></message>
   <message><source>Last message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzte Nachricht</translation></message>
   <message><source>Leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader</translation></message>
   <message><source>Leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader</translation></message>
   <message><source>Left to copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch zu kopieren</translation></message>
   <message><source>Level</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stufe</translation></message>
   <message><source>Limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Limit</translation></message>
   <message><source>Limits per broker, as NAME=VALUE.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Limits pro Broker, als NAME=VALUE.</translation></message>
   <message><source>List open and hanging transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offene und hängende Transaktionen auflisten</translation></message>
   <message><source>List partitions, and say why one is not healthy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen auflisten und angeben, warum eine nicht gesund ist</translation></message>
   <message><source>List the brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker auflisten</translation></message>
   <message><source>List the client quotas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client-Quotas auflisten</translation></message>
   <message><source>List the cluster's feature levels</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Feature-Stufen des Clusters auflisten</translation></message>
   <message><source>List the log directories and their free space</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Log-Verzeichnisse und ihren freien Platz auflisten</translation></message>
   <message><source>Listeners</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Listener</translation></message>
   <message><source>Log directories</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Log-Verzeichnisse</translation></message>
   <message><source>Make sure this login may describe all transactional IDs. Otherwise a live transaction can look like a hanging one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stellen Sie sicher, dass diese Anmeldung Describe auf allen Transaktions-IDs hat. Sonst kann eine laufende Transaktion wie eine hängende aussehen.</translation></message>
   <message><source>Metadata records behind the leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Metadaten-Records hinter dem Leader</translation></message>
   <message><source>Min ISR</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Min-ISR</translation></message>
   <message><source>More partitions may be under min ISR, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weitere Partitionen können unter Min-ISR liegen. Grund: %1.</translation></message>
   <message><source>Move %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 verschieben</translation></message>
   <message><source>Move all replicas off a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Replikate von einem Broker wegschieben</translation></message>
   <message><source>Move only replicas of this topic. The default is all topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Replikate dieses Topics verschieben. Standard sind alle Topics.</translation></message>
   <message><source>Move partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen verschieben</translation></message>
   <message><source>Move partitions as a reassignment file says</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen gemäß einer Neuzuweisungsdatei verschieben</translation></message>
   <message><source>Move partitions off %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen von %1 wegschieben</translation></message>
   <message><source>Move partitions onto %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen auf %1 verschieben</translation></message>
   <message><source>Move replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikate verschieben</translation></message>
   <message><source>Move replicas between directories of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikate zwischen Verzeichnissen von %1 verschieben</translation></message>
   <message><source>Move replicas to another log directory of their broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikate in ein anderes Log-Verzeichnis ihres Brokers verschieben</translation></message>
   <message><source>Move to directory</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In Verzeichnis verschieben</translation></message>
   <message><source>Move without a throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ohne Drosselung verschieben</translation></message>
   <message><source>Moves</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verschiebungen</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>Name the topics, or give --all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nennen Sie die Topics, oder geben Sie --all an.</translation></message>
   <message><source>New partitions will no longer be placed on it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neue Partitionen werden nicht mehr auf ihm platziert.</translation></message>
   <message><source>No broker has a throttle.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Broker hat eine Drosselung.</translation></message>
   <message><source>No data is copied.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es werden keine Daten kopiert.</translation></message>
   <message><source>No further move is started.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wird keine weitere Verschiebung gestartet.</translation></message>
   <message><source>No idempotent or transactional producer was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde kein idempotenter oder transaktionaler Producer gefunden.</translation></message>
   <message><source>No open transaction was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde keine offene Transaktion gefunden.</translation></message>
   <message><source>No other partition is moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine andere Partition wird verschoben.</translation></message>
   <message><source>No partition matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Partition passt.</translation></message>
   <message><source>No partitions are moving between brokers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es werden keine Partitionen zwischen Brokern verschoben.</translation></message>
   <message><source>No partitions are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es werden keine Partitionen verschoben.</translation></message>
   <message><source>No quotas are set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es sind keine Quotas gesetzt.</translation></message>
   <message><source>Nobody else changes the throttles of these brokers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Niemand sonst ändert die Drosselungen dieser Broker.</translation></message>
   <message><source>Node</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Knoten</translation></message>
   <message><source>None was found, but the list may be incomplete.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde keine gefunden, aber die Liste ist möglicherweise unvollständig.</translation></message>
   <message><source>Note</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hinweis</translation></message>
   <message><source>Of the whole volume, including other files</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vom ganzen Volume, einschließlich anderer Dateien</translation></message>
   <message><source>Offline partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offline-Partitionen</translation></message>
   <message><source>Online</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Online</translation></message>
   <message><source>Only partitions that refuse writes with acks=all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Partitionen, die Schreibvorgänge mit acks=all ablehnen.</translation></message>
   <message><source>Only partitions whose first replica could lead but does not.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Partitionen, deren erstes Replikat Leader sein könnte, es aber nicht ist.</translation></message>
   <message><source>Only partitions with a replica on this broker.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Partitionen mit einem Replikat auf diesem Broker.</translation></message>
   <message><source>Only partitions with a replica that is out of sync.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Partitionen mit einem nicht synchronen Replikat.</translation></message>
   <message><source>Only partitions without a leader that answers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Partitionen ohne antwortenden Leader.</translation></message>
   <message><source>Only what Samsa set is removed. Other throttles stay, and rates that Samsa replaced are restored.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur was Samsa gesetzt hat, wird entfernt. Andere Drosselungen bleiben, und von Samsa ersetzte Raten werden wiederhergestellt.</translation></message>
   <message><source>Open transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offene Transaktionen</translation></message>
   <message><source>Other moves are running, and keep their throttle: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Andere Verschiebungen laufen und behalten ihre Drosselung: %1.</translation></message>
   <message><source>Other moves are running: %1. Their throttle on broker %2 changes from %3 to %4.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Andere Verschiebungen laufen: %1. Ihre Drosselung auf Broker %2 ändert sich von %3 auf %4.</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Partition changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionsänderungen</translation></message>
   <message><source>Partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen</translation></message>
   <message><source>Partitions such as orders-3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen wie orders-3.</translation></message>
   <message><source>Partitions such as orders-3. The default is all that are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen wie orders-3. Standard sind alle, die verschoben werden.</translation></message>
   <message><source>Partitions such as orders-3. The default is all that need an election.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen wie orders-3. Standard sind alle, die eine Wahl brauchen.</translation></message>
   <message><source>Partitions under min ISR refuse writes with acks=all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen unter Min-ISR lehnen Schreibvorgänge mit acks=all ab.</translation></message>
   <message><source>Place replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikate platzieren</translation></message>
   <message><source>Place the replicas of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikate für %1 platzieren</translation></message>
   <message><source>Port</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Port</translation></message>
   <message><source>Produce</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Produce</translation></message>
   <message><source>Producer ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Producer-ID</translation></message>
   <message><source>Producers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Producer</translation></message>
   <message><source>Quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quorum</translation></message>
   <message><source>Quorum leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quorum-Leader</translation></message>
   <message><source>Quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quota</translation></message>
   <message><source>Quotas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quotas</translation></message>
   <message><source>Rack</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rack</translation></message>
   <message><source>Reassigns %1. Old replicas are deleted once the new ones are in sync.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weist %1 neu zu. Alte Replikate werden gelöscht, sobald die neuen synchron sind.</translation></message>
   <message><source>Remove Samsa's throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung von Samsa entfernen</translation></message>
   <message><source>Remove a stopped broker from the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gestoppten Broker aus dem Cluster entfernen</translation></message>
   <message><source>Remove all throttles</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Drosselungen entfernen</translation></message>
   <message><source>Remove every replication throttle, whoever set it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jede Drosselung der Replikation entfernen, gleich wer sie gesetzt hat.</translation></message>
   <message><source>Remove limits from a quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Limits aus einer Quota entfernen</translation></message>
   <message><source>Remove only what Samsa set, once no partition is moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur entfernen, was Samsa gesetzt hat, sobald keine Partition mehr verschoben wird.</translation></message>
   <message><source>Remove the quota of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quota von %1 entfernen</translation></message>
   <message><source>Remove throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung entfernen</translation></message>
   <message><source>Removed Samsa's throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung von Samsa entfernt</translation></message>
   <message><source>Removed the throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung entfernt</translation></message>
   <message><source>Replace a lower throttle that is already set. This speeds up other moves, too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine bereits gesetzte niedrigere Drosselung ersetzen. Das beschleunigt auch andere Verschiebungen.</translation></message>
   <message><source>Replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikate</translation></message>
   <message><source>Replicas out of sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht synchrone Replikate</translation></message>
   <message><source>Request time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anfragezeit</translation></message>
   <message><source>Role</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rolle</translation></message>
   <message><source>Samsa keeps it, so it also limits this move. To use %1 instead, replace the throttle (--replace-throttle).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa behält sie bei, daher begrenzt sie auch diese Verschiebung. Um stattdessen %1 zu verwenden, ersetzen Sie die Drosselung (--replace-throttle).</translation></message>
   <message><source>Samsa's throttle is still set. "samsa partition throttle --remove" removes it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Drosselung von Samsa ist noch gesetzt. „samsa partition throttle --remove“ entfernt sie.</translation></message>
   <message><source>Samsa's window removes the throttle when the moves end, but only while the cluster is unlocked. If it is locked again by then, or the window is closed, the throttle stays until you unlock the cluster in the window.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Fenster von Samsa entfernt die Drosselung am Ende der Verschiebungen, aber nur, solange der Cluster entsperrt ist. Ist er bis dahin wieder gesperrt oder das Fenster geschlossen, bleibt die Drosselung, bis Sie den Cluster im Fenster entsperren.</translation></message>
   <message><source>Samsa's window removes the throttle when the moves end. If the window is closed or the cluster is locked by then, the throttle stays until the window can change the cluster again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Fenster von Samsa entfernt die Drosselung am Ende der Verschiebungen. Ist bis dahin das Fenster geschlossen oder der Cluster gesperrt, bleibt die Drosselung, bis das Fenster den Cluster wieder ändern kann.</translation></message>
   <message><source>Say whose quota it is with --user, --client-id or --ip.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie mit --user, --client-id oder --ip an, wessen Quota es ist.</translation></message>
   <message><source>Set by Samsa</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von Samsa gesetzt</translation></message>
   <message><source>Set limits of a quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Limits einer Quota setzen</translation></message>
   <message><source>Set replication factor</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikationsfaktor setzen</translation></message>
   <message><source>Set the replication factor of %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikationsfaktor für %1 auf %2 setzen</translation></message>
   <message><source>Set the throttle to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung auf %1 setzen</translation></message>
   <message><source>Set throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung setzen</translation></message>
   <message><source>Setting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellung</translation></message>
   <message><source>Show one broker and its log directories</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen Broker und seine Log-Verzeichnisse anzeigen</translation></message>
   <message><source>Show the controller quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Controller-Quorum anzeigen</translation></message>
   <message><source>Show the running moves, their time left and the throttles</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Laufende Verschiebungen, ihre Restzeit und die Drosselungen anzeigen</translation></message>
   <message><source>Show which limits apply to a client, and why</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anzeigen, welche Limits für einen Client gelten und warum</translation></message>
   <message><source>Since it began; for a hanging transaction, since its last message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seit ihrem Beginn; bei einer hängenden Transaktion seit ihrer letzten Nachricht</translation></message>
   <message><source>Size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Größe</translation></message>
   <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would lose a rack, or may not move.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einige Broker weichen weiterhin um mehr als %1 % vom Mittelwert ab. Die übrigen Replikate sind zu groß, würden ein Rack verlieren oder dürfen nicht verschoben werden.</translation></message>
   <message><source>Some sizes are not known, so the duration and the disk space needed cannot be estimated.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einige Größen sind unbekannt, daher lassen sich Dauer und benötigter Speicherplatz nicht schätzen.</translation></message>
   <message numerus="yes"><source>Started %Ln move(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Verschiebung gestartet</numerusform><numerusform>%Ln Verschiebungen gestartet</numerusform></translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustand</translation></message>
   <message><source>Still moving: %1. Copying may then slow down producers and consumers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch in Verschiebung: %1. Das Kopieren kann dann Producer und Consumer verlangsamen.</translation></message>
   <message><source>Stop moving</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verschieben stoppen</translation></message>
   <message><source>Stop moving %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verschieben stoppen: %1</translation></message>
   <message><source>Stop waiting after this many seconds, and exit with 3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach so vielen Sekunden nicht weiter warten und mit 3 beenden.</translation></message>
   <message><source>Supported</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unterstützt</translation></message>
   <message><source>The IP address that the quota applies to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die IP-Adresse, für die die Quota gilt.</translation></message>
   <message><source>The Kafka release that matches the newest metadata.version the broker supports</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Kafka-Version zur neuesten metadata.version, die der Broker unterstützt</translation></message>
   <message><source>The broker registers again when it is started.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Broker registriert sich erneut, wenn er gestartet wird.</translation></message>
   <message><source>The broker that holds the replicas.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Broker, der die Replikate hält.</translation></message>
   <message><source>The broker's ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ID des Brokers.</translation></message>
   <message><source>The brokers hold %1 now, and %2 afterwards.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Broker halten jetzt %1 und danach %2.</translation></message>
   <message><source>The brokers report no feature levels.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Broker melden keine Feature-Stufen.</translation></message>
   <message><source>The client ID that the quota applies to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Client-ID, für die die Quota gilt.</translation></message>
   <message><source>The client's ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ID des Clients.</translation></message>
   <message><source>The client's IP address.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die IP-Adresse des Clients.</translation></message>
   <message><source>The client's user. The default is ANONYMOUS.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Benutzer des Clients. Standard ist ANONYMOUS.</translation></message>
   <message><source>The counts of leaders and replicas may be too low because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Zahlen der Leader und Replikate können zu niedrig sein. Grund: %1.</translation></message>
   <message><source>The directory's path on the broker. The default is the other directory with the most free space.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Pfad des Verzeichnisses auf dem Broker. Standard ist das andere Verzeichnis mit dem meisten freien Platz.</translation></message>
   <message><source>The file has the format of kafka-reassign-partitions.sh, and may include log_dirs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Datei hat das Format von kafka-reassign-partitions.sh und darf log_dirs enthalten.</translation></message>
   <message><source>The first broker of each list is the preferred leader. A longer or shorter list changes the partition's replication factor.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der erste Broker jeder Liste ist der bevorzugte Leader. Eine längere oder kürzere Liste ändert den Replikationsfaktor der Partition.</translation></message>
   <message><source>The first offset of the hanging transaction, if there are several.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der erste Offset der hängenden Transaktion, falls es mehrere gibt.</translation></message>
   <message><source>The most that each broker copies per second, or "none".</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wie viel jeder Broker höchstens pro Sekunde kopiert, oder „none“.</translation></message>
   <message><source>The moves did not end in time. They continue.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Verschiebungen sind nicht rechtzeitig fertig geworden. Sie laufen weiter.</translation></message>
   <message><source>The names of the limits. The default is all of them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Namen der Limits. Standard sind alle.</translation></message>
   <message><source>The new leaders are out of sync. Messages they lack will be permanently lost, even acknowledged ones. If you can, start the brokers that are down instead.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die neuen Leader sind nicht synchron. Nachrichten, die ihnen fehlen, gehen endgültig verloren, auch bestätigte. Starten Sie wenn möglich stattdessen die ausgefallenen Broker.</translation></message>
   <message><source>The new number of replicas of each partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die neue Zahl der Replikate jeder Partition.</translation></message>
   <message><source>The new rate for the running moves, per broker, such as 10MB/s.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die neue Rate für die laufenden Verschiebungen, pro Broker, etwa 10MB/s.</translation></message>
   <message><source>The partition of a hanging transaction, such as orders-3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Partition einer hängenden Transaktion, etwa orders-3.</translation></message>
   <message><source>The quorum could not be checked because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Quorum konnte nicht geprüft werden. Grund: %1.</translation></message>
   <message><source>The quorum is lost because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Quorum ist verloren. Grund: %1.</translation></message>
   <message><source>The quota applies to each IP address that has none of its own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Quota gilt für jede IP-Adresse ohne eigene Quota.</translation></message>
   <message><source>The quota applies to each client ID that has none of its own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Quota gilt für jede Client-ID ohne eigene Quota.</translation></message>
   <message><source>The quota applies to each user that has none of its own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Quota gilt für jeden Benutzer ohne eigene Quota.</translation></message>
   <message><source>The rate applies to all running moves, whoever started them: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Rate gilt für alle laufenden Verschiebungen, gleich wer sie gestartet hat: %1.</translation></message>
   <message><source>The reassignment, as JSON.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Neuzuweisung als JSON.</translation></message>
   <message><source>The throttle does not limit copies between the directories of one broker.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Drosselung begrenzt keine Kopien zwischen den Verzeichnissen eines Brokers.</translation></message>
   <message><source>The tolerance must be between 1 and 100 percent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Toleranz muss zwischen 1 und 100 Prozent liegen.</translation></message>
   <message><source>The topics to change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die zu ändernden Topics.</translation></message>
   <message><source>The topics to list. The default is all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die aufzulistenden Topics. Standard sind alle.</translation></message>
   <message><source>The transactional ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Transaktions-ID.</translation></message>
   <message><source>The user that the quota applies to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Benutzer, für den die Quota gilt.</translation></message>
   <message><source>They stay on their old brokers, and what was copied so far is deleted. Their preferred leaders may change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie bleiben auf ihren alten Brokern, und das bisher Kopierte wird gelöscht. Ihre bevorzugten Leader können sich ändern.</translation></message>
   <message><source>This cluster does not accept a throttle (%1), so the partitions move without one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Cluster akzeptiert keine Drosselung (%1), daher werden die Partitionen ohne verschoben.</translation></message>
   <message><source>This fences its producer. If the application is still running, it fails until it creates a new producer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das sperrt ihren Producer aus. Läuft die Anwendung noch, schlägt sie fehl, bis sie einen neuen Producer erstellt.</translation></message>
   <message><source>This includes throttles that other tools set. Replicas catch up at full speed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das umfasst Drosselungen anderer Werkzeuge. Replikate holen mit voller Geschwindigkeit auf.</translation></message>
   <message><source>This is a default: it applies to everyone without a more specific quota, including Samsa.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das ist ein Standard: Er gilt für alle ohne spezifischere Quota, auch für Samsa.</translation></message>
   <message><source>This plan may leave out some topics because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Plan lässt möglicherweise Topics aus. Grund: %1.</translation></message>
   <message><source>Throttles</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselungen</translation></message>
   <message><source>Time left</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Restzeit</translation></message>
   <message><source>Timeout</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Timeout</translation></message>
   <message><source>To</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach</translation></message>
   <message><source>To cancel a move between log directories, move the replica to where it is.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um eine Verschiebung zwischen Log-Verzeichnissen abzubrechen, verschieben Sie das Replikat dorthin, wo es ist.</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>Total</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gesamt</translation></message>
   <message><source>Transactional ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transaktions-ID</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Typ</translation></message>
   <message><source>Under min ISR</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unter Min-ISR</translation></message>
   <message><source>Under-replicated</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unterrepliziert</translation></message>
   <message><source>Undo moves the partitions back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig verschiebt die Partitionen zurück.</translation></message>
   <message><source>Undo moves the replicas back to their brokers and directories.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig verschiebt die Replikate zurück auf ihre Broker und in ihre Verzeichnisse.</translation></message>
   <message><source>Undo moves the replicas back, or cancels a copy that is under way.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig verschiebt die Replikate zurück oder bricht eine laufende Kopie ab.</translation></message>
   <message><source>Undo restores the previous throttle while the partitions are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig stellt die vorherige Drosselung wieder her, solange die Partitionen verschoben werden.</translation></message>
   <message><source>Undo restores the previous values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig stellt die vorherigen Werte wieder her.</translation></message>
   <message><source>Undo starts the moves again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig startet die Verschiebungen erneut.</translation></message>
   <message><source>Unregister %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 abmelden</translation></message>
   <message><source>Unregister broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker abmelden</translation></message>
   <message><source>Unregistered %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 abgemeldet</translation></message>
   <message><source>Use it for a broker that is new or was drained.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für einen Broker, der neu ist oder geleert wurde.</translation></message>
   <message><source>Users and client IDs take producer_byte_rate, consumer_byte_rate, request_percentage and controller_mutation_rate. IP addresses take connection_creation_rate.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für Benutzer und Client-IDs gibt es producer_byte_rate, consumer_byte_rate, request_percentage und controller_mutation_rate. Für IP-Adressen gibt es connection_creation_rate.</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version</translation></message>
   <message><source>Wait until no partition is moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Warten, bis keine Partition mehr verschoben wird.</translation></message>
   <message><source>When the moves have ended, "samsa partition throttle --remove" removes Samsa's throttle.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach dem Ende der Verschiebungen entfernt „samsa partition throttle --remove“ die Drosselung von Samsa.</translation></message>
   <message><source>Where a limit is removed, the next matching quota applies, if there is one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wo ein Limit entfernt wird, gilt die nächste passende Quota, falls es eine gibt.</translation></message>
   <message><source>Why</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Grund</translation></message>
   <message><source>With a single replica, losing one broker loses messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit nur einem Replikat gehen beim Verlust eines Brokers Nachrichten verloren.</translation></message>
   <message><source>With several filters, it lists the partitions that match any of them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bei mehreren Filtern werden die Partitionen aufgelistet, die zu mindestens einem passen.</translation></message>
   <message><source>Without a throttle, copying may slow down producers and consumers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ohne Drosselung kann das Kopieren Producer und Consumer verlangsamen.</translation></message>
   <message><source>a move is just being started; wait for it to end</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eine Verschiebung wird gerade gestartet; warten Sie auf ihr Ende</translation></message>
   <message><source>a transaction coordinator is offline</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein Transaktionskoordinator ist offline</translation></message>
   <message><source>aborted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>abgebrochen</translation></message>
   <message><source>aborting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>wird abgebrochen</translation></message>
   <message><source>about %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>etwa %1</translation></message>
   <message><source>active controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>aktiver Controller</translation></message>
   <message><source>address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Adresse</translation></message>
   <message><source>all topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>alle Topics</translation></message>
   <message><source>another move was started, and it may rely on the throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eine weitere Verschiebung wurde gestartet und ist möglicherweise auf die Drosselung angewiesen</translation></message>
   <message><source>at least %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>mindestens %1</translation></message>
   <message><source>broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>broker %1 did not report its directories (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat seine Verzeichnisse nicht gemeldet (%2)</translation></message>
   <message><source>broker %1 did not report its log directories</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat seine Log-Verzeichnisse nicht gemeldet</translation></message>
   <message><source>broker %1 did not report its sizes (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat seine Größen nicht gemeldet (%2)</translation></message>
   <message><source>broker %1 did not report its throttle (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat seine Drosselung nicht gemeldet (%2)</translation></message>
   <message><source>broker %1 does not answer</source>
     <translation>Broker %1 antwortet nicht</translation></message>
   <message><source>broker %1 has an offline log directory</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat ein Log-Verzeichnis, das offline ist</translation></message>
   <message><source>broker %1 has no other log directory that is online</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat kein anderes Log-Verzeichnis, das online ist</translation></message>
   <message><source>broker %1 has no replica of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat kein Replikat von %2</translation></message>
   <message><source>broker %1 has received more replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hat weitere Replikate erhalten</translation></message>
   <message numerus="yes"><source>broker %1 holds %Ln replica(s) of topics that this login cannot see</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Broker %1 hält %Ln Replikat von Topics, die diese Anmeldung nicht sieht</numerusform><numerusform>Broker %1 hält %Ln Replikate von Topics, die diese Anmeldung nicht sieht</numerusform></translation></message>
   <message><source>broker %1 is down</source>
     <translation>Broker %1 ist ausgefallen</translation></message>
   <message><source>broker %1 is down or does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 ist ausgefallen oder existiert nicht</translation></message>
   <message><source>broker %1 is listed twice</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 ist doppelt aufgeführt</translation></message>
   <message><source>broker %1 is not responding</source>
     <translation>Broker %1 antwortet nicht</translation></message>
   <message><source>broker %1 is up but has fallen behind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 läuft, ist aber im Rückstand</translation></message>
   <message><source>can be upgraded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Upgrade möglich</translation></message>
   <message><source>client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client</translation></message>
   <message><source>committing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>wird committet</translation></message>
   <message><source>copying</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kopiert</translation></message>
   <message><source>copying on broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kopiert auf Broker %1</translation></message>
   <message><source>degraded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>beeinträchtigt</translation></message>
   <message><source>directory offline</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verzeichnis offline</translation></message>
   <message><source>disk nearly full</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datenträger fast voll</translation></message>
   <message><source>down</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ausgefallen</translation></message>
   <message><source>each %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>je %1</translation></message>
   <message><source>entry %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eintrag %1</translation></message>
   <message><source>every other broker that is up already has a replica of some of its partitions; add a broker, or lower their replication factor first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jeder andere laufende Broker hat bereits ein Replikat einiger seiner Partitionen; fügen Sie einen Broker hinzu, oder senken Sie zuerst ihren Replikationsfaktor</translation></message>
   <message><source>every preferred replica that is in sync is already the leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jedes synchrone bevorzugte Replikat ist bereits Leader</translation></message>
   <message><source>fewer than two brokers are up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>weniger als zwei Broker laufen</translation></message>
   <message><source>following</source>
-    <translation type="unfinished"></translation></message>
+    <translation>folgt</translation></message>
   <message><source>hanging</source>
-    <translation type="unfinished"></translation></message>
+    <translation>hängend</translation></message>
   <message><source>has a leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>hat einen Leader</translation></message>
   <message><source>healthy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gesund</translation></message>
   <message><source>in sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>synchron</translation></message>
   <message><source>it already has these limits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sie hat diese Limits bereits</translation></message>
   <message><source>it has already ended</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sie ist bereits beendet</translation></message>
   <message><source>it has no replica of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>er hat kein Replikat von %1</translation></message>
   <message><source>it has not ended yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sie ist noch nicht beendet</translation></message>
   <message><source>it is moving to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sie wird nach %1 verschoben</translation></message>
   <message><source>it is not hanging now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sie hängt jetzt nicht</translation></message>
   <message><source>it is running; move its partitions off and stop it first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>er läuft; verschieben Sie zuerst seine Partitionen, und stoppen Sie ihn</translation></message>
   <message><source>it is the whole output of --generate; keep only the JSON that was proposed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das ist die ganze Ausgabe von --generate; behalten Sie nur das vorgeschlagene JSON</translation></message>
   <message><source>it may still be in progress; wait until its last message is older than transaction.max.timeout.ms</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sie läuft möglicherweise noch; warten Sie, bis ihre letzte Nachricht älter als transaction.max.timeout.ms ist</translation></message>
   <message><source>it needs a list "partitions" with at least one entry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sie braucht eine Liste "partitions" mit mindestens einem Eintrag</translation></message>
   <message><source>its coordinator knows of no open transaction; for a hanging one, use --partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Koordinator kennt keine offene Transaktion; verwenden Sie --partition für eine hängende</translation></message>
   <message><source>its outcome is already decided; it ends when all its partitions are available</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ihr Ausgang steht bereits fest; sie endet, wenn alle ihre Partitionen verfügbar sind</translation></message>
   <message><source>kept</source>
-    <translation type="unfinished"></translation></message>
+    <translation>beibehalten</translation></message>
   <message><source>leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader</translation></message>
   <message><source>line %1 is not valid JSON (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeile %1 ist kein gültiges JSON (%2)</translation></message>
   <message><source>list partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen auflisten</translation></message>
   <message><source>lost</source>
-    <translation type="unfinished"></translation></message>
+    <translation>verloren</translation></message>
   <message><source>min.insync.replicas of %1 cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>min.insync.replicas von %1 ist nicht lesbar</translation></message>
   <message><source>min.insync.replicas then requires every replica, so one broker down stops producers with acks=all: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>min.insync.replicas verlangt dann jedes Replikat, sodass ein ausgefallener Broker Producer mit acks=all stoppt: %1.</translation></message>
   <message><source>move replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikate verschieben</translation></message>
   <message><source>moving</source>
-    <translation type="unfinished"></translation></message>
+    <translation>wird verschoben</translation></message>
   <message><source>moving to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>wird nach %1 verschoben</translation></message>
   <message><source>no leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kein Leader</translation></message>
   <message><source>no offline partition has a replica on a broker that is up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine Offline-Partition hat ein Replikat auf einem laufenden Broker</translation></message>
   <message><source>no partition is moving between brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine Partition wird zwischen Brokern verschoben</translation></message>
   <message><source>no partition needs to move</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine Partition muss verschoben werden</translation></message>
   <message><source>no quota matches</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine Quota passt</translation></message>
   <message><source>no such broker is registered</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein solcher Broker ist nicht registriert</translation></message>
   <message><source>no such broker is up or holds a replica</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kein solcher Broker läuft oder hält ein Replikat</translation></message>
   <message><source>no such transaction is hanging</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eine solche Transaktion hängt nicht</translation></message>
   <message><source>no throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine Drosselung</translation></message>
   <message><source>no throttle is set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es ist keine Drosselung gesetzt</translation></message>
   <message><source>no throttle of Samsa's is set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es ist keine Drosselung von Samsa gesetzt</translation></message>
   <message><source>none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keines</translation></message>
   <message><source>not fetching</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ruft nicht ab</translation></message>
   <message><source>not known</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbekannt</translation></message>
   <message><source>not known: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbekannt: %1</translation></message>
   <message><source>not known: the login needs Describe on the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbekannt: Die Anmeldung braucht Describe auf dem Cluster</translation></message>
   <message><source>not responding</source>
-    <translation type="unfinished"></translation></message>
+    <translation>antwortet nicht</translation></message>
   <message><source>not visible</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht sichtbar</translation></message>
   <message><source>observer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beobachter</translation></message>
   <message><source>offline</source>
-    <translation type="unfinished"></translation></message>
+    <translation>offline</translation></message>
   <message><source>open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>offen</translation></message>
   <message><source>open from offset %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>offen ab Offset %1</translation></message>
   <message><source>possibly hanging</source>
-    <translation type="unfinished"></translation></message>
+    <translation>möglicherweise hängend</translation></message>
   <message><source>producer %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Producer %1</translation></message>
   <message><source>read the reassignment file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neuzuweisungsdatei lesen</translation></message>
   <message><source>read the throttle of broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung von Broker %1 lesen</translation></message>
   <message><source>set for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gesetzt: %1</translation></message>
   <message><source>some moves have not started</source>
-    <translation type="unfinished"></translation></message>
+    <translation>einige Verschiebungen haben nicht begonnen</translation></message>
   <message><source>some replicas may be hidden because %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>einige Replikate sind möglicherweise verborgen; Grund: %1</translation></message>
   <message><source>somebody else changed the throttle of broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jemand anderes hat die Drosselung von Broker %1 geändert</translation></message>
   <message><source>the broker is down or does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Broker ist ausgefallen oder existiert nicht</translation></message>
   <message><source>the brokers hold %1, and no replica that may move would even that out</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Broker halten %1, und kein verschiebbares Replikat würde das ausgleichen</translation></message>
   <message><source>the brokers hold %1, which is already within %2 % of the mean</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Broker halten %1, was bereits höchstens %2 % vom Mittelwert abweicht</translation></message>
   <message><source>the cluster has no quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster hat kein Quorum</translation></message>
   <message><source>the controller does not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Controller antwortet nicht</translation></message>
   <message><source>the controller does not answer, so it is unknown which brokers lead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Controller antwortet nicht, daher ist unbekannt, welche Broker Leader sind</translation></message>
   <message numerus="yes"><source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>die Log-Verzeichnisse enthalten %Ln Replikat von Topics, die diese Anmeldung nicht sieht</numerusform><numerusform>die Log-Verzeichnisse enthalten %Ln Replikate von Topics, die diese Anmeldung nicht sieht</numerusform></translation></message>
   <message><source>the moves have already finished, or never started</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Verschiebungen sind schon beendet oder haben nie begonnen</translation></message>
   <message><source>the partition is listed twice</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Partition ist doppelt aufgeführt</translation></message>
   <message><source>the replicas are already there</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Replikate sind bereits dort</translation></message>
   <message><source>the replication factor must be between 1 and %1, the number of brokers that are up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Replikationsfaktor muss zwischen 1 und %1 liegen, der Zahl der laufenden Broker</translation></message>
   <message><source>the stored goal is unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das gespeicherte Ziel ist unbekannt</translation></message>
   <message><source>there are several; choose one with --start-offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es gibt mehrere; wählen Sie eine mit --start-offset</translation></message>
   <message><source>there is no partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Partition %1 gibt es nicht</translation></message>
   <message><source>there is no such broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diesen Broker gibt es nicht</translation></message>
   <message><source>there is no such partition, or this login cannot see it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Partition gibt es nicht, oder diese Anmeldung sieht sie nicht</translation></message>
   <message><source>there is no such quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Quota gibt es nicht</translation></message>
   <message><source>there is no topic %1, or this login cannot see it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Topic %1 gibt es nicht, oder diese Anmeldung sieht es nicht</translation></message>
   <message><source>this cluster does not accept a throttle (%1)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dieser Cluster akzeptiert keine Drosselung (%1)</translation></message>
   <message><source>this login may not read the brokers' settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf die Einstellungen der Broker nicht lesen</translation></message>
   <message><source>this login may not see every topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung sieht möglicherweise nicht jedes Topic</translation></message>
   <message><source>throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung</translation></message>
   <message><source>throttle of broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung von Broker %1</translation></message>
   <message><source>throttle, after the moves ended</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung, nach dem Ende der Verschiebungen</translation></message>
   <message><source>throttled</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gedrosselt</translation></message>
   <message><source>throttled replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gedrosselte Replikate</translation></message>
   <message><source>topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>topic not visible</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic nicht sichtbar</translation></message>
   <message><source>transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transaktionen</translation></message>
   <message><source>under min ISR</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unter Min-ISR</translation></message>
   <message><source>under-replicated</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unterrepliziert</translation></message>
   <message><source>unhealthy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gestört</translation></message>
   <message><source>unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbekannt</translation></message>
   <message><source>up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>läuft</translation></message>
   <message><source>user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer</translation></message>
   <message><source>voter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Voter</translation></message>
 </context>
 <context>
   <name>MaintenanceForms</name>
   <message><source>%1 (%2 free)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 (%2 frei)</translation></message>
   <message><source>A client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Client-ID</translation></message>
   <message><source>A user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen Benutzer</translation></message>
   <message><source>A user with a client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen Benutzer mit Client-ID</translation></message>
   <message><source>Add quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quota hinzufügen</translation></message>
   <message><source>An IP address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine IP-Adresse</translation></message>
   <message><source>Applies to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gilt für</translation></message>
   <message><source>Applies to the partitions that are moving now.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gilt für die Partitionen, die gerade verschoben werden.</translation></message>
   <message><source>Change at least one limit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ändern Sie mindestens ein Limit.</translation></message>
   <message><source>Client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client-ID</translation></message>
   <message><source>Edit quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quota bearbeiten</translation></message>
   <message><source>Enter at least one limit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie mindestens ein Limit ein.</translation></message>
   <message><source>For %1. Limits are per broker; clear one to remove it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für %1. Limits gelten pro Broker; leeren Sie eines, um es zu entfernen.</translation></message>
   <message><source>IP address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>IP-Adresse</translation></message>
   <message><source>Limits are per broker. Leave the name empty to set a default.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Limits gelten pro Broker. Lassen Sie den Namen leer, um einen Standard zu setzen.</translation></message>
   <message><source>Move replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikate verschieben</translation></message>
   <message><source>Move to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verschieben nach</translation></message>
   <message><source>Replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikate</translation></message>
   <message><source>Select at least one replica.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie mindestens ein Replikat aus.</translation></message>
   <message><source>Select the replicas to move out of %1 on broker %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie die Replikate aus, die aus %1 auf Broker %2 verschoben werden sollen.</translation></message>
   <message><source>Set throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung setzen</translation></message>
   <message><source>The broker's other log directories are offline.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die anderen Log-Verzeichnisse des Brokers sind offline.</translation></message>
   <message><source>This directory has no replicas.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieses Verzeichnis enthält keine Replikate.</translation></message>
   <message><source>Throttle per broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung pro Broker</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer</translation></message>
   <message><source>each address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jede Adresse</translation></message>
   <message><source>each client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jeder Client</translation></message>
   <message><source>each user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jeder Benutzer</translation></message>
   <message><source>for example %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>zum Beispiel %1</translation></message>
 </context>
 <context>
   <name>MaskDialog</name>
   <message numerus="yes"><source>%n message(s) could not be decoded.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Nachricht konnte nicht dekodiert werden.</numerusform><numerusform>%n Nachrichten konnten nicht dekodiert werden.</numerusform></translation></message>
   <message><source>A * matches any text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein * steht für beliebigen Text</translation></message>
   <message><source>Enter a field, such as value.customer.email, or select a suggestion.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie ein Feld ein, etwa value.customer.email, oder wählen Sie einen Vorschlag aus.</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Feld</translation></message>
   <message><source>Hide: every value becomes the same constant</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbergen: Jeder Wert wird zur selben Konstante</translation></message>
   <message><source>Keep last 4: the rest becomes asterisks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzte 4 behalten: Der Rest wird zu Sternchen</translation></message>
   <message><source>Mask selected…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auswahl maskieren…</translation></message>
   <message><source>Masking guards against accidents on this computer. It is not access control.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Maskierung schützt vor Versehen auf diesem Computer. Sie ist keine Zugriffskontrolle.</translation></message>
   <message><source>Masking rules of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierungsregeln von %1</translation></message>
   <message><source>Method</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Methode</translation></message>
   <message><source>No field is masked.</source>
     <translation>Kein Feld wird maskiert.</translation></message>
   <message><source>No unmasked field of the sample looks personal.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein unmaskiertes Feld der Stichprobe sieht personenbezogen aus.</translation></message>
   <message><source>Pseudonym: equal values get the same substitute</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Pseudonym: Gleiche Werte erhalten denselben Ersatz</translation></message>
   <message><source>Reading the newest messages of %1…</source>
     <translation>Die neuesten Nachrichten von %1 werden gelesen…</translation></message>
   <message><source>Remove: the field is left out or empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entfernen: Das Feld entfällt oder bleibt leer</translation></message>
   <message><source>Remove…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entfernen…</translation></message>
   <message><source>Rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regeln</translation></message>
   <message><source>Sample a topic to find fields that look personal.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nehmen Sie eine Stichprobe eines Topics, um Felder zu finden, die personenbezogen aussehen.</translation></message>
   <message><source>Sample the topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stichprobe nehmen</translation></message>
   <message numerus="yes"><source>Sampled %n message(s). Check the other fields yourself.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Nachricht geprüft. Prüfen Sie die übrigen Felder selbst.</numerusform><numerusform>%n Nachrichten geprüft. Prüfen Sie die übrigen Felder selbst.</numerusform></translation></message>
   <message><source>Suggestions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorschläge</translation></message>
   <message><source>The rules are not available: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Regeln sind nicht verfügbar: %1.</translation></message>
   <message><source>The topic has no messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic hat keine Nachrichten.</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
 </context>
 <context>
   <name>Masking</name>
   <message><source>%1 (guessed)</source>
     <translation>%1 (vermutet)</translation></message>
   <message><source>%1 has no such rule; samsa mask list shows its rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat keine solche Regel; samsa mask list zeigt die Regeln</translation></message>
   <message><source>%1 in %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 in %2</translation></message>
   <message numerus="yes"><source>%n field(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Feld</numerusform><numerusform>%n Felder</numerusform></translation></message>
   <message numerus="yes"><source>%n message(s) could not be decoded</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Nachricht konnte nicht dekodiert werden</numerusform><numerusform>%n Nachrichten konnten nicht dekodiert werden</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Regel</numerusform><numerusform>%n Regeln</numerusform></translation></message>
   <message><source>A field such as value.customer.email. Append =last4, =hide or =remove if it should not get a pseudonym.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Feld wie value.customer.email. Hängen Sie =last4, =hide oder =remove an, wenn es kein Pseudonym erhalten soll.</translation></message>
   <message><source>A rule leads into a field whose content is encoded separately. Mask that field as a whole.</source>
     <translation>Eine Regel führt in ein Feld, dessen Inhalt gesondert codiert ist. Maskieren Sie dieses Feld als Ganzes.</translation></message>
   <message><source>Add masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierungsregeln hinzufügen</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>Ein Fehlertext kann Teile der fehlgeschlagenen Nachricht zitieren.</translation></message>
   <message><source>Dead letter topics and keys that repeat the value need rules of their own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead-Letter-Topics und Keys, die den Wert wiederholen, brauchen eigene Regeln.</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Feld</translation></message>
   <message><source>Find fields that look personal</source>
     <translation>Felder finden, die personenbezogen wirken</translation></message>
   <message><source>Hide</source>
@@ -7436,61 +7442,61 @@
   <message><source>Keep last 4</source>
     <translation>Letzte 4 behalten</translation></message>
   <message><source>List the masking rules of a cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierungsregeln eines Clusters auflisten</translation></message>
   <message><source>Lists, exports, copies to other clusters, commands and assistants get masked values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Listen, Exporte, Kopien in andere Cluster, Befehle und Assistenten erhalten maskierte Werte.</translation></message>
   <message><source>Mask</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskieren</translation></message>
   <message><source>Mask %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 maskieren</translation></message>
   <message><source>Mask fields of a topic's messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Felder in den Nachrichten eines Topics maskieren</translation></message>
   <message><source>Masked %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 maskiert</translation></message>
   <message><source>Masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierungsregeln</translation></message>
   <message><source>Messages in which the field cannot be found for certain are withheld.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten, in denen das Feld nicht sicher zu finden ist, werden zurückgehalten.</translation></message>
   <message><source>Messages sampled: %1. Check the other fields yourself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geprüfte Nachrichten: %1. Prüfen Sie die übrigen Felder selbst.</translation></message>
   <message><source>Method</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Methode</translation></message>
   <message><source>No field is masked.</source>
     <translation>Kein Feld wird maskiert.</translation></message>
   <message><source>No unmasked field of the sample looks personal.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein unmaskiertes Feld der Stichprobe sieht personenbezogen aus.</translation></message>
   <message><source>Only the rules that apply to this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur die Regeln, die für dieses Topic gelten.</translation></message>
   <message><source>Originals will be visible, also to assistants.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Originale werden sichtbar, auch für Assistenten.</translation></message>
   <message><source>Pseudonym</source>
     <translation>Pseudonym</translation></message>
   <message><source>Reason</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Grund</translation></message>
   <message><source>Remove</source>
     <translation>Entfernen</translation></message>
   <message><source>Remove masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierungsregeln entfernen</translation></message>
   <message><source>Samsa cannot find the masked fields for certain in a key that reads as %1.</source>
     <translation>In einem Key, der als %1 gelesen wird, kann Samsa die maskierten Felder nicht sicher finden.</translation></message>
   <message><source>Samsa cannot find the masked fields for certain in a value that reads as %1.</source>
     <translation>In einem Wert, der als %1 gelesen wird, kann Samsa die maskierten Felder nicht sicher finden.</translation></message>
   <message><source>Saved with</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gespeichert bei</translation></message>
   <message><source>Stop masking</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierung beenden</translation></message>
   <message><source>Stop masking %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierung beenden: %1</translation></message>
   <message><source>Stop masking fields</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierung von Feldern beenden</translation></message>
   <message><source>Stopped masking %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierung beendet: %1</translation></message>
   <message><source>Suggested rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorgeschlagene Regeln</translation></message>
   <message><source>The JSON Schema with the ID %1 is not available from the schema registry.</source>
     <translation>Das JSON Schema mit der ID %1 ist in der Schema Registry nicht verfügbar.</translation></message>
   <message><source>The field of a rule, as `samsa mask list` shows it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Feld einer Regel, wie `samsa mask list` es zeigt.</translation></message>
   <message><source>The key cannot be decoded. %1</source>
     <translation>Der Key lässt sich nicht decodieren. %1</translation></message>
   <message><source>The key has fields that its Protobuf schema does not describe.</source>
@@ -7504,13 +7510,13 @@
   <message><source>The masking rules are not available: %1.</source>
     <translation>Die Maskierungsregeln sind nicht verfügbar: %1.</translation></message>
   <message><source>The rules are kept on this computer, so a locked cluster can get them too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Regeln liegen auf diesem Computer, daher kann auch ein gesperrter Cluster sie erhalten.</translation></message>
   <message><source>The rules are kept on this computer. The cluster is not changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Regeln liegen auf diesem Computer. Der Cluster wird nicht geändert.</translation></message>
   <message><source>The topic to sample.</source>
     <translation>Das Topic für die Stichprobe.</translation></message>
   <message><source>The topic. A * matches any text.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic. Ein * steht für beliebigen Text.</translation></message>
   <message><source>The value cannot be decoded. %1</source>
     <translation>Der Wert lässt sich nicht decodieren. %1</translation></message>
   <message><source>The value has fields that its Protobuf schema does not describe.</source>
@@ -7518,13 +7524,13 @@
   <message><source>The value is damaged, so its fields cannot be found.</source>
     <translation>Der Wert ist beschädigt, daher sind seine Felder nicht zu finden.</translation></message>
   <message><source>This replaces a rule, and the new method may show more.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das ersetzt eine Regel, und die neue Methode zeigt möglicherweise mehr.</translation></message>
   <message><source>To add them all: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um alle hinzuzufügen: %1</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>Undo restores the rules as they are now.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig stellt die jetzigen Regeln wieder her.</translation></message>
   <message><source>a bank account number</source>
     <translation>eine Kontonummer</translation></message>
   <message><source>a card number</source>
@@ -7548,11 +7554,11 @@
   <message><source>give the name of a topic, in which * matches any text</source>
     <translation>geben Sie den Namen eines Topics an; * steht darin für beliebigen Text</translation></message>
   <message><source>it is already masked in this way</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es ist bereits so maskiert</translation></message>
   <message><source>originals cannot be shown here</source>
     <translation>Originale können hier nicht angezeigt werden</translation></message>
   <message><source>read the masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierungsregeln lesen</translation></message>
   <message><source>the audit log cannot be written: %1</source>
     <translation>das Audit-Log kann nicht geschrieben werden: %1</translation></message>
   <message><source>the key of the pseudonyms is damaged</source>
@@ -7587,7 +7593,7 @@
   <message><source>%1 on the source</source>
     <translation>%1 auf der Quelle</translation></message>
   <message><source>%1 read again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 erneut gelesen</translation></message>
   <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login may not see them, or it is not the source.</source>
     <translation>%1 zeigt keinen Offset der Gruppe in %2, daher sind die Checkpoints dort möglicherweise veraltet. Die Offsets wurden gelöscht, diese Anmeldung darf sie nicht sehen, oder es ist nicht die Quelle.</translation></message>
   <message><source>%1, version %2</source>
@@ -7709,7 +7715,7 @@
   <message><source>Newest checkpoint</source>
     <translation>Neuester Checkpoint</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Keine Änderung für %n Partition.</numerusform><numerusform>Keine Änderung für %n Partitionen.</numerusform></translation></message>
   <message><source>No heartbeat has arrived from %1 since %2. Either MirrorMaker or %1 is down.</source>
     <translation>Seit %2 ist kein Heartbeat von %1 eingetroffen. Entweder MirrorMaker oder %1 ist ausgefallen.</translation></message>
   <message><source>Not compared.</source>
@@ -8118,7 +8124,7 @@
 <context>
   <name>Overview</name>
   <message><source>%1 %2</source>
-    <translation>%1 %2</translation></message>
+    <translation>%2 %1</translation></message>
   <message><source>%1 is catching up</source>
     <translation>%1 holt auf</translation></message>
   <message><source>%1 is falling behind</source>
@@ -8132,7 +8138,7 @@
   <message><source>%1 is stopped</source>
     <translation>%1 ist gestoppt</translation></message>
   <message><source>%1 just now</source>
-    <translation>%1 gerade eben</translation></message>
+    <translation>gerade eben %1</translation></message>
   <message><source>%1 was rewound</source>
     <translation>%1 wurde zurückgespult</translation></message>
   <message><source>%1, every partition has a leader</source>
@@ -8238,7 +8244,7 @@
   <message><source>the broker does not answer</source>
     <translation>der Broker antwortet nicht</translation></message>
   <message><source>the cluster has no quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster hat kein Quorum</translation></message>
   <message><source>visible groups keeping up</source>
     <translation>sichtbare Gruppen halten Schritt</translation></message>
 </context>
@@ -8425,7 +8431,7 @@
   <message><source>the server redirects elsewhere; check the address and the login</source>
     <translation>der Server leitet um; prüfen Sie die Adresse und die Anmeldung</translation></message>
   <message><source>the server refused the login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Server hat die Anmeldung abgelehnt</translation></message>
   <message><source>the server refused the query (%1)</source>
     <translation>der Server hat die Abfrage abgelehnt (%1)</translation></message>
 </context>
@@ -8727,6 +8733,8 @@
     <translation>die Verbindung nennt weder Heroku noch Aiven, OVHcloud, Confluent Cloud oder Amazon MSK</translation></message>
   <message><source>the connection has no login to the provider's API; add one with samsa provider sign-in</source>
     <translation>die Verbindung hat keine Anmeldung für die API des Anbieters; fügen Sie eine mit samsa provider sign-in hinzu</translation></message>
+  <message><source>the connection is signed in to the cluster at %1, but its servers are now %2. Restore them, detach the provider in the connection's form, or connect again with samsa provider connect</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the response is not JSON; a proxy may have sent it</source>
     <translation>die Antwort ist kein JSON; möglicherweise stammt sie von einem Proxy</translation></message>
   <message><source>the server did not tell its time (HTTP %1)</source>
@@ -8765,6 +8773,8 @@
     <translation>Nachrichten von %1 mit %2</translation></message>
   <message><source>The time range ends (%1) before it begins (%2).</source>
     <translation>Der Zeitraum endet (%1), bevor er beginnt (%2).</translation></message>
+  <message><source>all</source>
+    <translation type="unfinished"></translation></message>
   <message><source>committed messages only</source>
     <translation>nur committete Nachrichten</translation></message>
   <message><source>offset %1</source>
@@ -8778,7 +8788,7 @@
   <message><source>reading at most %1</source>
     <translation>liest höchstens %1</translation></message>
   <message><source>since %1</source>
-    <translation>seit %1</translation></message>
+    <translation>ab %1</translation></message>
   <message><source>starting at %1</source>
     <translation>ab %1</translation></message>
   <message><source>the beginning</source>
@@ -8834,7 +8844,7 @@
   <message><source>%1 still exists</source>
     <translation>%1 existiert noch</translation></message>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 bis %2</translation></message>
   <message><source>%1 uses the global level</source>
     <translation>%1 verwendet die globale Stufe</translation></message>
   <message><source>%1, %2</source>
@@ -9165,7 +9175,7 @@
   <message><source>%1 more messages cannot be changed like this.</source>
     <translation>%1 weitere Nachrichten lassen sich nicht so ändern.</translation></message>
   <message><source>%1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf %2</translation></message>
   <message><source>%1 on %2 (%3)</source>
     <translation>%1 auf %2 (%3)</translation></message>
   <message><source>%1 partitions</source>
@@ -9881,7 +9891,7 @@
   <message><source>there are no messages in that range</source>
     <translation>in diesem Bereich gibt es keine Nachrichten</translation></message>
   <message><source>there is no partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Partition %1 gibt es nicht</translation></message>
   <message><source>there is no such file</source>
     <translation>diese Datei gibt es nicht</translation></message>
   <message><source>there is no such topic</source>
@@ -10169,7 +10179,7 @@
 <context>
   <name>SearchMessages</name>
   <message numerus="yes"><source>%n message(s) could not be decoded</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Nachricht konnte nicht dekodiert werden</numerusform><numerusform>%n Nachrichten konnten nicht dekodiert werden</numerusform></translation></message>
   <message numerus="yes"><source>%n message(s) could not be masked and (is) withheld</source>
     <translation><numerusform>%n Nachricht ließ sich nicht maskieren und wird zurückgehalten</numerusform><numerusform>%n Nachrichten ließen sich nicht maskieren und werden zurückgehalten</numerusform></translation></message>
   <message><source>A condition, such as: value.total &gt; 100 and key == "o-17".</source>
@@ -10233,7 +10243,7 @@
   <message><source>give either a text or a condition, not both</source>
     <translation>geben Sie entweder einen Text oder eine Bedingung an, nicht beides</translation></message>
   <message><source>it must be between 1 and %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Wert muss zwischen 1 und %1 liegen</translation></message>
   <message><source>partition %1 could not be read completely (%2)</source>
     <translation>Partition %1 konnte nicht vollständig gelesen werden (%2)</translation></message>
   <message><source>the oldest %1 offsets are in remote storage and were not searched (--remote reads them, which is slow and may be billed)</source>
@@ -11284,6 +11294,8 @@
 </context>
 <context>
   <name>State</name>
+  <message numerus="yes"><source>%1 and %n more</source>
+    <translation><numerusform>%1 und %n weitere</numerusform><numerusform>%1 und %n weitere</numerusform></translation></message>
   <message><source>%1 could not be read: %2</source>
     <translation>%1 konnte nicht gelesen werden: %2</translation></message>
   <message><source>%1 from %2</source>
@@ -11502,6 +11514,8 @@
     <translation>Der Zustand besteht aus Broker-Einstellungen, Topics, ACLs, Quotas, Schemas und Connectors, ohne Secrets. Konnte etwas nicht gelesen werden, vermerkt der Export das, und der Exit-Code ist 3.</translation></message>
   <message><source>The value must be %1.</source>
     <translation>Als Wert wird erwartet: %1.</translation></message>
+  <message><source>The versions of a new subject are registered even if they are incompatible.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>These are not in the file, and only pruning deletes them: %1.</source>
     <translation>Diese Einträge stehen nicht in der Datei und werden nur beim Bereinigen gelöscht: %1.</translation></message>
   <message><source>These connectors are skipped: %1.</source>
@@ -11609,8 +11623,8 @@
     <translation>%1 läuft, hat aber nicht den ganzen Zustand von %2 erhalten. %3</translation></message>
   <message><source>%1 now has the state of %2, without messages.</source>
     <translation>%1 hat jetzt den Zustand von %2, ohne Nachrichten.</translation></message>
-  <message numerus="yes"><source>There are %n more note(s).</source>
-    <translation><numerusform>Es gibt %n weiteren Hinweis.</numerusform><numerusform>Es gibt %n weitere Hinweise.</numerusform></translation></message>
+  <message><source>Copy</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>StateExport</name>
@@ -11676,6 +11690,8 @@
     <translation>Der Provider kann nicht ausdrücken, dass diese Connectors angehalten oder gestoppt sind:</translation></message>
   <message><source>The provider cannot express these ACLs, so they are left out:</source>
     <translation>Der Provider kann diese ACLs nicht ausdrücken, daher werden sie ausgelassen:</translation></message>
+  <message><source>The provider cannot express these denials. Without them, the other ACLs may allow more than they do now:</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The provider cannot express these quotas, so they are left out:</source>
     <translation>Der Provider kann diese Quotas nicht ausdrücken, daher werden sie ausgelassen:</translation></message>
   <message><source>The provider cannot express these topic settings, so they are left out:</source>
@@ -11776,7 +11792,7 @@
   <message><source>Start a local cluster like this one…</source>
     <translation>Lokalen Cluster wie diesen starten…</translation></message>
   <message><source>State as code</source>
-    <translation>Zustand als Code</translation></message>
+    <translation>Zustandsdatei</translation></message>
   <message><source>The cluster's state is being read.</source>
     <translation>Der Zustand des Clusters wird gelesen.</translation></message>
   <message><source>The export is not ready.</source>
@@ -11884,7 +11900,7 @@
   <message><source>A principal has a type and a name, such as User:alice.</source>
     <translation>Ein Principal hat einen Typ und einen Namen, etwa User:alice.</translation></message>
   <message><source>A quota for an IP address cannot also name a user or a client ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Quota für eine IP-Adresse kann nicht zugleich einen Benutzer oder eine Client-ID nennen.</translation></message>
   <message><source>A quota has either %1 or %2.</source>
     <translation>Eine Quota hat entweder %1 oder %2.</translation></message>
   <message><source>A restart leaves nothing to undo.</source>
@@ -12114,7 +12130,7 @@
   <message><source>Type</source>
     <translation>Typ</translation></message>
   <message><source>Under min ISR</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unter Min-ISR</translation></message>
   <message><source>Under-replicated</source>
     <translation>Unterrepliziert</translation></message>
   <message><source>Value</source>
@@ -12155,7 +12171,7 @@
 <context>
   <name>TimePlaces</name>
   <message><source>%1 in %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 in %2</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
 </context>
@@ -12236,7 +12252,7 @@
   <message><source>%1 has %2</source>
     <translation>%1 hat %2</translation></message>
   <message><source>%1 in %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 in %2</translation></message>
   <message><source>%1 is gone</source>
     <translation>%1 ist entfernt</translation></message>
   <message><source>%1 is not listed yet</source>
@@ -12254,7 +12270,7 @@
   <message><source>%1 replicas need as many brokers, but the cluster has %2 up</source>
     <translation>%1 Replikate brauchen ebenso viele Broker, aber im Cluster laufen nur %2</translation></message>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 bis %2</translation></message>
   <message><source>%1 will be permanently deleted.</source>
     <translation>Endgültig gelöscht werden: %1.</translation></message>
   <message><source>%1, first offset</source>
@@ -12550,7 +12566,7 @@
   <message><source>Undo restores the previous values, but does not bring back removed messages.</source>
     <translation>Rückgängigmachen stellt die vorherigen Werte wieder her, bringt aber keine entfernten Nachrichten zurück.</translation></message>
   <message><source>Undo restores the previous values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig stellt die vorherigen Werte wieder her.</translation></message>
   <message><source>Up to %1 are beyond the new limit and will be permanently deleted.</source>
     <translation>Bis zu %1 liegen jenseits der neuen Grenze und werden endgültig gelöscht.</translation></message>
   <message><source>Up to %1 messages will be permanently deleted.</source>
@@ -12562,7 +12578,7 @@
   <message><source>Whether messages will be deleted is unknown: %1</source>
     <translation>Ob Nachrichten gelöscht werden, ist unbekannt: %1</translation></message>
   <message><source>With a single replica, losing one broker loses messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit nur einem Replikat gehen beim Verlust eines Brokers Nachrichten verloren.</translation></message>
   <message><source>Without options, it deletes all messages. Settings, committed offsets and messages that arrive after the plan was made are kept.</source>
     <translation>Ohne Optionen werden alle Nachrichten gelöscht. Einstellungen, committete Offsets und Nachrichten, die nach dem Erstellen des Plans ankommen, bleiben erhalten.</translation></message>
   <message><source>a name is missing</source>
@@ -12676,7 +12692,7 @@
   <message><source>the topic's partitions could not be read</source>
     <translation>die Partitionen des Topics konnten nicht gelesen werden</translation></message>
   <message><source>there is no partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Partition %1 gibt es nicht</translation></message>
   <message><source>there is no such topic</source>
     <translation>dieses Topic gibt es nicht</translation></message>
   <message><source>there is no such topic, or this login may not describe it</source>
@@ -12970,6 +12986,8 @@
     <translation>Die Aliase ergeben ein zu großes Dokument.</translation></message>
   <message><source>The document is nested too deeply.</source>
     <translation>Das Dokument ist zu tief verschachtelt.</translation></message>
+  <message><source>The text that starts here never ends. Check its quotes.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>There is a control character here, so this is not a YAML file.</source>
     <translation>Hier steht ein Steuerzeichen, daher ist das keine YAML-Datei.</translation></message>
   <message><source>This alias has no anchor. Put quotes around a value that starts with *.</source>
@@ -13017,7 +13035,7 @@
   <message><source>Edit…</source>
     <translation>Bearbeiten…</translation></message>
   <message><source>Find clusters…</source>
-    <translation>Cluster finden…</translation></message>
+    <translation>Cluster suchen…</translation></message>
   <message><source>It is already unlocked</source>
     <translation>Er ist bereits entsperrt</translation></message>
   <message><source>It is locked</source>
@@ -13225,7 +13243,7 @@
   <message><source>This is not a local cluster</source>
     <translation>Dies ist kein lokaler Cluster</translation></message>
   <message><source>Updated the settings of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen von %1 geändert</translation></message>
   <message><source>Upgrade to this version's levels; metadata.version cannot be lowered again</source>
     <translation>Auf die Level dieser Version anheben; metadata.version lässt sich nicht wieder senken</translation></message>
   <message><source>Users and passwords…</source>
@@ -13351,7 +13369,7 @@
   <message><source>This is unknown</source>
     <translation>Das ist unbekannt</translation></message>
   <message><source>at least %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>mindestens %1</translation></message>
   <message><source>at most %1</source>
     <translation>höchstens %1</translation></message>
   <message><source>unknown</source>
@@ -13879,7 +13897,7 @@
   <message><source>its process is frozen, its connections stay open</source>
     <translation>sein Prozess ist eingefroren, seine Verbindungen bleiben offen</translation></message>
   <message><source>read the masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierungsregeln lesen</translation></message>
   <message><source>the rules of other connections may apply, and the cluster has not identified itself yet</source>
     <translation>möglicherweise gelten die Regeln anderer Verbindungen, und der Cluster hat sich noch nicht identifiziert</translation></message>
 </context>
@@ -14169,3566 +14187,3568 @@
 <context>
   <name>ui::access::UsersPage</name>
   <message numerus="yes"><source>%Ln SCRAM user(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln SCRAM-Benutzer</numerusform><numerusform>%Ln SCRAM-Benutzer</numerusform></translation></message>
   <message numerus="yes"><source>%Ln user(s) at %1</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Benutzer um %1</numerusform><numerusform>%Ln Benutzer um %1</numerusform></translation></message>
   <message><source>Access</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zugriff</translation></message>
   <message><source>Add user</source>
     <translation>Benutzer hinzufügen</translation></message>
   <message><source>Change password</source>
     <translation>Passwort ändern</translation></message>
   <message><source>Change the selected user's password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Passwort des ausgewählten Benutzers ändern</translation></message>
   <message><source>Check this user's access</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zugriff des Benutzers prüfen</translation></message>
   <message><source>Client settings…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client-Einstellungen…</translation></message>
   <message><source>Create a SCRAM user</source>
     <translation>Einen SCRAM-Benutzer erstellen</translation></message>
   <message><source>Delete user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer löschen</translation></message>
   <message><source>Export</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Exportieren</translation></message>
   <message><source>Filter users</source>
     <translation>Benutzer filtern</translation></message>
   <message><source>Kafka lists only SCRAM users, not users from certificates, files or other services.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka listet nur SCRAM-Benutzer auf, keine Benutzer aus Zertifikaten, Dateien oder anderen Diensten.</translation></message>
   <message><source>Loading the users of %1</source>
     <translation>Benutzer von %1 werden geladen</translation></message>
   <message><source>No SCRAM users</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine SCRAM-Benutzer</translation></message>
   <message><source>No user matches.</source>
     <translation>Kein Benutzer passt.</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Reload the users</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Benutzer neu laden</translation></message>
   <message><source>Remove the selected user's SCRAM credentials</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die SCRAM-Zugangsdaten des ausgewählten Benutzers entfernen</translation></message>
   <message><source>Save the listed users to a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die aufgeführten Benutzer in einer Datei speichern</translation></message>
   <message><source>Select a single user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie genau einen Benutzer aus</translation></message>
   <message><source>Select a user first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst einen Benutzer aus</translation></message>
   <message><source>Show the settings with which this user's clients log in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellungen anzeigen, mit denen sich Clients dieses Benutzers anmelden</translation></message>
   <message><source>Show this user's ACLs, and check what it may do</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ACLs dieses Benutzers anzeigen und prüfen, was er darf</translation></message>
   <message><source>The cluster's users are not known</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Benutzer des Clusters sind nicht bekannt</translation></message>
   <message><source>There is nothing to export</source>
     <translation>Es gibt nichts zu exportieren</translation></message>
   <message><source>Users</source>
     <translation>Benutzer</translation></message>
   <message><source>out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>veraltet</translation></message>
 </context>
 <context>
   <name>ui::access::VerdictStrip</name>
   <message><source>%1: %2</source><comment>operation, answer</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: %2</translation></message>
   <message><source>Operations</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Operationen</translation></message>
   <message><source>allowed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erlaubt</translation></message>
   <message><source>denied</source>
-    <translation type="unfinished"></translation></message>
+    <translation>verweigert</translation></message>
   <message><source>no ACL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine ACL</translation></message>
 </context>
 <context>
   <name>ui::alerts::AlertsPage</name>
   <message><source>%1 firing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 aktiv</translation></message>
   <message><source>%1 pending</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ausstehend</translation></message>
   <message><source>%1 unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 unbekannt</translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Regel</numerusform><numerusform>%n Regeln</numerusform></translation></message>
   <message><source>Activity</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktivität</translation></message>
   <message><source>Add recommended rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Empfohlene Regeln hinzufügen</translation></message>
   <message><source>Add rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regel hinzufügen</translation></message>
   <message><source>Alert history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarmverlauf</translation></message>
   <message><source>Alert rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarmregeln</translation></message>
   <message><source>Alerts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarme</translation></message>
   <message><source>Alerts are also posted in %1 format, with a heartbeat every %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarme werden auch im Format %1 gesendet, mit einem Heartbeat (Intervall: %2).</translation></message>
   <message><source>Alerts are also posted in %1 format.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarme werden auch im Format %1 gesendet.</translation></message>
   <message><source>Edit rule…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regel bearbeiten…</translation></message>
   <message><source>Edit webhook…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Webhook bearbeiten…</translation></message>
   <message><source>Get notified when a broker goes down, partitions lose replicas, a disk fills up, a certificate is about to expire or a group falls behind.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lassen Sie sich benachrichtigen, wenn ein Broker ausfällt, Partitionen Replikate verlieren, ein Datenträger vollläuft, ein Zertifikat bald abläuft oder eine Gruppe in Rückstand gerät.</translation></message>
   <message><source>History</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf</translation></message>
   <message><source>No alert has fired yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bisher wurde kein Alarm ausgelöst.</translation></message>
   <message><source>No alert rules yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Alarmregeln</translation></message>
   <message><source>None. Alerts appear only on this desktop.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keiner. Alarme erscheinen nur auf diesem Desktop.</translation></message>
   <message><source>Pause notifications, for example during maintenance</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benachrichtigungen aussetzen, zum Beispiel während einer Wartung</translation></message>
   <message><source>Post alerts to Slack, Microsoft Teams or a service of your own</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarme an Slack, Microsoft Teams oder einen eigenen Dienst senden</translation></message>
   <message><source>Reading the alert rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarmregeln werden gelesen</translation></message>
   <message><source>Remove rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regel entfernen</translation></message>
   <message><source>Removed the rule “%1”</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regel „%1“ entfernt</translation></message>
   <message><source>Select a rule first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst eine Regel aus</translation></message>
   <message><source>Set up webhook…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Webhook einrichten…</translation></message>
   <message><source>Silence…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stummschalten…</translation></message>
   <message><source>The webhook's URL is kept in the vault.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die URL des Webhooks liegt im Tresor.</translation></message>
   <message><source>There are no rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt keine Regeln</translation></message>
   <message><source>They have all been added</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle wurden bereits hinzugefügt</translation></message>
   <message><source>Undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig</translation></message>
   <message><source>Unlock the vault…</source>
     <translation>Tresor entsperren…</translation></message>
   <message><source>Watch brokers, the quorum, partitions, disks and certificates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker, Quorum, Partitionen, Datenträger und Zertifikate überwachen</translation></message>
   <message><source>Webhook</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Webhook</translation></message>
   <message><source>all OK</source>
-    <translation type="unfinished"></translation></message>
+    <translation>alles OK</translation></message>
   <message><source>checked while Samsa is open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>geprüft, solange Samsa geöffnet ist</translation></message>
 </context>
 <context>
   <name>ui::alerts::HistoryTable</name>
   <message><source>Alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarm</translation></message>
   <message><source>Delivery</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustellung</translation></message>
   <message><source>Detail</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Detail</translation></message>
   <message><source>Status</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Status</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeit</translation></message>
   <message><source>desktop only</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nur Desktop</translation></message>
   <message><source>failed: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>fehlgeschlagen: %1</translation></message>
   <message><source>retrying: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>neuer Versuch: %1</translation></message>
   <message><source>sent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gesendet</translation></message>
   <message><source>silenced</source>
-    <translation type="unfinished"></translation></message>
+    <translation>stummgeschaltet</translation></message>
   <message><source>waiting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>wartet</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleEditor</name>
   <message><source>Add alert rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarmregel hinzufügen</translation></message>
   <message><source>Alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarm</translation></message>
   <message><source>Applies to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gilt für</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jede Gruppe hat ihren eigenen Alarm, auch neue Gruppen. Derzeit passende Gruppen: %1 von %2.</translation></message>
   <message><source>Edit alert rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarmregel bearbeiten</translation></message>
   <message><source>Enter a pattern. * matches any text.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie ein Muster ein. * steht für beliebigen Text.</translation></message>
   <message><source>Fires when a broker's certificate, or your client certificate, has fewer than this many days left.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn das Zertifikat eines Brokers oder Ihr Client-Zertifikat weniger als so viele Tage gültig ist.</translation></message>
   <message><source>Fires when a group has more than this many unread messages. With a duration such as 5 min, it fires when the first unread message is older than that.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn eine Gruppe mehr als so viele ungelesene Nachrichten hat. Bei einer Dauer wie 5 Min. wird er ausgelöst, wenn die erste ungelesene Nachricht älter ist.</translation></message>
   <message><source>Fires when a group has unread messages in a partition that no member reads.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn eine Gruppe ungelesene Nachrichten in einer Partition hat, die kein Mitglied liest.</translation></message>
   <message><source>Fires when a member holds a partition with unread messages but commits nothing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn ein Mitglied eine Partition mit ungelesenen Nachrichten hält, aber nichts committet.</translation></message>
   <message><source>Fires when more than this many brokers are down or do not answer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn mehr als so viele Broker ausgefallen sind oder nicht antworten.</translation></message>
   <message><source>Fires when more than this many partitions have a replica that is not in sync. Replicas that a reassignment is adding do not count.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn mehr als so viele Partitionen ein Replikat haben, das nicht synchron ist. Replikate, die eine Neuzuweisung gerade hinzufügt, zählen nicht.</translation></message>
   <message><source>Fires when more than this many partitions have fewer in-sync replicas than min.insync.replicas. They refuse writes with acks=all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn mehr als so viele Partitionen weniger synchrone Replikate haben als min.insync.replicas. Sie lehnen Schreibvorgänge mit acks=all ab.</translation></message>
   <message><source>Fires when more than this many partitions have no leader.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn mehr als so viele Partitionen keinen Leader haben.</translation></message>
   <message><source>Fires when more than this many tasks have failed in the connection's Connect clusters.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn in den Connect-Clustern der Verbindung mehr als so viele Tasks fehlgeschlagen sind.</translation></message>
   <message><source>Fires when no broker responds, or when the login fails.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn kein Broker antwortet oder die Anmeldung fehlschlägt.</translation></message>
   <message><source>Fires when the controllers have no leader, so that the cluster cannot recover from a failure or accept changes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn die Controller keinen Leader haben, sodass der Cluster sich weder von einem Ausfall erholen noch Änderungen annehmen kann.</translation></message>
   <message><source>Fires when the disk of any log directory is fuller than this percentage.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird ausgelöst, wenn der Datenträger eines Log-Verzeichnisses zu mehr als diesem Prozentsatz belegt ist.</translation></message>
   <message><source>For at least</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mindestens für</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe</translation></message>
   <message><source>Limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Grenze</translation></message>
   <message><source>Pattern</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Muster</translation></message>
   <message><source>Remove</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entfernen</translation></message>
   <message><source>Replace rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regel ersetzen</translation></message>
   <message><source>Samsa has not seen any consumer group on this cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat auf diesem Cluster noch keine Consumer-Gruppe gesehen.</translation></message>
   <message><source>Samsa notifies you when the alert fires, and again when it resolves.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa benachrichtigt Sie, wenn der Alarm ausgelöst wird, und erneut, wenn er behoben ist.</translation></message>
   <message><source>Save rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regel speichern</translation></message>
   <message><source>all groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>alle Gruppen</translation></message>
   <message><source>groups that match a pattern</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppen nach Muster</translation></message>
   <message><source>one group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eine Gruppe</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleTable</name>
   <message><source>Alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarm</translation></message>
   <message><source>Condition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bedingung</translation></message>
   <message><source>Now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jetzt</translation></message>
   <message><source>Silenced until %1 · %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stumm bis %1 · %2</translation></message>
   <message><source>Status</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Status</translation></message>
 </context>
 <context>
   <name>ui::alerts::SilenceDialog</name>
   <message numerus="yes"><source>%n selected rule(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n ausgewählte Regel</numerusform><numerusform>%n ausgewählte Regeln</numerusform></translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>End silence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stummschaltung beenden</translation></message>
   <message><source>Enter a duration such as 2 h.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie eine Dauer wie 2 h ein.</translation></message>
   <message><source>For</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dauer</translation></message>
   <message><source>Rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regeln</translation></message>
   <message><source>Silence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stummschalten</translation></message>
   <message><source>Silence alerts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarme stummschalten</translation></message>
   <message><source>Silenced alerts appear only in the history. You are notified of any that are still firing when the silence ends.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stummgeschaltete Alarme erscheinen nur im Verlauf. Über alle, die am Ende der Stummschaltung noch ausgelöst sind, werden Sie benachrichtigt.</translation></message>
   <message><source>all rules of this cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>alle Regeln dieses Clusters</translation></message>
 </context>
 <context>
   <name>ui::alerts::WebhookDialog</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Could not save the webhook: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Webhook konnte nicht gespeichert werden: %1</translation></message>
   <message><source>Format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Format</translation></message>
   <message><source>Headers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Header</translation></message>
   <message><source>Heartbeat every</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Heartbeat alle</translation></message>
   <message><source>Keep the secrets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geheimnisse ablegen</translation></message>
   <message><source>Remove</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entfernen</translation></message>
   <message><source>Samsa posts this cluster's alerts to Slack, Microsoft Teams or a service of your own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa sendet die Alarme dieses Clusters an Slack, Microsoft Teams oder einen eigenen Dienst.</translation></message>
   <message><source>Samsa treats the URL and the values of headers like passwords.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa behandelt die URL und die Werte der Header wie Passwörter.</translation></message>
   <message><source>Save</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Speichern</translation></message>
   <message><source>Send test</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Test senden</translation></message>
   <message><source>Sending a test message…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Testnachricht wird gesendet…</translation></message>
   <message><source>The saved headers belong to another server. Enter their values again, or remove them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die gespeicherten Header gehören zu einem anderen Server. Geben Sie ihre Werte erneut ein oder entfernen Sie sie.</translation></message>
   <message><source>The test failed: %1. Check the URL, format and headers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Test ist fehlgeschlagen: %1. Prüfen Sie URL, Format und Header.</translation></message>
   <message><source>The webhook accepted the test message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Webhook hat die Testnachricht angenommen.</translation></message>
   <message><source>URL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>URL</translation></message>
   <message><source>Webhook</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Webhook</translation></message>
   <message><source>in a new vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>in einem neuen Tresor</translation></message>
   <message><source>in the keychain</source>
     <translation>im Schlüsselbund</translation></message>
   <message><source>in the vault</source>
     <translation>im Tresor</translation></message>
   <message><source>never</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nie</translation></message>
   <message><source>unchanged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unverändert</translation></message>
   <message><source>until Samsa closes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>bis Samsa beendet wird</translation></message>
 </context>
 <context>
   <name>ui::applications::ApplicationsPage</name>
   <message numerus="yes"><source>%Ln application(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Anwendung</numerusform><numerusform>%Ln Anwendungen</numerusform></translation></message>
   <message><source>A Flink job keeps its position in checkpoints</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Flink-Job speichert seine Position in Checkpoints</translation></message>
   <message><source>Applications</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anwendungen</translation></message>
   <message><source>Filter applications</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anwendungen filtern</translation></message>
   <message><source>Groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppen</translation></message>
   <message><source>It uses no transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie verwendet keine Transaktionen</translation></message>
   <message><source>No Kafka Streams or Flink application was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde keine Anwendung mit Kafka Streams oder Flink gefunden.</translation></message>
   <message><source>No application matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Anwendung passt zum Filter.</translation></message>
   <message><source>No group is visible</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Gruppe ist sichtbar</translation></message>
   <message><source>No topic of this application is known.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von dieser Anwendung ist kein Topic bekannt.</translation></message>
   <message><source>None found, but the list is incomplete.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine gefunden, aber die Liste ist unvollständig.</translation></message>
   <message><source>Open group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe öffnen</translation></message>
   <message><source>Reset application</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anwendung zurücksetzen</translation></message>
   <message><source>Rewind its inputs and delete its internal topics, so that it starts over</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Eingaben zurückspulen und ihre internen Topics löschen, damit sie von vorn beginnt</translation></message>
   <message><source>Select an application first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst eine Anwendung aus</translation></message>
   <message><source>Show its members, offsets and lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Mitglieder, Offsets und ihren Lag anzeigen</translation></message>
   <message><source>Show its transactional IDs and open transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Transaktions-IDs und offenen Transaktionen anzeigen</translation></message>
   <message><source>Show producers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Producer anzeigen</translation></message>
   <message><source>These topics may not belong to %1. Select those that do. The others are left alone.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Topics gehören möglicherweise nicht zu %1. Wählen Sie die aus, die dazugehören. Die anderen bleiben unberührt.</translation></message>
   <message><source>Topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topics</translation></message>
   <message><source>Topics of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topics von %1</translation></message>
   <message><source>Topics of the application</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topics der Anwendung</translation></message>
   <message><source>Uncertain because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unsicher. Grund: %1.</translation></message>
   <message><source>incomplete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unvollständig</translation></message>
   <message><source>its outputs are not known</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ihre Ausgaben sind nicht bekannt</translation></message>
   <message><source>limited access: applications may be hidden</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eingeschränkter Zugriff: Anwendungen können verborgen sein</translation></message>
 </context>
 <context>
   <name>ui::audit::AuditPage</name>
   <message><source>%1 is not among your clusters. Undo it with: samsa undo %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 gehört nicht zu Ihren Clustern. So machen Sie es rückgängig: samsa undo %2</translation></message>
   <message><source>%1 on %2</source><comment>topic, cluster</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf %2</translation></message>
   <message numerus="yes"><source>%n change(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Änderung</numerusform><numerusform>%n Änderungen</numerusform></translation></message>
   <message><source>Activity</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktivität</translation></message>
   <message><source>All changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Änderungen</translation></message>
   <message><source>All clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Cluster</translation></message>
   <message><source>Any time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jederzeit</translation></message>
   <message><source>Audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Audit-Log</translation></message>
   <message><source>CSV</source>
-    <translation type="unfinished"></translation></message>
+    <translation>CSV</translation></message>
   <message><source>Change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderung</translation></message>
   <message><source>Changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderungen</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster</translation></message>
   <message><source>Connecting to %1. Choose Undo again once connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung zu %1 wird hergestellt. Wählen Sie danach erneut „Rückgängig“.</translation></message>
   <message><source>Copy command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befehl kopieren</translation></message>
   <message><source>Each change that Samsa makes is listed here, with the values before and after.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jede Änderung, die Samsa vornimmt, steht hier mit den Werten davor und danach.</translation></message>
   <message><source>Export the audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Audit-Log exportieren</translation></message>
   <message numerus="yes"><source>Exported %n change(s) to %1</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Änderung nach %1 exportiert</numerusform><numerusform>%n Änderungen nach %1 exportiert</numerusform></translation></message>
   <message><source>Export…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Exportieren…</translation></message>
   <message><source>Filter changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderungen filtern</translation></message>
   <message><source>JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON</translation></message>
   <message><source>Kind of change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Art der Änderung</translation></message>
   <message><source>Last 24 hours</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzte 24 Stunden</translation></message>
   <message><source>Last 30 days</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzte 30 Tage</translation></message>
   <message><source>Last 7 days</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzte 7 Tage</translation></message>
   <message><source>Last hour</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzte Stunde</translation></message>
   <message><source>No change matches these filters.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Änderung passt zu diesen Filtern.</translation></message>
   <message><source>No changes yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Änderungen</translation></message>
   <message><source>No results</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Treffer</translation></message>
   <message><source>Read the audit log again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Audit-Log erneut lesen</translation></message>
   <message><source>Reading the audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Audit-Log wird gelesen</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Samsa's database cannot be used, so nothing can be recorded or changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsas Datenbank ist nicht verwendbar, daher kann nichts protokolliert oder geändert werden.</translation></message>
   <message><source>Save the changes in the list as CSV or JSON, with all values and commands</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Änderungen der Liste als CSV oder JSON speichern, mit allen Werten und Befehlen</translation></message>
   <message><source>Select a change first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst eine Änderung aus</translation></message>
   <message><source>Shows what would be restored, if nobody has changed it since</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeigt, was wiederhergestellt würde, sofern es seitdem niemand geändert hat</translation></message>
   <message><source>The audit log cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Audit-Log kann nicht gelesen werden</translation></message>
   <message><source>The audit log could not be written to %1: %2. Choose another folder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Audit-Log konnte nicht nach %1 geschrieben werden: %2. Wählen Sie einen anderen Ordner.</translation></message>
   <message><source>The command line that makes the same change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Befehlszeile, die dieselbe Änderung vornimmt</translation></message>
   <message><source>There is no audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt kein Audit-Log</translation></message>
   <message><source>There is nothing to export</source>
     <translation>Es gibt nichts zu exportieren</translation></message>
   <message><source>This change has no command-line equivalent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für diese Änderung gibt es keinen entsprechenden Befehl</translation></message>
   <message><source>This cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Cluster</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeit</translation></message>
   <message><source>Undo…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig…</translation></message>
   <message><source>the command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befehl</translation></message>
   <message numerus="yes"><source>the newest %n change(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>die neueste Änderung</numerusform><numerusform>die neuesten %n Änderungen</numerusform></translation></message>
 </context>
 <context>
   <name>ui::audit::EntryView</name>
   <message><source>%1 by %2</source><comment>time, user</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 von %2</translation></message>
   <message><source>After</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachher</translation></message>
   <message><source>Attempted %1, but failed: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Versucht %1, aber fehlgeschlagen: %2</translation></message>
   <message><source>Attempted %1, but refused: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Versucht %1, aber abgelehnt: %2</translation></message>
   <message><source>Before</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorher</translation></message>
   <message><source>Can be undone unless it has been changed since.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lässt sich rückgängig machen, sofern es seitdem nicht geändert wurde.</translation></message>
   <message><source>Command-line equivalent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entsprechender Befehl</translation></message>
   <message><source>Done %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausgeführt %1.</translation></message>
   <message><source>Done %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausgeführt %1: %2</translation></message>
   <message><source>Entry %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eintrag %1</translation></message>
   <message><source>Kafka principal: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka-Principal: %1</translation></message>
   <message><source>Planned</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geplant</translation></message>
   <message><source>Show the message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachricht anzeigen</translation></message>
   <message><source>Show the original</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Original anzeigen</translation></message>
   <message><source>Started %1. It is unknown whether the cluster applied it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Begonnen %1. Es ist unbekannt, ob der Cluster die Änderung angewendet hat.</translation></message>
   <message><source>Started %1. Not finished.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Begonnen %1. Nicht abgeschlossen.</translation></message>
   <message><source>Started %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Begonnen %1: %2</translation></message>
   <message><source>What</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was</translation></message>
   <message><source>With Kafka's tools</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit Kafkas Werkzeugen</translation></message>
   <message><source>With kubectl</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit kubectl</translation></message>
   <message><source>With the samsa command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit dem Befehl samsa</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
   <message><source>made from: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ausgeführt über: %1</translation></message>
   <message><source>removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>entfernt</translation></message>
   <message><source>undo of entry %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>macht Eintrag %1 rückgängig</translation></message>
 </context>
 <context>
   <name>ui::changes::ChangeFlow</name>
   <message><source>%1 This is the new plan.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Dies ist der neue Plan.</translation></message>
   <message><source>Applying…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird angewendet…</translation></message>
   <message><source>It may have been partly applied.</source>
     <translation>Es wurde möglicherweise teilweise angewendet.</translation></message>
   <message><source>Not undone: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht rückgängig gemacht: %1.</translation></message>
   <message><source>Nothing was changed, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde nichts geändert. Grund: %1.</translation></message>
   <message><source>Planning again…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird neu geplant…</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
   <message><source>The form changed after you asked for the plan, so nothing was done. Try again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Formular wurde geändert, nachdem Sie den Plan angefordert haben, daher ist nichts geschehen. Versuchen Sie es erneut.</translation></message>
   <message><source>The plan “%1” is ready. Nothing has been changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Plan „%1“ ist fertig. Es wurde nichts geändert.</translation></message>
   <message><source>Undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig</translation></message>
 </context>
 <context>
   <name>ui::changes::ChangeForm</name>
   <message><source>%1 cannot be read: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 kann nicht gelesen werden: %2</translation></message>
   <message><source>%1 is larger than %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist größer als %2</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Choose…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen…</translation></message>
   <message><source>Enter the addresses of the servers that you run beside this cluster. To remove one, empty its field.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie die Adressen der Server ein, die Sie neben diesem Cluster betreiben. Um einen zu entfernen, leeren Sie sein Feld.</translation></message>
   <message><source>Kafka Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka Connect</translation></message>
   <message><source>Kafka Connect %1</source>
     <translation>Kafka Connect %1</translation></message>
   <message><source>Label selector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Label-Selektor</translation></message>
   <message><source>One on each line</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eins pro Zeile</translation></message>
   <message><source>Planning…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird geplant…</translation></message>
   <message><source>Prometheus</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prometheus</translation></message>
   <message><source>Services for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dienste für %1</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
   <message><source>already loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>bereits geladen</translation></message>
   <message><source>ksqlDB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB</translation></message>
   <message><source>not set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht gesetzt</translation></message>
   <message><source>optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>optional</translation></message>
   <message><source>there is no file %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Datei %1 gibt es nicht</translation></message>
 </context>
 <context>
   <name>ui::changes::MoveForm</name>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Change the replication factor</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikationsfaktor ändern</translation></message>
   <message><source>For %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für %1.</translation></message>
   <message numerus="yes"><source>For %Ln topic(s).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Für %Ln Topic.</numerusform><numerusform>Für %Ln Topics.</numerusform></translation></message>
   <message><source>For all topics. To move only some, select them on the Topics page.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für alle Topics. Um nur einige zu verschieben, wählen Sie diese auf der Seite „Topics“ aus.</translation></message>
   <message><source>Give a broker its share</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einem Broker seinen Anteil geben</translation></message>
   <message><source>Goal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ziel</translation></message>
   <message><source>Move everything off a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen Broker leeren</translation></message>
   <message><source>Move partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen verschieben</translation></message>
   <message><source>Replace a lower throttle that is already set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bereits gesetzte niedrigere Drosselung ersetzen</translation></message>
   <message><source>Replication factor</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Replikationsfaktor</translation></message>
   <message><source>Throttle per broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Drosselung pro Broker</translation></message>
   <message><source>no throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine Drosselung</translation></message>
 </context>
 <context>
   <name>ui::changes::PlanProgress</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Planning the change…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderung wird geplant…</translation></message>
 </context>
 <context>
   <name>ui::changes::PolledPage</name>
   <message><source>Loading from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird von %1 geladen</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Reload this page</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Seite neu laden</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>The page has not loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Seite ist nicht geladen</translation></message>
   <message><source>not updated since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>seit %1 nicht aktualisiert</translation></message>
 </context>
 <context>
   <name>ui::changes::SettingsEditor</name>
   <message numerus="yes"><source>%n change(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Änderung</numerusform><numerusform>%n Änderungen</numerusform></translation></message>
   <message><source>Add to plan</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In den Plan</translation></message>
   <message><source>Audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Audit-Log</translation></message>
   <message><source>Change…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ändern…</translation></message>
   <message><source>Double-click a setting to edit it. Nothing changes until you apply.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Doppelklicken Sie auf eine Einstellung, um sie zu bearbeiten. Erst das Anwenden ändert etwas.</translation></message>
   <message><source>Filter settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen filtern</translation></message>
   <message><source>Loading the settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen werden geladen</translation></message>
   <message><source>No setting matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Einstellung passt zum Filter.</translation></message>
   <message><source>No settings were edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Einstellung wurde bearbeitet</translation></message>
   <message><source>Plan</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Plan</translation></message>
   <message><source>Preparing the plan…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Plan wird vorbereitet…</translation></message>
   <message><source>Reset to default</source>
     <translation>Auf Standard setzen</translation></message>
   <message><source>Settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen</translation></message>
   <message><source>The settings could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellungen konnten nicht gelesen werden</translation></message>
   <message><source>Undo edit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurücknehmen</translation></message>
   <message><source>Will be recorded in the audit log with the previous values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird mit den bisherigen Werten im Audit-Log festgehalten.</translation></message>
 </context>
 <context>
   <name>ui::charts::ChartLegend</name>
   <message><source>Lines: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Linien: %1</translation></message>
   <message><source>and %1 more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>und %1 weitere</translation></message>
 </context>
 <context>
   <name>ui::charts::TimeChart</name>
   <message><source>%1 in %2: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 (%2): %3.</translation></message>
   <message><source>%1 now %2, highest %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 jetzt %2, höchstens %3</translation></message>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 bis %2</translation></message>
   <message><source>%1: no data for the last %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: keine Daten im letzten Zeitraum (%2).</translation></message>
   <message><source>Back to live</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurück zu live</translation></message>
   <message><source>CSV</source>
-    <translation type="unfinished"></translation></message>
+    <translation>CSV</translation></message>
   <message><source>Chart options</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diagrammoptionen</translation></message>
   <message><source>Could not write %1: %2. Choose another folder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 konnte nicht geschrieben werden: %2. Wählen Sie einen anderen Ordner.</translation></message>
   <message><source>Image</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bild</translation></message>
   <message><source>No data yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Daten</translation></message>
   <message><source>Pause or resume live view</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Live-Ansicht anhalten oder fortsetzen</translation></message>
   <message><source>Save as CSV…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als CSV speichern…</translation></message>
   <message><source>Save as image…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als Bild speichern…</translation></message>
   <message><source>Save chart as CSV</source>
     <translation>Diagramm als CSV speichern</translation></message>
   <message><source>Save chart as image</source>
     <translation>Diagramm als Bild speichern</translation></message>
   <message><source>Show as table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als Tabelle anzeigen</translation></message>
   <message><source>Zoom in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vergrößern</translation></message>
   <message><source>Zoom out</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verkleinern</translation></message>
   <message><source>loading history…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf wird geladen…</translation></message>
   <message><source>paused at %1; press Home for live view</source>
-    <translation type="unfinished"></translation></message>
+    <translation>angehalten um %1; Pos1 führt zur Live-Ansicht</translation></message>
   <message><source>the last %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>letzte %1</translation></message>
 </context>
 <context>
   <name>ui::compose::ComposePage</name>
   <message><source>%1 is not connected. Your draft is kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist nicht verbunden. Ihr Entwurf bleibt erhalten.</translation></message>
   <message><source>%1 is stopped. Your draft is kept, and you can send it once the cluster runs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist gestoppt. Ihr Entwurf bleibt erhalten, und Sie können ihn senden, sobald der Cluster läuft.</translation></message>
   <message><source>%1 on %2, partition %3, offset %4</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf %2, Partition %3, Offset %4</translation></message>
   <message><source>%1, partition %2, offset %3</source>
     <translation>%1, Partition %2, Offset %3</translation></message>
   <message><source>Begin again with the seed's first message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wieder mit der ersten Nachricht des Seeds beginnen</translation></message>
   <message><source>Choose a subject first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst ein Subject.</translation></message>
   <message><source>Choose another seed for the random values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen anderen Seed für die Zufallswerte wählen</translation></message>
   <message><source>Clear</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leeren</translation></message>
   <message><source>Clear the history…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf leeren…</translation></message>
   <message><source>Cleared the draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entwurf geleert</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schließen</translation></message>
   <message><source>Compose</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verfassen</translation></message>
   <message><source>Copy command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befehl kopieren</translation></message>
   <message><source>Create a topic first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erstellen Sie zuerst ein Topic.</translation></message>
   <message><source>Delete template…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage löschen…</translation></message>
   <message><source>Discard the draft and start again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Entwurf verwerfen und neu beginnen</translation></message>
   <message><source>Draft saved at %1. It stays when you quit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entwurf um %1 gespeichert. Er bleibt beim Beenden erhalten.</translation></message>
   <message><source>Fill from the schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aus Schema füllen</translation></message>
   <message><source>Fix header %1 to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Korrigieren Sie Header %1, um zu senden.</translation></message>
   <message><source>Fix line %1 to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Korrigieren Sie Zeile %1, um zu senden.</translation></message>
   <message><source>Fix the key to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Korrigieren Sie den Key, um zu senden.</translation></message>
   <message><source>Fix the timestamp first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Korrigieren Sie zuerst den Zeitstempel.</translation></message>
   <message><source>Fix the timestamp to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Korrigieren Sie den Zeitstempel, um zu senden.</translation></message>
   <message><source>Fix the value to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Korrigieren Sie den Wert, um zu senden.</translation></message>
   <message><source>Format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Formatieren</translation></message>
   <message><source>From %1. It goes back without its error headers; the dead letter stays.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aus %1. Die Nachricht geht ohne ihre Fehler-Header zurück; der Dead Letter bleibt.</translation></message>
   <message><source>From %1. Sending creates a new message; the original stays.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aus %1. Das Senden erzeugt eine neue Nachricht; das Original bleibt.</translation></message>
   <message><source>Go to Topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zu den Topics</translation></message>
   <message><source>Go to the problem</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zum Problem springen</translation></message>
   <message><source>Indent the JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das JSON einrücken</translation></message>
   <message><source>Keep this draft under a name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diesen Entwurf unter einem Namen aufbewahren</translation></message>
   <message><source>Loading the topics of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topics von %1 werden geladen</translation></message>
   <message><source>Messages that have arrived stay in the topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Angekommene Nachrichten bleiben im Topic</translation></message>
   <message><source>Move it here</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hierher holen</translation></message>
   <message><source>New draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neuer Entwurf</translation></message>
   <message><source>No problem was found in the draft.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Im Entwurf wurde kein Problem gefunden.</translation></message>
   <message><source>No topics yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Topics</translation></message>
   <message><source>Not undone, because the topic has a new draft.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht rückgängig gemacht, da das Topic einen neuen Entwurf hat.</translation></message>
   <message><source>Only JSON can be formatted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur JSON lässt sich formatieren.</translation></message>
   <message><source>Open a file…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datei öffnen…</translation></message>
   <message><source>Open a key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key öffnen</translation></message>
   <message><source>Open a template first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Öffnen Sie zuerst eine Vorlage.</translation></message>
   <message><source>Open a value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert öffnen</translation></message>
   <message><source>Reading the message…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachricht wird gelesen…</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Reload the topics and the schemas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topics und Schemas neu laden</translation></message>
   <message><source>Rename template…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage umbenennen…</translation></message>
   <message><source>Replace the text with a sample that has every field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Text durch ein Beispiel mit allen Feldern ersetzen</translation></message>
   <message><source>Samsa's database could not be opened.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsas Datenbank konnte nicht geöffnet werden.</translation></message>
   <message><source>Save as a new template…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als neue Vorlage speichern…</translation></message>
   <message><source>Save template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage speichern</translation></message>
   <message><source>Select a topic first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst ein Topic aus.</translation></message>
   <message><source>Send</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Senden</translation></message>
   <message><source>Send %1 to %2</source>
     <translation>%1 an %2 senden</translation></message>
   <message><source>Send all</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle senden</translation></message>
   <message><source>Send as many messages as Count says</source>
-    <translation type="unfinished"></translation></message>
+    <translation>So viele Nachrichten senden, wie „Anzahl“ angibt</translation></message>
   <message><source>Send from the command line</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Über die Befehlszeile senden</translation></message>
   <message><source>Send message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachricht senden</translation></message>
   <message><source>Send the next message to the topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die nächste Nachricht an das Topic senden</translation></message>
   <message><source>Send to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>An %1 senden</translation></message>
   <message><source>Sent %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 gesendet</translation></message>
   <message><source>Sent back at %1. Sending it again creates a duplicate.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um %1 zurückgesendet. Erneutes Senden erzeugt ein Duplikat.</translation></message>
   <message><source>Show as a command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als Befehl anzeigen</translation></message>
   <message><source>Shuffle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mischen</translation></message>
   <message><source>Start another message for this topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine weitere Nachricht für dieses Topic beginnen</translation></message>
   <message><source>Start over</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von vorn</translation></message>
   <message><source>Stop sending</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Senden stoppen</translation></message>
   <message><source>Take the value or key from a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert oder Key aus einer Datei übernehmen</translation></message>
   <message><source>The command is known once the topic and its schema are loaded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Befehl steht fest, sobald das Topic und sein Schema geladen sind.</translation></message>
   <message><source>The command is too long to show here, but you can copy it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Befehl ist zu lang für die Anzeige, aber Sie können ihn kopieren.</translation></message>
   <message><source>The draft is still loading.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Entwurf wird noch geladen.</translation></message>
   <message><source>The draft stays when you quit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Entwurf bleibt beim Beenden erhalten.</translation></message>
   <message><source>The samsa command that sends these messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der samsa-Befehl, der diese Nachrichten sendet</translation></message>
   <message><source>The schema could not be loaded. Your draft is kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Schema konnte nicht geladen werden. Ihr Entwurf bleibt erhalten.</translation></message>
   <message><source>The schema registry could not be read, so the topic's schema is unknown: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Schema Registry konnte nicht gelesen werden, daher ist das Schema des Topics unbekannt: %1</translation></message>
   <message><source>The schema registry or the brokers are slow to answer. You can keep writing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Schema Registry oder die Broker antworten langsam. Sie können weiterschreiben.</translation></message>
   <message><source>The text is not valid JSON, so it cannot be formatted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Text ist kein gültiges JSON und kann daher nicht formatiert werden.</translation></message>
   <message><source>The topic %1 does not exist. Your draft is kept: create the topic, or choose another one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic %1 existiert nicht. Ihr Entwurf bleibt erhalten: Erstellen Sie das Topic oder wählen Sie ein anderes.</translation></message>
   <message><source>The topic does not exist.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic existiert nicht.</translation></message>
   <message><source>The value cannot be edited field by field. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Wert lässt sich nicht feldweise bearbeiten. %1</translation></message>
   <message><source>This draft cannot be opened, because it was deleted or was too large to keep.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Entwurf lässt sich nicht öffnen, da er gelöscht wurde oder zum Aufbewahren zu groß war.</translation></message>
   <message><source>This draft holds masked fields, so it cannot be saved.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Entwurf enthält maskierte Felder und kann daher nicht gespeichert werden.</translation></message>
   <message><source>This draft holds masked fields, so it is not saved when you quit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Entwurf enthält maskierte Felder und wird daher beim Beenden nicht gespeichert.</translation></message>
   <message><source>This sends the same messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dies sendet dieselben Nachrichten.</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erneut versuchen</translation></message>
   <message><source>Undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig</translation></message>
   <message><source>Your changes cannot be listed. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Änderungen lassen sich nicht auflisten. %1</translation></message>
   <message><source>Your draft for %1 is kept in this tab.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihr Entwurf für %1 bleibt in diesem Tab erhalten.</translation></message>
   <message><source>draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entwurf</translation></message>
   <message><source>the command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befehl</translation></message>
 </context>
 <context>
   <name>ui::compose::Composer</name>
   <message><source>Enter the timestamp again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie den Zeitstempel erneut ein.</translation></message>
 </context>
 <context>
   <name>ui::compose::DraftCard</name>
   <message><source>As it was</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unverändert</translation></message>
   <message><source>Base64</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Base64</translation></message>
   <message><source>Changes to the message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderungen an der Nachricht</translation></message>
   <message><source>Draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entwurf</translation></message>
   <message><source>Headers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Header</translation></message>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key</translation></message>
   <message><source>Key format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key-Format</translation></message>
   <message><source>No changes yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Änderungen</translation></message>
   <message><source>Null</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Null</translation></message>
   <message><source>Options</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Optionen</translation></message>
   <message><source>Parts of the message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Teile der Nachricht</translation></message>
   <message><source>Placeholders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Platzhalter</translation></message>
   <message><source>Schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema</translation></message>
   <message><source>Source of the key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quelle des Keys</translation></message>
   <message><source>Take from</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quelle</translation></message>
   <message><source>Templates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlagen</translation></message>
   <message><source>Text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Text</translation></message>
   <message><source>The text below</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Text unten</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
   <message><source>Value format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wertformat</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
   <message><source>null</source>
-    <translation type="unfinished"></translation></message>
+    <translation>null</translation></message>
   <message><source>timestamp</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeitstempel</translation></message>
   <message><source>type {{ to insert one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>{{ fügt einen ein</translation></message>
 </context>
 <context>
   <name>ui::compose::HeadersForm</name>
   <message><source>4-byte integer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>4-Byte-Ganzzahl</translation></message>
   <message><source>8-byte integer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>8-Byte-Ganzzahl</translation></message>
   <message><source>Add header</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Header hinzufügen</translation></message>
   <message><source>Base64</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Base64</translation></message>
   <message><source>Enter a whole number that fits this size.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie eine ganze Zahl ein, die in diese Größe passt.</translation></message>
   <message><source>Header name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Header-Name</translation></message>
   <message><source>Header value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Header-Wert</translation></message>
   <message><source>Header value format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Format des Header-Werts</translation></message>
   <message><source>Null</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Null</translation></message>
   <message><source>Remove</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entfernen</translation></message>
   <message><source>Text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Text</translation></message>
   <message><source>Too long to edit here. It is sent unchanged.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zu lang, um hier bearbeitet zu werden. Wird unverändert gesendet.</translation></message>
   <message><source>name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
 </context>
 <context>
   <name>ui::compose::LibraryPanel</name>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 bis %2</translation></message>
   <message><source>Another template has this name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine andere Vorlage hat diesen Namen.</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Clear history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf leeren</translation></message>
   <message><source>Clear the history of this cluster?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf dieses Clusters leeren?</translation></message>
   <message><source>Clear the history…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf leeren…</translation></message>
   <message><source>Delete template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage löschen</translation></message>
   <message><source>Delete the template “%1”?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage „%1“ löschen?</translation></message>
   <message><source>Delete…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löschen…</translation></message>
   <message><source>Failed after %1 of %2: %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehlgeschlagen nach %1 von %2: %3</translation></message>
   <message><source>History</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf</translation></message>
   <message><source>New</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neu</translation></message>
   <message><source>Paid order</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bezahlte Bestellung</translation></message>
   <message><source>Rename template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage umbenennen</translation></message>
   <message><source>Rename…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Umbenennen…</translation></message>
   <message><source>Samsa's database could not be opened, so nothing is saved.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsas Datenbank konnte nicht geöffnet werden, daher wird nichts gespeichert.</translation></message>
   <message><source>Save</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Speichern</translation></message>
   <message><source>Save a draft to use it again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Speichern Sie einen Entwurf, um ihn wiederzuverwenden.</translation></message>
   <message><source>Save template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage speichern</translation></message>
   <message><source>Saved the template “%1”</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage „%1“ gespeichert</translation></message>
   <message><source>Stopped after %1 of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gestoppt nach %1 von %2</translation></message>
   <message><source>Template name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name der Vorlage</translation></message>
   <message><source>Templates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlagen</translation></message>
   <message><source>This cannot be undone. Messages that were sent stay.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dies lässt sich nicht rückgängig machen. Gesendete Nachrichten bleiben erhalten.</translation></message>
   <message><source>Today</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Heute</translation></message>
   <message><source>Tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tombstone</translation></message>
   <message><source>What you send is listed here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was Sie senden, steht hier.</translation></message>
   <message><source>Yesterday</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gestern</translation></message>
   <message><source>click to reopen</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Klick öffnet erneut</translation></message>
   <message><source>edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>bearbeitet</translation></message>
 </context>
 <context>
   <name>ui::compose::OptionsForm</name>
   <message><source>A time such as 2026-01-31 14:05:00.000 or yesterday 14:00</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Zeit wie 2026-01-31 14:05:00.000 oder gestern 14:00</translation></message>
   <message><source>As in the topic's messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wie in den Nachrichten des Topics</translation></message>
   <message><source>As the topic's keys show</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wie die Keys des Topics zeigen</translation></message>
   <message><source>Partitioner</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitioner</translation></message>
   <message><source>Schema ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema-ID</translation></message>
   <message><source>Timestamp</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeitstempel</translation></message>
   <message><source>now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jetzt</translation></message>
 </context>
 <context>
   <name>ui::compose::PartEditor</name>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key</translation></message>
   <message><source>The key is %1 of each message. Type to write it yourself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key ist %1 der jeweiligen Nachricht. Tippen Sie, um ihn selbst zu schreiben.</translation></message>
   <message><source>The key is null. Type to give the message a key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key ist null. Tippen Sie, um der Nachricht einen Key zu geben.</translation></message>
   <message><source>The value is null, so the message is a tombstone. Type to give it a value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Wert ist null, die Nachricht also ein Tombstone. Tippen Sie, um ihr einen Wert zu geben.</translation></message>
   <message><source>Use the schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema verwenden</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
   <message><source>Write text or JSON. Type {{ for a placeholder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schreiben Sie Text oder JSON. {{ fügt einen Platzhalter ein.</translation></message>
 </context>
 <context>
   <name>ui::compose::PreviewCard</name>
   <message><source>Count</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anzahl</translation></message>
   <message><source>Next messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nächste Nachrichten</translation></message>
   <message><source>Rate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rate</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seed</translation></message>
   <message><source>Send 1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 senden</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stopp</translation></message>
   <message><source>Takes %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dauert %1</translation></message>
   <message><source>The messages appear here once the draft can be read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachrichten erscheinen hier, sobald der Entwurf lesbar ist.</translation></message>
   <message><source>The same seed gives the same messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Derselbe Seed ergibt dieselben Nachrichten.</translation></message>
   <message><source>continuing after %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>weiter nach %1</translation></message>
   <message><source>no limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbegrenzt</translation></message>
   <message><source>out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>veraltet</translation></message>
   <message><source>per second</source>
-    <translation type="unfinished"></translation></message>
+    <translation>pro Sekunde</translation></message>
   <message><source>the first %1 of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die ersten %1 von %2</translation></message>
 </context>
 <context>
   <name>ui::compose::TargetBar</name>
   <message><source>%1, latest</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, neueste</translation></message>
   <message><source>As the original</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wie das Original</translation></message>
   <message><source>By key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach Key</translation></message>
   <message><source>JSON, %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON, %1</translation></message>
   <message><source>Key subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key-Subject</translation></message>
   <message><source>Latest</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neueste</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lädt…</translation></message>
   <message><source>Message type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichtentyp</translation></message>
   <message><source>None</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keins</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Subject</translation></message>
   <message><source>The topic's</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Des Topics</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Typ</translation></message>
   <message><source>Value check</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wertprüfung</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version</translation></message>
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
   <message><source>Enter this value again. It may be secret, so it was not saved with the draft.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie diesen Wert erneut ein. Er ist möglicherweise geheim und wurde daher nicht mit dem Entwurf gespeichert.</translation></message>
   <message><source>No setting matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Einstellung passt.</translation></message>
   <message><source>Not known to this plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diesem Plugin unbekannt</translation></message>
   <message><source>Other settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weitere Einstellungen</translation></message>
   <message><source>Required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erforderlich</translation></message>
   <message><source>Settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen</translation></message>
   <message><source>The plugin does not define this setting, so it may have no effect.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Plugin definiert diese Einstellung nicht, daher ist sie möglicherweise wirkungslos.</translation></message>
   <message><source>The plugin does not define this setting. Did you mean %1?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Plugin definiert diese Einstellung nicht. Meinten Sie %1?</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorActions</name>
   <message><source>A stopped connector has no tasks; resume it instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein gestoppter Connector hat keine Tasks; setzen Sie ihn stattdessen fort</translation></message>
   <message><source>Change the connector's settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellungen des Connectors ändern</translation></message>
   <message><source>Confluent Cloud cannot stop a connector; pause it instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Confluent Cloud kann einen Connector nicht stoppen; halten Sie ihn stattdessen an</translation></message>
   <message><source>Delete connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connector löschen</translation></message>
   <message><source>Edit…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bearbeiten…</translation></message>
   <message><source>It is already stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er ist bereits gestoppt</translation></message>
   <message><source>It is neither paused nor stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er ist weder angehalten noch gestoppt</translation></message>
   <message><source>It is not running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er läuft nicht</translation></message>
   <message><source>Let a paused or stopped connector continue</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen angehaltenen oder gestoppten Connector weiterlaufen lassen</translation></message>
   <message><source>Nothing has failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nichts ist fehlgeschlagen</translation></message>
   <message><source>Pause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anhalten</translation></message>
   <message><source>Remove the connector and its settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Connector und seine Einstellungen entfernen</translation></message>
   <message><source>Restart failed tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehlerhafte Tasks neu starten</translation></message>
   <message><source>Restart the connector and each of its tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Connector und jeden seiner Tasks neu starten</translation></message>
   <message><source>Restart what has failed, and leave the running tasks alone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehlgeschlagenes neu starten und laufende Tasks unberührt lassen</translation></message>
   <message><source>Restart with all tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit allen Tasks neu starten</translation></message>
   <message><source>Resume</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fortsetzen</translation></message>
   <message><source>See the sink's lag in each partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Lag der Sink in jeder Partition ansehen</translation></message>
   <message><source>Select a connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie einen Connector aus</translation></message>
   <message><source>Select one connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie genau einen Connector aus</translation></message>
   <message><source>Select one sink</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie genau eine Sink aus</translation></message>
   <message><source>Show consumer group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Consumer-Gruppe anzeigen</translation></message>
   <message><source>Shut down the connector's tasks, and keep its settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Tasks des Connectors beenden und seine Einstellungen behalten</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stoppen</translation></message>
   <message><source>Stop moving data, and keep the connector's tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Daten mehr übertragen, die Tasks des Connectors aber behalten</translation></message>
   <message><source>Take back the last change that you made here</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die letzte Änderung zurücknehmen, die Sie hier vorgenommen haben</translation></message>
   <message><source>There is no change to undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt keine Änderung, die sich rückgängig machen lässt</translation></message>
   <message><source>Undo last change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzte Änderung zurücknehmen</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorEditor</name>
   <message numerus="yes"><source>%n error(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Fehler</numerusform><numerusform>%n Fehler</numerusform></translation></message>
   <message numerus="yes"><source>%n unknown setting(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n unbekannte Einstellung</numerusform><numerusform>%n unbekannte Einstellungen</numerusform></translation></message>
   <message><source>A mask keeps its secret</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Maske behält ihr Geheimnis</translation></message>
   <message><source>All settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Einstellungen</translation></message>
   <message><source>Checking…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird geprüft…</translation></message>
   <message><source>Choose a plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Plugin wählen</translation></message>
   <message><source>Choose a plugin first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst ein Plugin</translation></message>
   <message><source>Confluent Cloud starts every new connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Confluent Cloud startet jeden neuen Connector</translation></message>
   <message><source>Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect-Cluster</translation></message>
   <message><source>Correct the JSON first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Korrigieren Sie zuerst das JSON</translation></message>
   <message><source>Find a setting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellung suchen</translation></message>
   <message><source>Initial state</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anfangszustand</translation></message>
   <message><source>JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON</translation></message>
   <message><source>Loading the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connector wird geladen</translation></message>
   <message><source>No errors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Fehler</translation></message>
   <message><source>Not checked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht geprüft</translation></message>
   <message><source>Plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Plugin</translation></message>
   <message><source>Settings as JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen als JSON</translation></message>
   <message><source>The connector could not be loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Connector konnte nicht geladen werden</translation></message>
   <message><source>The connector has not loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Connector ist nicht geladen</translation></message>
   <message><source>The form waits until the JSON is valid: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Formular wartet, bis das JSON gültig ist: %1</translation></message>
   <message><source>The plugins could not be listed: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Plugins konnten nicht aufgelistet werden: %1</translation></message>
   <message><source>The settings could not be checked: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellungen konnten nicht geprüft werden: %1</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erneut versuchen</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorFeed</name>
   <message><source>%1 could not be read</source>
     <translation>nicht lesbar: %1</translation></message>
   <message><source>%1 is rebalancing or busy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist im Rebalancing oder ausgelastet</translation></message>
   <message><source>%1 is slow to answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 antwortet langsam</translation></message>
   <message><source>%1 is unreachable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist nicht erreichbar</translation></message>
   <message><source>%1 refused the login</source>
     <translation>%1 hat die Anmeldung abgelehnt</translation></message>
   <message><source>Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect</translation></message>
   <message><source>Connect %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect %1</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorsPage</name>
   <message><source>%1 failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 fehlerhaft</translation></message>
   <message><source>%1 is not connected</source>
     <translation>%1 ist nicht verbunden</translation></message>
   <message><source>%1 not working</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 außer Betrieb</translation></message>
   <message numerus="yes"><source>%1 of %n connector(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 von %n Connector</numerusform><numerusform>%1 von %n Connectors</numerusform></translation></message>
   <message><source>%1, so its connectors are missing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, daher fehlen die Connectors.</translation></message>
   <message><source>%1. Its connectors are shown as they were %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1. Die Connectors sind im letzten bekannten Stand zu sehen (%2).</translation></message>
   <message numerus="yes"><source>%n connector(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Connector</numerusform><numerusform>%n Connectors</numerusform></translation></message>
   <message><source>A source copies data from another system into Kafka, and a sink copies it out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Source kopiert Daten aus einem anderen System nach Kafka, eine Sink kopiert sie hinaus.</translation></message>
   <message><source>Asking Kafka Connect for its connectors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connectors werden bei Kafka Connect abgefragt</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Check</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüfen</translation></message>
   <message><source>Confluent Cloud does not offer log levels</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Confluent Cloud bietet keine Log-Level an</translation></message>
   <message><source>Connect %1 has not answered yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect %1 hat noch nicht geantwortet.</translation></message>
   <message><source>Connect log levels…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect-Log-Level…</translation></message>
   <message><source>Connect plugins…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect-Plugins…</translation></message>
   <message><source>Connect to see its connectors. Its brokers do not have to answer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbinden Sie sich, um die Connectors zu sehen. Die Broker müssen dafür nicht antworten.</translation></message>
   <message><source>Connectors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connectors</translation></message>
   <message><source>Create a source or a sink from one of the worker's plugins</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Source oder Sink aus einem Plugin des Workers erstellen</translation></message>
   <message><source>Discard</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verwerfen</translation></message>
   <message><source>Discard the draft?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entwurf verwerfen?</translation></message>
   <message><source>Enter the address of a Connect worker to see, create and repair its connectors here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie die Adresse eines Connect-Workers ein, um seine Connectors hier anzusehen, zu erstellen und zu reparieren.</translation></message>
   <message><source>Enter the addresses of this cluster's Connect workers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Adressen der Connect-Worker dieses Clusters eingeben</translation></message>
   <message><source>Filter connectors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connectors filtern</translation></message>
   <message><source>Keep editing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weiter bearbeiten</translation></message>
   <message><source>Leave the editor and discard the draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Editor verlassen und den Entwurf verwerfen</translation></message>
   <message><source>Let the worker validate the settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellungen vom Worker prüfen lassen</translation></message>
   <message><source>List the connectors, transforms and converters that are installed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die installierten Connectors, Transformationen und Konverter auflisten</translation></message>
   <message><source>New connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neuer Connector</translation></message>
   <message><source>No Kafka Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Cluster für Kafka Connect</translation></message>
   <message><source>No connector is being edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wird kein Connector bearbeitet</translation></message>
   <message><source>No connector is known to have failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es ist kein fehlgeschlagener Connector bekannt</translation></message>
   <message><source>No connector matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Connector passt zum Filter.</translation></message>
   <message><source>No connectors yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Connectors</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Reload this page</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Seite neu laden</translation></message>
   <message><source>Restart all failed connectors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle fehlerhaften Connectors neu starten</translation></message>
   <message><source>Restart the failed tasks of every connector, selected or not</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die fehlgeschlagenen Tasks aller Connectors neu starten, ob ausgewählt oder nicht</translation></message>
   <message><source>Samsa keeps trying %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa versucht weiter, %1 zu erreichen.</translation></message>
   <message><source>See and change how much the workers log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ansehen und ändern, wie viel die Worker protokollieren</translation></message>
   <message><source>Set up Kafka Connect…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka Connect einrichten…</translation></message>
   <message><source>Show only the connectors that match</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur passende Connectors anzeigen</translation></message>
   <message><source>Show the first one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den ersten anzeigen</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
   <message><source>The cluster has no Kafka Connect address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster hat keine Adresse für Kafka Connect</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>Unassigned, or without tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht zugewiesen oder ohne Tasks</translation></message>
   <message><source>Validate the settings, and see what would change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellungen prüfen und sehen, was sich ändern würde</translation></message>
   <message><source>Waiting for Connect %1. Its connectors are shown as they were %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Warten auf Connect %1. Die Connectors sind im letzten bekannten Stand zu sehen (%2).</translation></message>
   <message><source>What you entered has not been applied.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Eingaben wurden nicht angewendet.</translation></message>
   <message><source>draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entwurf</translation></message>
   <message><source>≥ %1 failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>≥ %1 fehlerhaft</translation></message>
 </context>
 <context>
   <name>ui::connect::DetailsPanel</name>
   <message numerus="yes"><source>%n connector(s) selected</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Connector ausgewählt</numerusform><numerusform>%n Connectors ausgewählt</numerusform></translation></message>
   <message><source>Actions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktionen</translation></message>
   <message><source>Actions on the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktionen für den Connector</translation></message>
   <message><source>An action applies to each one for which it makes sense.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Aktion gilt für jeden, bei dem sie sinnvoll ist.</translation></message>
   <message><source>As of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stand: %1</translation></message>
   <message><source>Configuration</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Konfiguration</translation></message>
   <message><source>Copy as JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als JSON kopieren</translation></message>
   <message><source>Details of the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Details des Connectors</translation></message>
   <message><source>Loading the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connector wird geladen</translation></message>
   <message><source>Loading the settings…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen werden geladen…</translation></message>
   <message><source>No connector is selected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Connector ausgewählt</translation></message>
   <message><source>Offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets</translation></message>
   <message><source>Samsa keeps trying.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa versucht es weiter.</translation></message>
   <message><source>Secrets are masked, and an edit keeps them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geheimnisse sind maskiert und bleiben beim Bearbeiten erhalten.</translation></message>
   <message><source>Status</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Status</translation></message>
   <message><source>The connector does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Connector existiert nicht</translation></message>
   <message><source>the settings, without their secrets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen ohne ihre Geheimnisse</translation></message>
 </context>
 <context>
   <name>ui::connect::OffsetsView</name>
   <message><source>Committed offsets as of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Committete Offsets, Stand: %1</translation></message>
   <message><source>Edit an offset of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen Offset von %1 ändern</translation></message>
   <message><source>Edit offsets…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets ändern…</translation></message>
   <message><source>Edit the offsets of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets von %1 ändern</translation></message>
   <message><source>Enter the partition and the offset as whole numbers, from 0 up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie Partition und Offset als ganze Zahlen ab 0 ein.</translation></message>
   <message><source>Enter the topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie das Topic ein.</translation></message>
   <message><source>Loading offsets…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets werden geladen…</translation></message>
   <message><source>No offset was changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Offset wurde geändert.</translation></message>
   <message><source>Not updated since %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seit %1 nicht aktualisiert: %2</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset</translation></message>
   <message><source>Offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets</translation></message>
   <message><source>Offsets as JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets als JSON</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Reset all…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle zurücksetzen…</translation></message>
   <message><source>Reset selected…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auswahl zurücksetzen…</translation></message>
   <message><source>The connector has not committed any offsets.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Connector hat keine Offsets committet.</translation></message>
   <message><source>The plugin decides what its partitions and offsets mean. Only the entries that you change are sent, and an offset of null resets its partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Plugin bestimmt, was seine Partitionen und Offsets bedeuten. Nur geänderte Einträge werden gesendet, und der Offset null setzt seine Partition zurück.</translation></message>
   <message><source>The sink continues with the message at this offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Sink fährt mit der Nachricht an diesem Offset fort.</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
 </context>
 <context>
   <name>ui::connect::SettingField</name>
   <message><source>Unchanged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unverändert</translation></message>
 </context>
 <context>
   <name>ui::connect::StatusView</name>
   <message><source>%1, partition %2, offset %3: %4</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, Partition %2, Offset %3: %4</translation></message>
   <message><source>About the selected message: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zur ausgewählten Nachricht: %1</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schließen</translation></message>
   <message><source>Confluent Cloud cannot restart one task</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Confluent Cloud kann keinen einzelnen Task neu starten</translation></message>
   <message><source>Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect-Cluster</translation></message>
   <message><source>Connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connector</translation></message>
   <message><source>Copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopieren</translation></message>
   <message><source>Dead letter queue</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead-Letter-Queue</translation></message>
   <message><source>Dead letters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead Letters</translation></message>
   <message><source>Deliver them first…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zuerst zustellen…</translation></message>
   <message><source>Earlier messages are not committed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Frühere Nachrichten sind nicht committet</translation></message>
   <message><source>Error tolerance</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehlertoleranz</translation></message>
   <message><source>Examining the failure…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehler wird untersucht…</translation></message>
   <message><source>It has no tasks, and moves no data until you resume it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er hat keine Tasks und überträgt keine Daten, bis Sie ihn fortsetzen.</translation></message>
   <message><source>It moves no data until you resume it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er überträgt keine Daten, bis Sie ihn fortsetzen.</translation></message>
   <message><source>Its tasks are not all running yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch laufen nicht alle seine Tasks.</translation></message>
   <message><source>Lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag</translation></message>
   <message><source>Main settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wichtigste Einstellungen</translation></message>
   <message><source>Maximum tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Max. Tasks</translation></message>
   <message><source>Messages that may be the cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten, die die Ursache sein können</translation></message>
   <message><source>No lag has been measured yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde noch kein Lag gemessen</translation></message>
   <message><source>No worker runs the connector or one of its tasks. A rebalance causes this for a moment. If it lasts, a worker may have left.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Worker führt den Connector oder einen seiner Tasks aus. Bei einem Rebalancing kommt das kurz vor. Hält es an, ist möglicherweise ein Worker ausgeschieden.</translation></message>
   <message><source>Not set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht gesetzt</translation></message>
   <message><source>Plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Plugin</translation></message>
   <message><source>Restart task %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Task %1 neu starten</translation></message>
   <message><source>Samsa examines only the first failure of a connector.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa untersucht nur den ersten Fehler eines Connectors.</translation></message>
   <message><source>Set a dead letter queue…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead-Letter-Queue festlegen…</translation></message>
   <message><source>Show the message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachricht anzeigen</translation></message>
   <message><source>Skip it…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Überspringen…</translation></message>
   <message><source>Skip them all…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle überspringen…</translation></message>
   <message><source>Stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stacktrace</translation></message>
   <message><source>Stack trace of task %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stacktrace von Task %1</translation></message>
   <message><source>Stack trace of the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stacktrace des Connectors</translation></message>
   <message><source>Task %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Task %1</translation></message>
   <message><source>Tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tasks</translation></message>
   <message><source>The connector and all of its tasks are running.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Connector und alle seine Tasks laufen.</translation></message>
   <message><source>The connector has started no task, so it moves no data. Its settings may match nothing; the worker's log has the details.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Connector hat keinen Task gestartet und überträgt daher keine Daten. Möglicherweise passen seine Einstellungen auf nichts; Details stehen im Log des Workers.</translation></message>
   <message><source>The failure could not be examined: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Fehler konnte nicht untersucht werden: %1</translation></message>
   <message numerus="yes"><source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Die Sink hat %n Nachricht vor dieser nicht committet. Sie würde ebenfalls übersprungen und wurde möglicherweise nicht zugestellt.</numerusform><numerusform>Die Sink hat %n Nachrichten vor dieser nicht committet. Sie würden ebenfalls übersprungen und wurden möglicherweise nicht zugestellt.</numerusform></translation></message>
   <message><source>The worker reports a state that Samsa does not know.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Worker meldet einen Zustand, den Samsa nicht kennt.</translation></message>
   <message><source>To lose nothing else, let the sink take one message at a time. It delivers the earlier ones and fails again, exactly on this message. Then skip it, and undo the edit under Activity, because it slows the sink.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Damit sonst nichts verloren geht, lassen Sie die Sink die Nachrichten einzeln verarbeiten. Sie stellt die früheren zu und schlägt genau bei dieser Nachricht erneut fehl. Überspringen Sie diese dann und machen Sie die Änderung unter „Aktivität“ rückgängig, da sie die Sink bremst.</translation></message>
   <message><source>Topic pattern</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic-Muster</translation></message>
   <message><source>Topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topics</translation></message>
   <message><source>Transforms</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transformationen</translation></message>
   <message><source>Value converter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert-Konverter</translation></message>
   <message><source>Why task %1 failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Warum Task %1 fehlschlug</translation></message>
   <message><source>Why the connector failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Warum der Connector fehlschlug</translation></message>
   <message><source>Worker's default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Standard des Workers</translation></message>
   <message><source>the stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stacktrace</translation></message>
 </context>
 <context>
   <name>ui::connect::WorkerTable</name>
   <message><source>Asking Connect %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect %1 wird abgefragt</translation></message>
   <message><source>Changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geändert</translation></message>
   <message><source>Class</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Klasse</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schließen</translation></message>
   <message><source>Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect-Cluster</translation></message>
   <message><source>Filter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Filter</translation></message>
   <message><source>Level</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Level</translation></message>
   <message><source>Log levels</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Log-Level</translation></message>
   <message><source>Logger</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Logger</translation></message>
   <message><source>Loggers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Logger</translation></message>
   <message><source>New connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neuer Connector</translation></message>
   <message><source>New level</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neues Level</translation></message>
   <message><source>Nothing matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Treffer.</translation></message>
   <message><source>Plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Plugin</translation></message>
   <message><source>Plugins</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Plugins</translation></message>
   <message><source>Select a logger, or enter any package or class. A level lasts until the workers restart.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie einen Logger aus oder geben Sie ein Paket oder eine Klasse ein. Ein Level gilt, bis die Worker neu starten.</translation></message>
   <message><source>Select or enter a logger.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie einen Logger aus oder geben Sie einen ein.</translation></message>
   <message><source>These are installed on the worker that answered.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese sind auf dem Worker installiert, der geantwortet hat.</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erneut versuchen</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Typ</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version</translation></message>
 </context>
 <context>
   <name>ui::connections::ConnectionDialog</name>
   <message><source>Add a connection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung hinzufügen</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Complete the form first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Füllen Sie zuerst das Formular aus</translation></message>
   <message><source>Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbinden</translation></message>
   <message><source>Connection %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung %1</translation></message>
   <message><source>Enter the password, or unlock the vault or keychain</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie das Passwort ein oder entsperren Sie Tresor oder Schlüsselbund</translation></message>
   <message><source>Fill in the form from the clipboard</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Formular aus der Zwischenablage ausfüllen</translation></message>
   <message><source>Find clusters…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster suchen…</translation></message>
   <message><source>Needed for the passwords for %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nötig für die Passwörter von %1.</translation></message>
   <message><source>Needed for this connection's passwords.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nötig für die Passwörter dieser Verbindung.</translation></message>
   <message><source>Passwords are not saved. They are forgotten when Samsa closes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Passwörter werden nicht gespeichert. Beim Beenden vergisst Samsa sie.</translation></message>
   <message><source>Passwords are saved in the keychain.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Passwörter werden im Schlüsselbund gespeichert.</translation></message>
   <message><source>Passwords are saved in the vault.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Passwörter werden im Tresor gespeichert.</translation></message>
   <message><source>Paste</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einfügen</translation></message>
   <message><source>Paste anything: servers, a client.properties, a kcat or librdkafka configuration, a connection string. Or fill in the form.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fügen Sie ein, was Sie haben: Server, eine client.properties, eine Konfiguration für kcat oder librdkafka, einen Connection-String. Oder füllen Sie das Formular aus.</translation></message>
   <message><source>Remove…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entfernen…</translation></message>
   <message><source>Samsa has filled in the settings. Check the name and the access, and then connect.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat die Einstellungen ausgefüllt. Prüfen Sie Name und Zugriff, und verbinden Sie sich dann.</translation></message>
   <message><source>Save</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Speichern</translation></message>
   <message><source>Unlock the vault…</source>
     <translation>Tresor entsperren…</translation></message>
 </context>
 <context>
   <name>ui::connections::ConnectionFields</name>
   <message><source>A context of your kubectl. Samsa starts a port-forward to each broker that it needs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Kontext Ihres kubectl. Samsa startet zu jedem benötigten Broker ein Port-Forwarding.</translation></message>
   <message><source>AWS IAM (Amazon MSK)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>AWS IAM (Amazon MSK)</translation></message>
   <message><source>AWS profile</source>
-    <translation type="unfinished"></translation></message>
+    <translation>AWS-Profil</translation></message>
   <message><source>Access</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zugriff</translation></message>
   <message><source>Access key ID</source>
     <translation>Zugriffsschlüssel-ID</translation></message>
   <message><source>Allow an unencrypted password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unverschlüsseltes Passwort erlauben</translation></message>
   <message><source>Certificate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zertifikat</translation></message>
   <message><source>Changes still go through %1. Detach the provider if these servers are another cluster's.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderungen laufen weiterhin über %1. Trennen Sie den Anbieter, falls diese Server zu einem anderen Cluster gehören.</translation></message>
   <message><source>Client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client-ID</translation></message>
   <message><source>Client secret</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client-Secret</translation></message>
   <message><source>Context</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kontext</translation></message>
   <message><source>Direct</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Direkt</translation></message>
   <message><source>Empty: %1, from the servers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: %1, laut Servern</translation></message>
   <message><source>Empty: environment, or default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: Umgebung oder default</translation></message>
   <message><source>Empty: from profile</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: aus dem Profil</translation></message>
   <message><source>Empty: no login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: keine Anmeldung</translation></message>
   <message><source>Empty: system CAs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: System-CAs</translation></message>
   <message><source>Empty: the login of gcloud</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: Anmeldung von gcloud</translation></message>
   <message><source>Empty: these keys need none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: für diese Schlüssel unnötig</translation></message>
   <message><source>Enter a name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie einen Namen ein.</translation></message>
   <message><source>Extensions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erweiterungen</translation></message>
   <message><source>Google Cloud IAM</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Google Cloud IAM</translation></message>
   <message><source>Kerberos (GSSAPI)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kerberos (GSSAPI)</translation></message>
   <message><source>Key file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schlüsseldatei</translation></message>
   <message><source>Key password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schlüsselpasswort</translation></message>
   <message><source>Keytab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keytab</translation></message>
   <message><source>Kubernetes (kubectl)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kubernetes (kubectl)</translation></message>
   <message><source>Login over TLS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anmeldung über TLS</translation></message>
   <message><source>Login, not encrypted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anmeldung, unverschlüsselt</translation></message>
   <message><source>Mechanism</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mechanismus</translation></message>
   <message><source>More properties</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weitere Properties</translation></message>
   <message><source>More settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weitere Werte</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>Namespace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Namespace</translation></message>
   <message><source>Network</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Netzwerk</translation></message>
   <message><source>Not encrypted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unverschlüsselt</translation></message>
   <message><source>Optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Optional</translation></message>
   <message><source>Password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Passwort</translation></message>
   <message><source>Path. Empty: the kinit ticket</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Pfad. Leer: Ticket von kinit</translation></message>
   <message><source>Principal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Principal</translation></message>
   <message><source>Private key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Privater Schlüssel</translation></message>
   <message><source>Provider</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anbieter</translation></message>
   <message><source>Proxy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Proxy</translation></message>
   <message><source>Proxy password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Proxy-Passwort</translation></message>
   <message><source>Proxy user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Proxy-Benutzer</translation></message>
   <message><source>Region</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Region</translation></message>
   <message><source>SOCKS5 proxy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>SOCKS5-Proxy</translation></message>
   <message><source>SSH host</source>
-    <translation type="unfinished"></translation></message>
+    <translation>SSH-Host</translation></message>
   <message><source>SSH tunnel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>SSH-Tunnel</translation></message>
   <message><source>Save passwords</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Passwörter ablegen</translation></message>
   <message><source>Scope</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Scope</translation></message>
   <message><source>Secret access key</source>
     <translation>Geheimer Zugriffsschlüssel</translation></message>
   <message><source>Security</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sicherheit</translation></message>
   <message><source>Servers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Server</translation></message>
   <message><source>Service</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dienst</translation></message>
   <message><source>Service name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dienstname</translation></message>
   <message><source>Session token</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sitzungstoken</translation></message>
   <message><source>Strimzi cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Strimzi-Cluster</translation></message>
   <message><source>TLS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>TLS</translation></message>
   <message><source>The host as you would pass it to ssh. Your ~/.ssh/config, keys and agent are used.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Host, wie Sie ihn an ssh übergeben würden. Ihre ~/.ssh/config, Ihre Schlüssel und Ihr Agent werden verwendet.</translation></message>
   <message><source>The name of the Kafka resource. It is needed only if two clusters advertise the same hosts.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Name der Kafka-Ressource. Er ist nur nötig, wenn zwei Cluster dieselben Hosts bekanntgeben.</translation></message>
   <message><source>The path of a service account's key. Without one, application default credentials are used.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Pfad zum Schlüssel eines Dienstkontos. Ohne ihn werden die Standardanmeldedaten für Anwendungen verwendet.</translation></message>
   <message><source>The proxy, the SSH host or Kubernetes resolves the brokers' names and connects to all of them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Proxy, der SSH-Host oder Kubernetes löst die Namen der Broker auf und verbindet sich mit allen</translation></message>
   <message><source>Token URL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Token-URL</translation></message>
   <message><source>Trust any certificate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jedem Zertifikat vertrauen</translation></message>
   <message><source>Trusted CA</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vertraute CA</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer</translation></message>
   <message><source>Verify the host name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hostnamen prüfen</translation></message>
   <message><source>enter again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erneut eingeben</translation></message>
   <message><source>in a new vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>in einem neuen Tresor</translation></message>
   <message><source>in the keychain</source>
     <translation>im Schlüsselbund</translation></message>
   <message><source>in the vault</source>
     <translation>im Tresor</translation></message>
   <message><source>payments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>payments</translation></message>
   <message><source>production (starts locked)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Produktion (startet gesperrt)</translation></message>
   <message><source>read and write</source>
-    <translation type="unfinished"></translation></message>
+    <translation>lesen und schreiben</translation></message>
   <message><source>read-only</source>
-    <translation type="unfinished"></translation></message>
+    <translation>schreibgeschützt</translation></message>
   <message><source>saved in the keychain</source>
-    <translation type="unfinished"></translation></message>
+    <translation>im Schlüsselbund gespeichert</translation></message>
   <message><source>saved in the vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>im Tresor gespeichert</translation></message>
   <message><source>until Samsa closes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>bis Samsa beendet wird</translation></message>
 </context>
 <context>
   <name>ui::connections::FieldRows</name>
   <message><source>Cannot read the file %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Datei %1 kann nicht gelesen werden.</translation></message>
   <message><source>More settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weitere Einstellungen</translation></message>
   <message><source>Optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Optional</translation></message>
 </context>
 <context>
   <name>ui::connections::FindClustersDialog</name>
   <message numerus="yes"><source>%n more could not be read.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n weiterer Teil konnte nicht gelesen werden.</numerusform><numerusform>%n weitere Teile konnten nicht gelesen werden.</numerusform></translation></message>
   <message><source>Back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurück</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Choose where your cluster runs. Samsa fills in its connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie, wo Ihr Cluster läuft. Samsa füllt die Verbindung aus.</translation></message>
   <message><source>Clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster</translation></message>
   <message><source>Clusters in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster in %1</translation></message>
   <message><source>Continue</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weiter</translation></message>
   <message><source>Could not list the clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Cluster konnten nicht aufgelistet werden</translation></message>
   <message><source>Filter clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster filtern</translation></message>
   <message><source>Find clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster suchen</translation></message>
   <message><source>Looking for clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster werden gesucht</translation></message>
   <message><source>Next, you can test the connection and save it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Danach können Sie die Verbindung testen und speichern.</translation></message>
   <message><source>No Kafka clusters found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Kafka-Cluster gefunden</translation></message>
   <message><source>No cluster matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Cluster passt zum Filter.</translation></message>
   <message><source>No clusters in the part that could be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Cluster im lesbaren Teil</translation></message>
   <message><source>Reading the cluster's addresses, certificates and login…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Adressen, Zertifikate und Anmeldung des Clusters werden gelesen…</translation></message>
   <message><source>Search again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erneut suchen</translation></message>
   <message><source>Select a cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie einen Cluster aus.</translation></message>
   <message><source>Sign in again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erneut anmelden</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stopp</translation></message>
   <message><source>The sign-in was refused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Anmeldung wurde abgelehnt</translation></message>
   <message><source>This list may be incomplete. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Liste ist möglicherweise unvollständig. %1</translation></message>
   <message><source>Where the cluster runs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wo der Cluster läuft</translation></message>
 </context>
 <context>
   <name>ui::connections::KubernetesSource</name>
   <message><source>%1 (%2), external address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 (%2), externe Adresse</translation></message>
   <message><source>%1 (%2), port-forward</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 (%2), Port-Forwarding</translation></message>
   <message><source>Add one with your platform's tool. If your kubeconfig is not ~/.kube/config, set KUBECONFIG before you start Samsa.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fügen Sie mit dem Werkzeug Ihrer Plattform einen hinzu. Falls Ihre kubeconfig nicht ~/.kube/config ist, setzen Sie KUBECONFIG, bevor Sie Samsa starten.</translation></message>
   <message><source>Also use</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Außerdem</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster</translation></message>
   <message><source>Context</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kontext</translation></message>
   <message><source>Could not read the contexts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Kontexte konnten nicht gelesen werden</translation></message>
   <message><source>Empty: all namespaces</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: alle Namespaces</translation></message>
   <message><source>Empty: enter the login yourself</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: Anmeldung selbst eingeben</translation></message>
   <message><source>Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka</translation></message>
   <message><source>Kubernetes has no user for this listener. You enter the login in the next step.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kubernetes hat keinen Benutzer für diesen Listener. Sie geben die Anmeldung im nächsten Schritt ein.</translation></message>
   <message><source>Listener</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Listener</translation></message>
   <message><source>Namespace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Namespace</translation></message>
   <message><source>None: I will enter the login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keiner: Anmeldung selbst eingeben</translation></message>
   <message><source>Platform</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Plattform</translation></message>
   <message><source>Reading the contexts of kubectl</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kontexte von kubectl werden gelesen</translation></message>
   <message><source>Samsa needs kubectl for this</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dafür braucht Samsa kubectl</translation></message>
   <message><source>Samsa uses your own kubectl and its login. It finds the clusters of Strimzi and of other charts, and reaches their brokers through port-forwards. It changes nothing in Kubernetes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa verwendet Ihr eigenes kubectl und dessen Anmeldung. Es findet die Cluster von Strimzi und anderen Charts und erreicht ihre Broker per Port-Forwarding. In Kubernetes ändert es nichts.</translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustand</translation></message>
   <message><source>The cluster is not ready: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster ist nicht bereit: %1</translation></message>
   <message><source>The name of a namespace has only lower-case letters, digits and “-”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Name eines Namespace besteht nur aus Kleinbuchstaben, Ziffern und „-“.</translation></message>
   <message><source>This cluster has no listener for clients yet. Search again when it is ready.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Cluster hat noch keinen Listener für Clients. Suchen Sie erneut, wenn er bereit ist.</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erneut versuchen</translation></message>
   <message><source>Try another context or namespace. For brokers that Samsa does not recognize, add a connection and choose Kubernetes under Network.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Versuchen Sie einen anderen Kontext oder Namespace. Für Broker, die Samsa nicht erkennt, fügen Sie eine Verbindung hinzu und wählen unter „Netzwerk“ Kubernetes.</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer</translation></message>
   <message><source>Your role cannot list the users. Samsa reads the secret of the user that you name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Rolle darf die Benutzer nicht auflisten. Samsa liest das Secret des Benutzers, den Sie angeben.</translation></message>
   <message><source>kubectl has no contexts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl hat keine Kontexte</translation></message>
   <message><source>not ready</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht bereit</translation></message>
   <message><source>ready</source>
-    <translation type="unfinished"></translation></message>
+    <translation>bereit</translation></message>
   <message><source>unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbekannt</translation></message>
 </context>
 <context>
   <name>ui::connections::NewKeyDialog</name>
   <message><source>Add a connection with a new API key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung mit neuem API-Schlüssel hinzufügen</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>Needed for the API key of %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nötig für den API-Schlüssel von %1.</translation></message>
   <message><source>Review…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüfen…</translation></message>
   <message><source>The provider shows a key's secret only once, so Samsa saves it with the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Anbieter zeigt das Secret eines Schlüssels nur einmal, daher speichert Samsa es mit der Verbindung.</translation></message>
   <message><source>There is no keychain, and the vault cannot be read, so the key could not be saved.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt keinen Schlüsselbund, und der Tresor ist nicht lesbar, daher ließe sich der Schlüssel nicht speichern.</translation></message>
 </context>
 <context>
   <name>ui::connections::PemField</name>
   <message><source>Certificates and keys (*.pem *.crt *.cer *.key);;All files (*)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zertifikate und Schlüssel (*.pem *.crt *.cer *.key);;Alle Dateien (*)</translation></message>
   <message><source>Choose a file: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datei wählen: %1</translation></message>
   <message><source>Clear</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leeren</translation></message>
   <message><source>File…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datei…</translation></message>
   <message><source>Path, or paste PEM</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Pfad oder PEM einfügen</translation></message>
   <message><source>the pasted text is not a usable certificate or key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der eingefügte Text ist kein verwendbares Zertifikat und kein Schlüssel</translation></message>
 </context>
 <context>
   <name>ui::connections::ProviderRow</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Detach</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Trennen</translation></message>
   <message><source>Forget the provider and its sign-in, and use only Kafka's protocol</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Anbieter und seine Anmeldung vergessen und nur Kafkas Protokoll verwenden</translation></message>
   <message><source>Sign in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anmelden</translation></message>
   <message><source>Sign in again…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neu anmelden…</translation></message>
   <message><source>Sign in to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bei %1 anmelden</translation></message>
   <message><source>Signing in…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anmeldung läuft…</translation></message>
   <message><source>This sign-in works, but it cannot see the cluster %1. Use one of the account that has it. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Anmeldung funktioniert, sieht aber den Cluster %1 nicht. Verwenden Sie eine des Kontos, zu dem er gehört. %2</translation></message>
 </context>
 <context>
   <name>ui::connections::ProviderSource</name>
   <message><source>App</source>
-    <translation type="unfinished"></translation></message>
+    <translation>App</translation></message>
   <message><source>Asking %1 how to log in to %2…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wird nach den Anmeldungen für %2 gefragt…</translation></message>
   <message><source>Check that this sign-in belongs to the right account, and that it may see the cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüfen Sie, ob diese Anmeldung zum richtigen Konto gehört und den Cluster sehen darf.</translation></message>
   <message><source>Check the region and the account: Amazon lists the clusters of one region at a time.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüfen Sie Region und Konto: Amazon listet jeweils nur die Cluster einer Region auf.</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster</translation></message>
   <message><source>Environment</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Umgebung</translation></message>
   <message><source>Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka</translation></message>
   <message><source>Log in with</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anmelden mit</translation></message>
   <message><source>Nothing is created until you have seen the plan.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nichts wird erstellt, bevor Sie den Plan gesehen haben.</translation></message>
   <message><source>Plan</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tarif</translation></message>
   <message><source>Project</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Projekt</translation></message>
   <message><source>Region</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Region</translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustand</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erneut versuchen</translation></message>
 </context>
 <context>
   <name>ui::connections::ServiceFields</name>
   <message><source>%1 CA</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1-CA</translation></message>
   <message><source>%1 name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1-Name</translation></message>
   <message><source>%1 password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1-Passwort</translation></message>
   <message><source>%1 user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1-Benutzer</translation></message>
   <message><source>Add a Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect-Cluster hinzufügen</translation></message>
   <message><source>Adds the brokers' own metrics, and their history, to the charts.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ergänzt die Diagramme um die Metriken der Broker und deren Verlauf.</translation></message>
   <message><source>Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect</translation></message>
   <message><source>Connect %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect %1</translation></message>
   <message><source>Decodes Avro and Protobuf messages. Empty: none, or schema files for each topic.</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>Empty: as for the brokers</source>
+    <translation>Dekodiert Nachrichten in Avro und Protobuf. Leer: keine, oder Schemadateien je Topic.</translation></message>
+  <message><source>Empty: brokers' CA</source>
     <translation type="unfinished"></translation></message>
   <message><source>Empty: no login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: keine Anmeldung</translation></message>
   <message><source>Kafka Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka Connect</translation></message>
   <message><source>Kafka Connect %1</source>
     <translation>Kafka Connect %1</translation></message>
   <message><source>Label selector</source>
+    <translation>Label-Selektor</translation></message>
+  <message><source>Metrics</source>
     <translation type="unfinished"></translation></message>
   <message><source>Picks this cluster where Prometheus holds several.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählt diesen Cluster aus, wenn Prometheus mehrere enthält.</translation></message>
   <message><source>Prometheus</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prometheus</translation></message>
   <message><source>Registry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Registry</translation></message>
   <message><source>Schema registry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema Registry</translation></message>
   <message><source>The REST address of a worker, or several with commas. For Confluent Cloud, enter https://api.confluent.cloud/connect/v1/environments/ENVIRONMENT/clusters/CLUSTER and a Cloud API key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die REST-Adresse eines Workers, oder mehrere mit Kommas. Geben Sie für Confluent Cloud https://api.confluent.cloud/connect/v1/environments/ENVIRONMENT/clusters/CLUSTER und einen Cloud-API-Schlüssel ein.</translation></message>
   <message><source>ksqlDB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB</translation></message>
 </context>
 <context>
   <name>ui::connections::SignInForm</name>
   <message><source>Could not forget the sign-in. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Anmeldung konnte nicht vergessen werden. %1</translation></message>
   <message><source>Could not look for a remembered sign-in. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach einer gemerkten Anmeldung konnte nicht gesucht werden. %1</translation></message>
   <message><source>Could not remember the sign-in. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Anmeldung konnte nicht gemerkt werden. %1</translation></message>
   <message><source>Forget sign-in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anmeldung vergessen</translation></message>
   <message><source>Remember this sign-in in the keychain</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Anmeldung im Schlüsselbund merken</translation></message>
   <message><source>Remember this sign-in in the vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Anmeldung im Tresor merken</translation></message>
   <message><source>Samsa filled in values from your environment variables.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat Werte aus Ihren Umgebungsvariablen eingetragen.</translation></message>
   <message><source>Samsa has forgotten the sign-in. Saved connections keep their own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat die Anmeldung vergessen. Gespeicherte Verbindungen behalten ihre eigene.</translation></message>
   <message><source>Sign in with</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anmelden mit</translation></message>
   <message><source>This is the sign-in that Samsa remembers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dies ist die Anmeldung, die Samsa sich gemerkt hat.</translation></message>
 </context>
 <context>
   <name>ui::connections::TestPanel</name>
   <message><source>As sent by the server, not verified.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wie vom Server gesendet, nicht geprüft.</translation></message>
   <message><source>Certificate of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zertifikat von %1</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schließen</translation></message>
   <message numerus="yes"><source>Connected: %n broker(s).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Verbunden: %n Broker.</numerusform><numerusform>Verbunden: %n Broker.</numerusform></translation></message>
   <message><source>Copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopieren</translation></message>
   <message><source>Copy report</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bericht kopieren</translation></message>
   <message><source>Show certificate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zertifikat anzeigen</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stopp</translation></message>
   <message><source>Stopped.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gestoppt.</translation></message>
   <message><source>Test</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Test</translation></message>
   <message><source>Test again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erneut testen</translation></message>
   <message><source>Test the connection without saving it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Verbindung testen, ohne sie zu speichern</translation></message>
   <message><source>The settings have changed since the test.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellungen wurden seit dem Test geändert.</translation></message>
 </context>
 <context>
   <name>ui::connections::UnlockDialog</name>
   <message><source>1 hour</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Stunde</translation></message>
   <message><source>15 minutes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>15 Minuten</translation></message>
   <message><source>5 minutes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>5 Minuten</translation></message>
   <message><source>Audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Audit-Log</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>This connection is read-only. Until it locks again, you can make changes. Each change shows a plan first and is recorded in the audit log.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Verbindung ist schreibgeschützt. Bis sie wieder gesperrt wird, können Sie Änderungen vornehmen. Jede Änderung zeigt zuerst einen Plan und wird im Audit-Log festgehalten.</translation></message>
   <message><source>This is a production cluster. Until it locks again, you can make changes. Each change shows a plan first and is recorded in the audit log.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dies ist ein Produktionscluster. Bis er wieder gesperrt wird, können Sie Änderungen vornehmen. Jede Änderung zeigt zuerst einen Plan und wird im Audit-Log festgehalten.</translation></message>
   <message><source>Type “%1” to unlock it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie zum Entsperren „%1“ ein.</translation></message>
   <message><source>Unlock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entsperren</translation></message>
   <message><source>Unlock %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 entsperren</translation></message>
   <message><source>Unlock for</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entsperren für</translation></message>
 </context>
 <context>
   <name>ui::connections::VaultDialog</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Cannot open the vault: %1. Its file %2 was not changed. Restore a backup, or move the file away to create a new vault.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Tresor lässt sich nicht öffnen: %1. Seine Datei %2 wurde nicht geändert. Stellen Sie eine Sicherung wieder her oder verschieben Sie die Datei, um einen neuen Tresor zu erstellen.</translation></message>
   <message><source>Cannot open the vault: %1. Its file is %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Tresor lässt sich nicht öffnen: %1. Seine Datei ist %2.</translation></message>
   <message><source>Change password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Passwort ändern</translation></message>
   <message><source>Change the master password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Master-Passwort ändern</translation></message>
   <message><source>Changing…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird geändert…</translation></message>
   <message><source>Create a password vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Passworttresor erstellen</translation></message>
   <message><source>Create vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tresor erstellen</translation></message>
   <message><source>Creating…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird erstellt…</translation></message>
   <message><source>Master password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Master-Passwort</translation></message>
   <message><source>New password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neues Passwort</translation></message>
   <message><source>Older copies of the vault file still open with the old password.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ältere Kopien der Tresordatei lassen sich weiterhin mit dem alten Passwort öffnen.</translation></message>
   <message><source>Repeat</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wiederholen</translation></message>
   <message><source>Samsa stores passwords and keys in a file encrypted with this master password. If you forget it, you must enter them again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa speichert Passwörter und Schlüssel in einer Datei, die mit diesem Master-Passwort verschlüsselt ist. Wenn Sie es vergessen, müssen Sie alle erneut eingeben.</translation></message>
   <message><source>The master password is not stored.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Master-Passwort wird nicht gespeichert.</translation></message>
   <message><source>The passwords do not match.</source>
     <translation>Die Passwörter stimmen nicht überein.</translation></message>
   <message><source>Unlock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entsperren</translation></message>
   <message><source>Unlock the vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tresor entsperren</translation></message>
   <message><source>Unlocking…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird entsperrt…</translation></message>
   <message><source>Use at least %1 characters. A few words are better.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verwenden Sie mindestens %1 Zeichen. Mehrere Wörter sind besser.</translation></message>
   <message><source>Wrong master password.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Falsches Master-Passwort.</translation></message>
 </context>
 <context>
   <name>ui::deadletters::DeadLettersPage</name>
   <message numerus="yes"><source>%1 dead letter(s)</source>
     <translation><numerusform>%1 Dead Letter</numerusform><numerusform>%1 Dead Letters</numerusform></translation></message>
   <message numerus="yes"><source>%1 other message(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 andere Nachricht</numerusform><numerusform>%1 andere Nachrichten</numerusform></translation></message>
   <message><source>%1 sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 zurückgesendet</translation></message>
   <message><source>%1 withheld</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 zurückgehalten</translation></message>
   <message><source>All of these have been sent back. Select any you want to send again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle wurden bereits zurückgesendet. Wählen Sie die aus, die Sie erneut senden möchten.</translation></message>
   <message><source>Connecting to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung zu %1 wird hergestellt</translation></message>
   <message><source>Copy stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stacktrace kopieren</translation></message>
   <message><source>Copy the exception, its message and the stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Exception, ihre Meldung und den Stacktrace kopieren</translation></message>
   <message><source>Could not read the dead letters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Dead Letters konnten nicht gelesen werden</translation></message>
   <message><source>Dead letters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead Letters</translation></message>
   <message><source>Edit as a draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als Entwurf bearbeiten</translation></message>
   <message><source>Edit this message and send it back to its original topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Nachricht bearbeiten und an ihr ursprüngliches Topic zurücksenden</translation></message>
   <message><source>Failed messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gescheiterte Nachrichten</translation></message>
   <message><source>Its error, payload and stack trace appear here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihr Fehler, ihr Inhalt und ihr Stacktrace erscheinen hier.</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Namen nach gehen seine gescheiterten Nachrichten an %1.</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In allen Nachrichten dieses Topics nach Dead Letters suchen</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Dead Letters von %1 in einem anderen Topic suchen</translation></message>
   <message><source>No dead letters in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Dead Letters in %1</translation></message>
   <message><source>No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Nachricht in %1 hat die Fehler-Header von Spring, Quarkus, Kafka Connect, Kafka Streams oder einer Share-Gruppe.</translation></message>
   <message><source>No recent dead letters in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine neueren Dead Letters in %1</translation></message>
   <message><source>No topic is named as this topic's dead-letter topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Topic ist dem Namen nach das Dead-Letter-Topic dieses Topics</translation></message>
   <message><source>None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine der neuesten %1 Nachrichten hat die Fehler-Header eines Dead Letters. Ältere wurden nicht gelesen.</translation></message>
   <message><source>Open %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 öffnen</translation></message>
   <message><source>Open a dead-letter topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead-Letter-Topic öffnen</translation></message>
   <message><source>Open a topic that is named as this topic's dead-letter or retry topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Topic öffnen, das dem Namen nach das Dead-Letter- oder Retry-Topic dieses Topics ist</translation></message>
   <message><source>Read the dead letters in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead Letters in %1 lesen</translation></message>
   <message><source>Read the topic again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic erneut lesen</translation></message>
   <message><source>Read the whole topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ganzes Topic lesen</translation></message>
   <message><source>Reading %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wird gelesen</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Select a single message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie genau eine Nachricht aus</translation></message>
   <message><source>Select a single message first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst genau eine Nachricht aus</translation></message>
   <message><source>Send %1 back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 zurücksenden</translation></message>
   <message><source>Send back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurücksenden</translation></message>
   <message><source>Send the selected messages back to their original topic and partition, unchanged or edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ausgewählten Nachrichten unverändert oder bearbeitet an ihr ursprüngliches Topic und ihre Partition zurücksenden</translation></message>
   <message><source>Show message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachricht anzeigen</translation></message>
   <message><source>Show the message with all its fields, and compare it with others</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachricht mit allen Feldern anzeigen und mit anderen vergleichen</translation></message>
   <message><source>The dead letters are withheld</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Dead Letters werden zurückgehalten</translation></message>
   <message><source>The first %1 are listed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ersten %1 sind aufgeführt.</translation></message>
   <message><source>The message at this offset cannot be shown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachricht an diesem Offset kann nicht angezeigt werden.</translation></message>
   <message><source>The message could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachricht konnte nicht gelesen werden</translation></message>
   <message><source>The whole topic is already covered</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das ganze Topic ist bereits erfasst</translation></message>
   <message><source>There are no messages to send back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt keine Nachrichten zum Zurücksenden</translation></message>
   <message><source>There is no stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt keinen Stacktrace</translation></message>
   <message><source>These dead letters could not be masked, so they are not listed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Dead Letters konnten nicht maskiert werden und sind daher nicht aufgeführt.</translation></message>
   <message><source>They could not be masked, or the masking rules cover their error headers. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie konnten nicht maskiert werden, oder die Maskierungsregeln erfassen ihre Fehler-Header. %1</translation></message>
   <message><source>What went wrong</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was schiefging</translation></message>
   <message><source>reading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>wird gelesen…</translation></message>
   <message><source>the stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stacktrace</translation></message>
 </context>
 <context>
   <name>ui::deadletters::GroupTable</name>
   <message><source>Failed in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gescheitert in</translation></message>
   <message><source>First</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erste</translation></message>
   <message><source>Last</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzte</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten</translation></message>
   <message><source>Original topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ursprungs-Topic</translation></message>
   <message><source>Sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurückgesendet</translation></message>
   <message><source>The consumer group or connector that could not process the messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Consumer-Gruppe oder der Connector, bei dem die Verarbeitung der Nachrichten scheiterte</translation></message>
   <message><source>What went wrong</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was schiefging</translation></message>
   <message><source>unknown error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbekannter Fehler</translation></message>
 </context>
 <context>
   <name>ui::deadletters::LetterDetails</name>
   <message numerus="yes"><source>%n attempt(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Versuch</numerusform><numerusform>%n Versuche</numerusform></translation></message>
   <message><source>Copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopieren</translation></message>
   <message><source>Error message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehlermeldung</translation></message>
   <message><source>Exception</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Exception</translation></message>
   <message><source>From %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aus %1</translation></message>
   <message><source>Part of the dead letter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Teil des Dead Letters</translation></message>
   <message><source>Payload</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Inhalt</translation></message>
   <message><source>Reading the message…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachricht wird gelesen…</translation></message>
   <message><source>Stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stacktrace</translation></message>
   <message><source>There is no stack trace to show.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt keinen Stacktrace anzuzeigen.</translation></message>
   <message><source>Why it failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehlerursache</translation></message>
   <message><source>connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connector %1</translation></message>
   <message><source>consumer group %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Consumer-Gruppe %1</translation></message>
   <message><source>offset %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset %1</translation></message>
   <message><source>partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition %1</translation></message>
   <message><source>written by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>geschrieben von %1</translation></message>
 </context>
 <context>
   <name>ui::deadletters::LetterTable</name>
   <message><source>%1 · %2</source><comment>partition, offset</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 · %2</translation></message>
   <message><source>Came from</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Herkunft</translation></message>
   <message><source>Error message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehlermeldung</translation></message>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key</translation></message>
   <message><source>Message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachricht</translation></message>
   <message><source>Partition and offset in the original topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition und Offset im ursprünglichen Topic</translation></message>
   <message><source>Sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurückgesendet</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeit</translation></message>
 </context>
 <context>
   <name>ui::flow::FlowPage</name>
   <message numerus="yes"><source>%n more problem(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n weiteres Problem</numerusform><numerusform>%n weitere Probleme</numerusform></translation></message>
   <message><source>Actual size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Originalgröße</translation></message>
   <message><source>All</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle</translation></message>
   <message><source>An unknown producer has no page.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein unbekannter Producer hat keine Seite.</translation></message>
   <message><source>Copy name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Namen kopieren</translation></message>
   <message><source>Could not save %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 konnte nicht gespeichert werden: %2</translation></message>
   <message><source>Export picture</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bild exportieren</translation></message>
   <message><source>Failed connectors, groups that fall behind and dead letters would appear here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehlgeschlagene Connectors, Gruppen im Rückstand und Dead Letters würden hier erscheinen.</translation></message>
   <message><source>Filter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Filter</translation></message>
   <message><source>Find a topic, group or connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic, Gruppe oder Connector suchen</translation></message>
   <message><source>Find in the flow</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Im Datenfluss suchen</translation></message>
   <message><source>Fit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einpassen</translation></message>
   <message><source>Fit the whole map</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ganze Karte einpassen</translation></message>
   <message><source>Fit the width</source>
-    <translation type="unfinished"></translation></message>
+    <translation>An Breite anpassen</translation></message>
   <message><source>Flow</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datenfluss</translation></message>
   <message><source>Flow of %1 at %2. Rates are messages per second.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datenfluss von %1, Stand: %2. Raten in Nachrichten pro Sekunde.</translation></message>
   <message><source>Go to the consumer group of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zur Consumer-Gruppe der Auswahl wechseln</translation></message>
   <message><source>Go to the page of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zur Seite der Auswahl wechseln</translation></message>
   <message><source>Internal topics are hidden</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Interne Topics sind ausgeblendet</translation></message>
   <message><source>List</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Liste</translation></message>
   <message><source>Loading the flow of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datenfluss von %1 wird geladen</translation></message>
   <message><source>Map</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Karte</translation></message>
   <message><source>New connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neuer Connector</translation></message>
   <message><source>No filter is set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es ist kein Filter gesetzt.</translation></message>
   <message><source>No problems found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Probleme gefunden</translation></message>
   <message><source>No problems found so far</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bisher keine Probleme gefunden</translation></message>
   <message><source>No topic, group, application or connector matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Topic, keine Gruppe, keine Anwendung und kein Connector passt zum Filter.</translation></message>
   <message><source>Nothing flows yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch fließt nichts</translation></message>
   <message><source>Nothing matches</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Treffer</translation></message>
   <message><source>Once this cluster has topics, you see here who writes and reads them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sobald dieser Cluster Topics hat, sehen Sie hier, wer sie schreibt und liest.</translation></message>
   <message><source>Only that is shown already.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wird bereits nur das angezeigt.</translation></message>
   <message><source>Open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Öffnen</translation></message>
   <message><source>Open in a new tab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In neuem Tab öffnen</translation></message>
   <message><source>Open its group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe öffnen</translation></message>
   <message><source>Problems</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Probleme</translation></message>
   <message><source>Rates are messages per second</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Raten in Nachrichten pro Sekunde</translation></message>
   <message><source>Read the cluster and its services again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Cluster und seine Dienste erneut lesen</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Remove all filters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Filter entfernen</translation></message>
   <message><source>Save the map as a PNG file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Karte als PNG-Datei speichern</translation></message>
   <message><source>Saved the map as %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Karte als %1 gespeichert</translation></message>
   <message><source>Select something first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst etwas aus.</translation></message>
   <message><source>Show everything</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alles anzeigen</translation></message>
   <message><source>Show internal topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Interne Topics anzeigen</translation></message>
   <message><source>Show only what is connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Verbundenes anzeigen</translation></message>
   <message><source>Show what is upstream and downstream of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anzeigen, was der Auswahl vor- und nachgelagert ist</translation></message>
   <message><source>Some parts of the flow have not been read, so there may be problems in them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Teile des Datenflusses wurden nicht gelesen, dort kann es also Probleme geben.</translation></message>
   <message><source>Still reading: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird noch gelesen: %1</translation></message>
   <message><source>The map is empty.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Karte ist leer.</translation></message>
   <message><source>The map is filtered.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Karte ist gefiltert.</translation></message>
   <message><source>The selection has no consumer group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Auswahl hat keine Consumer-Gruppe.</translation></message>
   <message numerus="yes"><source>There are %n more note(s).</source>
     <translation><numerusform>Es gibt %n weiteren Hinweis.</numerusform><numerusform>Es gibt %n weitere Hinweise.</numerusform></translation></message>
   <message><source>Topics, readers and writers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topics, Leser und Schreiber</translation></message>
   <message><source>What to show</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was angezeigt wird</translation></message>
   <message><source>Zoom in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vergrößern</translation></message>
   <message><source>Zoom out</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verkleinern</translation></message>
   <message><source>the name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>there is not enough memory</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Arbeitsspeicher reicht nicht aus</translation></message>
 </context>
 <context>
   <name>ui::flow::MapView</name>
   <message numerus="yes"><source>%n node(s). The arrow keys select one, and Enter opens it.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Knoten. Die Pfeiltasten wählen ihn aus, Eingabe öffnet ihn.</numerusform><numerusform>%n Knoten. Die Pfeiltasten wählen einen aus, Eingabe öffnet ihn.</numerusform></translation></message>
   <message><source>Map of the flow</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Karte des Datenflusses</translation></message>
 </context>
 <context>
   <name>ui::flow::NodePanel</name>
   <message><source>Edges of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kanten der Auswahl</translation></message>
   <message><source>Internal topics: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Interne Topics: %1</translation></message>
   <message><source>No reader or writer is known.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Leser oder Schreiber ist bekannt.</translation></message>
 </context>
 <context>
   <name>ui::groups::AlertDialog</name>
   <message numerus="yes"><source>%1 message(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
   <message><source>5 min, 30 s, 0</source>
-    <translation type="unfinished"></translation></message>
+    <translation>5 min, 30 s, 0</translation></message>
   <message><source>Based on</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Grundlage</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Enter a number of messages, 0 or more.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie eine Anzahl von Nachrichten ein, 0 oder mehr.</translation></message>
   <message><source>For at least</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mindestens für</translation></message>
   <message><source>Lag alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag-Alarm</translation></message>
   <message><source>More than</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mehr als</translation></message>
   <message><source>Notifies you as soon as the lag is more than %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benachrichtigt Sie, sobald der Lag mehr als %1 beträgt.</translation></message>
   <message><source>Notifies you when the lag has been more than %1 for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benachrichtigt Sie, wenn der Lag %2 lang mehr als %1 beträgt.</translation></message>
   <message><source>Remove</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entfernen</translation></message>
   <message><source>Samsa notifies you when %1 falls behind, and again when it has caught up. Samsa must be running and connected to the cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa benachrichtigt Sie, wenn %1 in Rückstand gerät, und erneut, wenn die Gruppe aufgeholt hat. Samsa muss laufen und mit dem Cluster verbunden sein.</translation></message>
   <message><source>Set alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarm setzen</translation></message>
   <message><source>The group has caught up when the lag stays at or below %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe hat aufgeholt, wenn der Lag dauerhaft höchstens %1 beträgt.</translation></message>
   <message><source>age of the oldest unread message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alter der ältesten ungelesenen Nachricht</translation></message>
   <message><source>unread messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ungelesene Nachrichten</translation></message>
 </context>
 <context>
   <name>ui::groups::GroupsPage</name>
   <message><source>%1 group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1-Gruppe</translation></message>
   <message numerus="yes"><source>%1 message(s) behind</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 Nachricht im Rückstand</numerusform><numerusform>%1 Nachrichten im Rückstand</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 Nachricht Rückstand in allen Gruppen</numerusform><numerusform>%1 Nachrichten Rückstand in allen Gruppen</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) behind, the oldest %2 old</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 Nachricht im Rückstand, %2 alt</numerusform><numerusform>%1 Nachrichten im Rückstand, die älteste %2 alt</numerusform></translation></message>
   <message numerus="yes"><source>%Ln behind</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln im Rückstand</numerusform><numerusform>%Ln im Rückstand</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Gruppe</numerusform><numerusform>%Ln Gruppen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln member(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Mitglied</numerusform><numerusform>%Ln Mitglieder</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Gruppe erscheint, wenn ihr erster Consumer beitritt oder einen Offset committet.</translation></message>
   <message><source>Change where this group continues reading. You see the plan first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ändern, wo diese Gruppe weiterliest. Sie sehen zuerst den Plan.</translation></message>
   <message><source>Consumer groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Consumer-Gruppen</translation></message>
   <message><source>Could not save the lag alert: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Lag-Alarm konnte nicht gespeichert werden: %1</translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>
     <translation><numerusform>%n Gruppe löschen</numerusform><numerusform>%n Gruppen löschen</numerusform></translation></message>
   <message><source>Delete group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe löschen</translation></message>
   <message><source>Delete the group and its committed offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe und ihre committeten Offsets löschen</translation></message>
   <message><source>Deliveries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustellungen</translation></message>
   <message><source>Filter groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppen filtern</translation></message>
   <message><source>Get a desktop notification when this group falls behind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Desktop-Benachrichtigung erhalten, wenn diese Gruppe in Rückstand gerät</translation></message>
   <message><source>Groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppen</translation></message>
   <message><source>Hand its partitions to the other members without waiting for its session to time out</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seine Partitionen den anderen Mitgliedern übergeben, ohne auf das Ablaufen seiner Sitzung zu warten</translation></message>
   <message><source>In use without members</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ohne Mitglieder in Gebrauch</translation></message>
   <message><source>It may have been deleted, or has no members yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie wurde möglicherweise gelöscht oder hat noch keine Mitglieder.</translation></message>
   <message><source>It may still exist, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Möglicherweise existiert sie noch. Grund: %1.</translation></message>
   <message><source>Its consumers commit without joining, as those of Flink do.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Consumer committen, ohne beizutreten, wie die von Flink.</translation></message>
   <message><source>Kafka cannot remove members of a %1 group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka kann aus einer Gruppe vom Typ %1 keine Mitglieder entfernen</translation></message>
   <message><source>Lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag</translation></message>
   <message><source>Lag alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag-Alarm</translation></message>
   <message><source>Lag by partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag je Partition</translation></message>
   <message><source>Lag of %1</source>
     <translation>Lag von %1</translation></message>
   <message><source>Loading the group from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe wird von %1 geladen</translation></message>
   <message><source>Loading the groups of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppen von %1 werden geladen</translation></message>
   <message><source>Members</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mitglieder</translation></message>
   <message><source>No active members</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine aktiven Mitglieder</translation></message>
   <message><source>No consumer groups found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Consumer-Gruppen gefunden</translation></message>
   <message><source>No consumer groups yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Consumer-Gruppen</translation></message>
   <message><source>No data for this period.</source>
     <translation>Keine Daten für diesen Zeitraum.</translation></message>
   <message><source>No group matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Gruppe passt zum Filter.</translation></message>
   <message><source>No offsets committed yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Offsets committet</translation></message>
   <message><source>No partitions to show</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Partitionen anzuzeigen</translation></message>
   <message><source>Notifies you as soon as the lag is more than %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benachrichtigt Sie, sobald der Lag mehr als %1 beträgt.</translation></message>
   <message><source>Notifies you when the lag has been more than %1 for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benachrichtigt Sie, wenn der Lag %2 lang mehr als %1 beträgt.</translation></message>
   <message numerus="yes"><source>Now %1 message(s) behind.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Derzeit %1 Nachricht im Rückstand.</numerusform><numerusform>Derzeit %1 Nachrichten im Rückstand.</numerusform></translation></message>
   <message><source>Open a group and select a partition first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Öffnen Sie zuerst eine Gruppe und wählen Sie eine Partition aus</translation></message>
   <message><source>Open a share or streams group first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Öffnen Sie zuerst eine Share- oder Streams-Gruppe</translation></message>
   <message><source>Open the topic of the selected partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic der ausgewählten Partition öffnen</translation></message>
   <message><source>Open topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic öffnen</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Reload the groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppen neu laden</translation></message>
   <message><source>Remove member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mitglied entfernen</translation></message>
   <message><source>Reset offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets zurücksetzen</translation></message>
   <message><source>Restore the offsets from before the last change made here. You see the plan first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Offsets vor der letzten hier vorgenommenen Änderung wiederherstellen. Sie sehen zuerst den Plan.</translation></message>
   <message><source>Select a group first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst eine Gruppe aus</translation></message>
   <message><source>Select a single group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie genau eine Gruppe aus</translation></message>
   <message><source>Select a single member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie genau ein Mitglied aus</translation></message>
   <message><source>Show ACLs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ACLs anzeigen</translation></message>
   <message><source>Show all groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Gruppen anzeigen</translation></message>
   <message><source>Show the ACLs for this group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ACLs für diese Gruppe anzeigen</translation></message>
   <message><source>Show the details of a share or streams group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Details einer Share- oder Streams-Gruppe anzeigen</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>The group %1 was not found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe %1 wurde nicht gefunden</translation></message>
   <message><source>The group's offsets are kept until they expire.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Offsets der Gruppe bleiben erhalten, bis sie ablaufen.</translation></message>
   <message><source>The members could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Mitglieder konnten nicht gelesen werden</translation></message>
   <message><source>The offsets could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Offsets konnten nicht gelesen werden</translation></message>
   <message><source>There is no group %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe %1 gibt es nicht</translation></message>
   <message><source>There is nothing to undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt nichts rückgängig zu machen</translation></message>
   <message><source>There may be some, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Möglicherweise gibt es welche. Grund: %1.</translation></message>
   <message><source>They appear with the group's first commit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie erscheinen mit dem ersten Commit der Gruppe.</translation></message>
   <message><source>Topology and tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topologie und Tasks</translation></message>
   <message><source>Undo the last change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzte Änderung zurücknehmen</translation></message>
   <message><source>alert at %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alarmgrenze: %1</translation></message>
   <message><source>lag above alert of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag über Alarmgrenze (%1)</translation></message>
   <message><source>limited access: groups may be hidden</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eingeschränkter Zugriff: Gruppen können verborgen sein</translation></message>
   <message><source>the lag of the groups is unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Lag der Gruppen ist unbekannt</translation></message>
 </context>
 <context>
   <name>ui::groups::ProtocolDialog</name>
   <message><source>Active tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktive Tasks</translation></message>
   <message><source>Client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schließen</translation></message>
   <message><source>Deliveries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustellungen</translation></message>
   <message><source>Delivery settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen der Zustellung</translation></message>
   <message><source>For %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für %1.</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lädt…</translation></message>
   <message><source>Messages in flight in %1. Kafka records a delivery only when it ends.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten in Zustellung in %1. Kafka hält eine Zustellung erst fest, wenn sie endet.</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Nachricht wartet auf eine erneute Zustellung.</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Setting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellung</translation></message>
   <message><source>Standby tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Standby-Tasks</translation></message>
   <message><source>Tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tasks</translation></message>
   <message><source>The cluster is not connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster ist nicht verbunden.</translation></message>
   <message><source>The cluster reports none.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster meldet keine.</translation></message>
   <message><source>The group has no active members.</source>
     <translation>Die Gruppe hat keine aktiven Mitglieder.</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>Die Gruppe hat noch keine Topologie.</translation></message>
   <message><source>Topology</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topologie</translation></message>
   <message><source>Topology and tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topologie und Tasks</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
 </context>
 <context>
   <name>ui::groups::ResetDialog</name>
   <message numerus="yes"><source>%1 message(s) ahead in each partition.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>In jeder Partition %1 Nachricht vor.</numerusform><numerusform>In jeder Partition %1 Nachrichten vor.</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) back in each partition.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>In jeder Partition %1 Nachricht zurück.</numerusform><numerusform>In jeder Partition %1 Nachrichten zurück.</numerusform></translation></message>
   <message><source>%1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf %2</translation></message>
   <message numerus="yes"><source>%n selected partition(s): %1</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n ausgewählte Partition: %1</numerusform><numerusform>%n ausgewählte Partitionen: %1</numerusform></translation></message>
   <message><source>2026-11-26 14:00, 14:00 or 2 h ago</source>
-    <translation type="unfinished"></translation></message>
+    <translation>2026-11-26 14:00, 14:00 oder vor 2 Std.</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Choose where %1 continues reading. No messages are changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie, wo %1 weiterliest. Es werden keine Nachrichten geändert.</translation></message>
   <message><source>Enter a number: -100 rereads the last 100 messages of each partition, 100 skips 100.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie eine Zahl ein: -100 liest die letzten 100 Nachrichten jeder Partition erneut, 100 überspringt 100.</translation></message>
   <message><source>Enter an offset, 0 or more.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie einen Offset ein, 0 oder mehr.</translation></message>
   <message><source>Enter the name of a topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie den Namen eines Topics ein.</translation></message>
   <message><source>From %1 on, %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ab %1, %2.</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset</translation></message>
   <message><source>Part of its name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Teil des Namens</translation></message>
   <message><source>Partitions without that offset are set to their end.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen ohne diesen Offset werden auf ihr Ende gesetzt.</translation></message>
   <message><source>Reset offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets zurücksetzen</translation></message>
   <message><source>Reset to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurücksetzen auf</translation></message>
   <message><source>Scope</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Umfang</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
   <message numerus="yes"><source>This group has %n active member(s): %1. Stop them first: Kafka accepts new offsets only for an inactive group.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Diese Gruppe hat %n aktives Mitglied: %1. Stoppen Sie es zuerst: Kafka nimmt neue Offsets nur für eine inaktive Gruppe an.</numerusform><numerusform>Diese Gruppe hat %n aktive Mitglieder: %1. Stoppen Sie sie zuerst: Kafka nimmt neue Offsets nur für eine inaktive Gruppe an.</numerusform></translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeit</translation></message>
   <message><source>To</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auf</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>Which partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Welche Partitionen</translation></message>
   <message><source>You see the plan before anything is changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie sehen den Plan, bevor etwas geändert wird.</translation></message>
   <message><source>a number of messages back or ahead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eine Anzahl Nachrichten zurück oder vor</translation></message>
   <message><source>a point in time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>einen Zeitpunkt</translation></message>
   <message numerus="yes"><source>all partitions with offsets (%n)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>alle Partitionen mit Offsets (%n)</numerusform><numerusform>alle Partitionen mit Offsets (%n)</numerusform></translation></message>
   <message><source>an offset, the same for each partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>einen Offset, für alle Partitionen gleich</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
   <message><source>another topic, by name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein anderes Topic, nach Name</translation></message>
   <message><source>the beginning (read everything again)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>den Anfang (alles erneut lesen)</translation></message>
   <message><source>the end (skip unread messages)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Ende (Ungelesenes überspringen)</translation></message>
   <message><source>the topic %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Topic %1</translation></message>
   <message><source>the topic %1 (no offsets yet)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Topic %1 (noch keine Offsets)</translation></message>
 </context>
 <context>
   <name>ui::ksql::CatalogCard</name>
   <message><source>Asking ksqlDB for its lists</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Listen werden bei ksqlDB abgefragt</translation></message>
   <message><source>Check the server's address and login in the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüfen Sie Adresse und Anmeldung des Servers in der Verbindung.</translation></message>
   <message><source>Filter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Filter</translation></message>
   <message><source>List</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Liste</translation></message>
   <message><source>Queries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abfragen</translation></message>
   <message><source>Streams</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Streams</translation></message>
   <message><source>Tables</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tabellen</translation></message>
   <message><source>The lists could not be loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Listen konnten nicht geladen werden</translation></message>
 </context>
 <context>
   <name>ui::ksql::KsqlPage</name>
   <message><source>%1 queries failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Abfragen fehlgeschlagen</translation></message>
   <message><source>1 query failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Abfrage fehlgeschlagen</translation></message>
   <message><source>Add its address to run statements and queries here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fügen Sie seine Adresse hinzu, um hier Anweisungen und Abfragen auszuführen.</translation></message>
   <message><source>Describe</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beschreiben</translation></message>
   <message><source>Drop…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löschen…</translation></message>
   <message><source>End the running query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die laufende Abfrage beenden</translation></message>
   <message><source>End the selected query permanently</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ausgewählte Abfrage endgültig beenden</translation></message>
   <message><source>From the beginning</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von Anfang an</translation></message>
   <message><source>Lists as of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Listen, Stand: %1</translation></message>
   <message><source>No query is running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es läuft keine Abfrage</translation></message>
   <message><source>Only new messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur neue Nachrichten</translation></message>
   <message><source>Open its group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe öffnen</translation></message>
   <message><source>Open its topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic öffnen</translation></message>
   <message><source>Pause query…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abfrage anhalten…</translation></message>
   <message><source>Pause the selected query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ausgewählte Abfrage anhalten</translation></message>
   <message><source>Query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abfragen</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren</translation></message>
   <message><source>Reload the lists</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Listen neu laden</translation></message>
   <message><source>Remove the selected stream or table, and keep its topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den ausgewählten Stream oder die Tabelle entfernen und das Topic behalten</translation></message>
   <message><source>Resume query…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abfrage fortsetzen…</translation></message>
   <message><source>Resume the selected query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ausgewählte Abfrage fortsetzen</translation></message>
   <message><source>Run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausführen</translation></message>
   <message><source>Run a push query on the selected stream or table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Push-Abfrage auf dem ausgewählten Stream oder der Tabelle ausführen</translation></message>
   <message><source>Run the selected statements, or all of them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ausgewählten oder alle Anweisungen ausführen</translation></message>
   <message><source>Say where the cluster's ksqlDB server is</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Angeben, wo der ksqlDB-Server des Clusters läuft</translation></message>
   <message><source>Select a paused query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie eine angehaltene Abfrage aus</translation></message>
   <message><source>Select a query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie eine Abfrage aus</translation></message>
   <message><source>Select a query that has a group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie eine Abfrage aus, die eine Gruppe hat</translation></message>
   <message><source>Select a running query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie eine laufende Abfrage aus</translation></message>
   <message><source>Select a stream or table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie einen Stream oder eine Tabelle aus</translation></message>
   <message><source>Select a stream, table or query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie einen Stream, eine Tabelle oder eine Abfrage aus</translation></message>
   <message><source>Set the ksqlDB server…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB-Server festlegen…</translation></message>
   <message><source>Show the columns and details of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Spalten und Details der Auswahl anzeigen</translation></message>
   <message><source>Show the lag of the selected query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Lag der ausgewählten Abfrage anzeigen</translation></message>
   <message><source>Show the messages behind the selected stream or table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachrichten hinter dem ausgewählten Stream oder der Tabelle anzeigen</translation></message>
   <message><source>Show the originals</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Originale anzeigen</translation></message>
   <message><source>Statements</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anweisungen</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stopp</translation></message>
   <message><source>Stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gestoppt</translation></message>
   <message><source>Terminate query…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abfrage beenden…</translation></message>
   <message><source>The cluster has masking rules, but a query can rename and combine fields. The audit log records that you saw the originals.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster hat Maskierungsregeln, aber eine Abfrage kann Felder umbenennen und kombinieren. Das Audit-Log hält fest, dass Sie die Originale gesehen haben.</translation></message>
   <message><source>The cluster has no ksqlDB server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster hat keinen ksqlDB-Server</translation></message>
   <message><source>The cluster's masking rules have changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Maskierungsregeln des Clusters haben sich geändert.</translation></message>
   <message><source>The rows were removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Zeilen wurden entfernt</translation></message>
   <message><source>The server had not answered yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Server hatte noch nicht geantwortet.</translation></message>
   <message><source>These rows cannot be masked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Zeilen lassen sich nicht maskieren</translation></message>
   <message><source>This cluster has no ksqlDB server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Cluster hat keinen ksqlDB-Server</translation></message>
   <message><source>Where a push query starts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wo eine Push-Abfrage beginnt</translation></message>
   <message><source>Write a statement first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schreiben Sie zuerst eine Anweisung</translation></message>
   <message><source>draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entwurf</translation></message>
   <message><source>ksqlDB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB</translation></message>
   <message><source>ksqlDB %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB %1</translation></message>
   <message><source>lists not updated since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Listen seit %1 nicht aktualisiert</translation></message>
   <message><source>running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>läuft</translation></message>
   <message><source>statements that change something must come before those that read. Reorder them, or select the ones to run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ändernde Anweisungen müssen vor lesenden stehen. Ordnen Sie sie um oder wählen Sie die auszuführenden aus</translation></message>
   <message><source>the rows of a query on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Zeilen einer Abfrage auf %1</translation></message>
 </context>
 <context>
   <name>ui::ksql::ResultsCard</name>
   <message><source>%1 rows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Zeilen</translation></message>
   <message><source>%1 so far</source>
     <translation>bisher %1</translation></message>
   <message><source>%1; the newest %2 are kept</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; die neuesten %2 bleiben erhalten</translation></message>
   <message><source>1 row</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Zeile</translation></message>
   <message><source>Done</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fertig</translation></message>
   <message><source>No row arrived before the query ended.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bis zum Ende der Abfrage ist keine Zeile angekommen.</translation></message>
   <message><source>No row has arrived yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es ist noch keine Zeile angekommen.</translation></message>
   <message><source>Nothing has run yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch nichts ausgeführt</translation></message>
   <message><source>Results</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ergebnisse</translation></message>
   <message><source>Rows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeilen</translation></message>
   <message><source>Stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gestoppt</translation></message>
   <message><source>Table of results</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tabelle der Ergebnisse</translation></message>
   <message><source>The query returned no rows.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Abfrage hat keine Zeilen geliefert.</translation></message>
   <message><source>The server had not answered yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Server hatte noch nicht geantwortet.</translation></message>
   <message><source>The server's answer has nothing to show.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Antwort des Servers enthält nichts zum Anzeigen.</translation></message>
   <message><source>The statement failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Anweisung ist fehlgeschlagen</translation></message>
   <message><source>Waiting for ksqlDB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Warten auf ksqlDB</translation></message>
   <message><source>Write a statement and press Ctrl+Enter, or double-click a stream to query it. A statement that changes something shows its plan first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schreiben Sie eine Anweisung und drücken Sie Strg+Eingabe, oder doppelklicken Sie auf einen Stream, um ihn abzufragen. Eine ändernde Anweisung zeigt zuerst ihren Plan.</translation></message>
   <message><source>failed after %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>fehlgeschlagen nach %1</translation></message>
   <message><source>stopped after %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gestoppt nach %1</translation></message>
 </context>
 <context>
   <name>ui::lab::CheckupPage</name>
   <message><source>%1: </source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: </translation></message>
   <message><source>Brokers see what was delivered, not what was processed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker sehen, was zugestellt wurde, nicht, was verarbeitet wurde</translation></message>
   <message><source>Check-up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diagnose</translation></message>
   <message><source>Client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client</translation></message>
   <message><source>Evidence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Belege</translation></message>
   <message><source>Experiments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Experimente</translation></message>
   <message><source>Finding</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befund</translation></message>
   <message><source>Findings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befunde</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten</translation></message>
   <message><source>Nothing found since %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seit %1 nichts gefunden.</translation></message>
   <message><source>Result</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ergebnis</translation></message>
   <message><source>Rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Regel</translation></message>
   <message><source>Show the client's traffic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Traffic des Clients anzeigen</translation></message>
   <message><source>Show the messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten anzeigen</translation></message>
   <message><source>The evidence of the selected finding appears here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Belege des ausgewählten Befunds erscheinen hier.</translation></message>
   <message><source>There is nothing more to show.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mehr gibt es nicht anzuzeigen.</translation></message>
   <message><source>This evidence names no messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Beleg nennt keine Nachrichten</translation></message>
   <message><source>This finding names no client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Befund nennt keinen Client</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeit</translation></message>
   <message><source>Watching clients since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Clients werden seit %1 beobachtet</translation></message>
   <message><source>What the brokers saw</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was die Broker sahen</translation></message>
 </context>
 <context>
   <name>ui::lab::ClusterMap</name>
   <message><source>%1, process %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, Prozess %2</translation></message>
   <message><source>%1. Enter adds a fault here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1. Eingabe fügt hier eine Störung hinzu.</translation></message>
   <message><source>Add a fault here…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hier Störung hinzufügen…</translation></message>
   <message><source>Map of brokers and clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Karte der Broker und Clients</translation></message>
   <message><source>No client is connected to the brokers that answer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit den antwortenden Brokern ist kein Client verbunden.</translation></message>
   <message><source>No client is connected. Yours appear here when they connect.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Client ist verbunden. Ihre erscheinen hier, sobald sie sich verbinden.</translation></message>
   <message><source>Show the traffic of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Traffic von %1 anzeigen</translation></message>
   <message><source>The clients are not known yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Clients sind noch nicht bekannt.</translation></message>
 </context>
 <context>
   <name>ui::lab::ConnectionsPage</name>
   <message><source>Add a fault here…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hier Störung hinzufügen…</translation></message>
   <message><source>Address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Adresse</translation></message>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client</translation></message>
   <message><source>Connections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindungen</translation></message>
   <message><source>Groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppen</translation></message>
   <message><source>No client is connected. Samsa's own are left out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Client ist verbunden. Samsas eigene sind ausgenommen.</translation></message>
   <message><source>None found, but the list is incomplete.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine gefunden, aber die Liste ist unvollständig.</translation></message>
   <message><source>Requests</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anfragen</translation></message>
   <message><source>Show its requests</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anfragen anzeigen</translation></message>
   <message><source>Since</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seit</translation></message>
   <message><source>Software</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Software</translation></message>
   <message><source>This client is not connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Client ist nicht verbunden.</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer</translation></message>
 </context>
 <context>
   <name>ui::lab::ExperimentsPage</name>
   <message><source>%1 more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 weitere</translation></message>
   <message><source>%1 older ones are listed by samsa cluster snapshots.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ältere listet samsa cluster snapshots auf.</translation></message>
   <message><source>%1, %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, %2</translation></message>
   <message numerus="yes"><source>%1, %Ln partition(s) without a leader</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1, %Ln Partition ohne Leader</numerusform><numerusform>%1, %Ln Partitionen ohne Leader</numerusform></translation></message>
   <message><source>%1, every partition has a leader</source>
     <translation>%1, jede Partition hat einen Leader</translation></message>
   <message><source>%1: </source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: </translation></message>
   <message numerus="yes"><source>%n fault(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Störung</numerusform><numerusform>%n Störungen</numerusform></translation></message>
   <message><source>1 day</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Tag</translation></message>
   <message><source>1 hour</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Stunde</translation></message>
   <message><source>8 days</source>
-    <translation type="unfinished"></translation></message>
+    <translation>8 Tage</translation></message>
   <message><source>A script is already running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es läuft bereits ein Skript</translation></message>
   <message><source>Active faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktive Störungen</translation></message>
   <message><source>Advance by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorstellen um</translation></message>
   <message><source>Advance the clock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Uhr vorstellen</translation></message>
   <message><source>Advance the clock by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Uhr um %1 vorstellen</translation></message>
   <message><source>Advance the clock…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Uhr vorstellen…</translation></message>
   <message><source>Age the data, so that retention, compaction and expiry run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Daten altern lassen, damit Retention, Compaction und Ablauf greifen</translation></message>
   <message><source>Ages the data; clients keep real time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lässt die Daten altern; Clients behalten die echte Zeit</translation></message>
   <message><source>Brokers and clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker und Clients</translation></message>
   <message><source>Brokers see what was delivered, not what was processed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker sehen, was zugestellt wurde, nicht, was verarbeitet wurde.</translation></message>
   <message><source>Check-up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diagnose</translation></message>
   <message><source>Clear</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aufheben</translation></message>
   <message><source>Clear fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung %1 aufheben</translation></message>
   <message><source>Clock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Uhr</translation></message>
   <message><source>Connect a producer first, or start the demo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbinden Sie zuerst einen Producer oder starten Sie die Demo</translation></message>
   <message><source>Data is aged by %1; clients keep real time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Daten um %1 gealtert; Clients behalten die echte Zeit</translation></message>
   <message><source>Delete…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löschen…</translation></message>
   <message><source>End every fault, and stop the script or the chaos</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jede Störung beenden und das Skript oder das Chaos stoppen</translation></message>
   <message><source>Evidence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Belege</translation></message>
   <message><source>Evidence: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Belege: %1</translation></message>
   <message><source>Experiments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Experimente</translation></message>
   <message><source>Fork</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abzweigen</translation></message>
   <message><source>Fork %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 abzweigen</translation></message>
   <message><source>Fork or delete %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 abzweigen oder löschen</translation></message>
   <message><source>Fork…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abzweigen…</translation></message>
   <message><source>Go back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurückgehen</translation></message>
   <message><source>Heal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beheben</translation></message>
   <message><source>Heal all</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle beheben</translation></message>
   <message><source>Heal fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung %1 beheben</translation></message>
   <message><source>Hide</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausblenden</translation></message>
   <message><source>Keep the cluster's data as it is now, to rewind to or to fork</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Daten des Clusters im jetzigen Stand festhalten, zum Zurückspulen oder Abzweigen</translation></message>
   <message><source>Keeps the messages, offsets, schemas and ACLs of %1 as they are now. Its brokers stand still for a moment.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hält Nachrichten, Offsets, Schemas und ACLs von %1 im jetzigen Stand fest. Die Broker stehen dabei kurz still.</translation></message>
   <message><source>Live</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Live</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lädt…</translation></message>
   <message><source>Lose a response</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Antwort verlieren</translation></message>
   <message><source>Lose a response first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlieren Sie zuerst eine Antwort</translation></message>
   <message><source>Lose it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlieren</translation></message>
   <message><source>More</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mehr</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>No fault is active</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Störung ist aktiv</translation></message>
   <message><source>No problem found since %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seit %1 kein Problem gefunden.</translation></message>
   <message><source>None so far. An idempotent producer leaves none.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bisher keins. Ein idempotenter Producer hinterlässt keins.</translation></message>
   <message><source>None. Click something on the map to add one there.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine. Klicken Sie in der Karte auf etwas, um dort eine hinzuzufügen.</translation></message>
   <message><source>None. Take one to come back to this moment later.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine. Erstellen Sie einen, um später zu diesem Moment zurückzukehren.</translation></message>
   <message><source>Other…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Andere…</translation></message>
   <message><source>Out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Veraltet</translation></message>
   <message><source>Play random faults that a correct application survives</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zufällige Störungen abspielen, die eine korrekte Anwendung übersteht</translation></message>
   <message><source>Rewind to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zu %1 zurückspulen</translation></message>
   <message><source>Rewind to before the fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vor die Störung zurückspulen</translation></message>
   <message><source>Rewinds to the snapshot. Clients stay connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Spult zum Snapshot zurück. Clients bleiben verbunden.</translation></message>
   <message><source>Rewind…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurückspulen…</translation></message>
   <message><source>Run chaos…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Chaos starten…</translation></message>
   <message><source>Save as a script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als Skript speichern</translation></message>
   <message><source>See the duplicate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Duplikat ansehen</translation></message>
   <message><source>Show</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anzeigen</translation></message>
   <message><source>Show all</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle anzeigen</translation></message>
   <message><source>Show all findings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Befunde anzeigen</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
   <message><source>Snapshots</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshots</translation></message>
   <message><source>Starts a new local cluster from this snapshot, on ports of its own. %1 does not change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Startet aus diesem Snapshot einen neuen lokalen Cluster mit eigenen Ports. %1 ändert sich nicht.</translation></message>
   <message><source>Tag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>Take snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Snapshot erstellen</translation></message>
   <message><source>Takes a snapshot, then drops one answer to a producer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erstellt einen Snapshot und verwirft dann eine Antwort an einen Producer.</translation></message>
   <message><source>The data gets older by this much, and retention, compaction and expiry run.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Daten altern um diese Zeit, und Retention, Compaction und Ablauf greifen.</translation></message>
   <message><source>The producer tried again, and the check-up caught it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Producer hat es erneut versucht, und die Diagnose hat es bemerkt.</translation></message>
   <message><source>Try the lab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Labor ausprobieren</translation></message>
   <message><source>Waiting for a producer to write.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Warten, bis ein Producer schreibt.</translation></message>
   <message><source>Without idempotence, its retry is stored twice.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ohne Idempotenz wird seine Wiederholung doppelt gespeichert.</translation></message>
   <message><source>Write the active faults to a .faults file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die aktiven Störungen in eine .faults-Datei schreiben</translation></message>
   <message><source>click a broker, client or link to add a fault there</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein Klick auf Broker, Client oder Leitung fügt dort eine Störung hinzu</translation></message>
   <message><source>damaged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>beschädigt</translation></message>
   <message><source>hit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Treffer</translation></message>
   <message><source>hits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Treffer</translation></message>
   <message><source>like Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>wie Kafka</translation></message>
   <message><source>playing with seed %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>läuft mit Seed %1</translation></message>
   <message><source>such as 30m, 12h or 8d</source>
-    <translation type="unfinished"></translation></message>
+    <translation>etwa 30m, 12h oder 8d</translation></message>
 </context>
 <context>
   <name>ui::lab::FaultDialog</name>
   <message><source>Add fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung hinzufügen</translation></message>
   <message><source>After the request took effect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachdem die Anfrage gewirkt hat</translation></message>
   <message><source>And brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Und Brokern</translation></message>
   <message><source>Answer with an error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit einem Fehler antworten</translation></message>
   <message><source>Arguments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Argumente</translation></message>
   <message><source>At brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>An Brokern</translation></message>
   <message><source>At request number</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bei Anfrage Nr.</translation></message>
   <message><source>Between brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zwischen Brokern</translation></message>
   <message><source>Break a disk</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datenträger stören</translation></message>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Chance</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Chance</translation></message>
   <message><source>Client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client-ID</translation></message>
   <message><source>Close connections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindungen schließen</translation></message>
   <message><source>Cut a link</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leitung kappen</translation></message>
   <message><source>Delay a link</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leitung verzögern</translation></message>
   <message><source>Duration</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dauer</translation></message>
   <message><source>Ends after</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Endet nach</translation></message>
   <message><source>Error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehler</translation></message>
   <message><source>Even if Kafka would not</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auch wenn Kafka es nicht täte</translation></message>
   <message><source>Evict a group's member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mitglied einer Gruppe ausschließen</translation></message>
   <message><source>Expire a transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transaktion ablaufen lassen</translation></message>
   <message><source>Fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung</translation></message>
   <message><source>Fence a producer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Producer aussperren</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe</translation></message>
   <message><source>Hold a request</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anfrage zurückhalten</translation></message>
   <message><source>Its disk</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datenträger</translation></message>
   <message><source>Keep a coordinator loading</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Koordinator weiter laden lassen</translation></message>
   <message><source>Kill a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker hart beenden</translation></message>
   <message><source>Like Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wie Kafka</translation></message>
   <message><source>Limit a link's speed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tempo einer Leitung begrenzen</translation></message>
   <message><source>Lose a response</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Antwort verlieren</translation></message>
   <message><source>Lose unreplicated messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht replizierte Nachrichten verlieren</translation></message>
   <message><source>Member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mitglied</translation></message>
   <message><source>Move a group's coordinator</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Koordinator einer Gruppe verschieben</translation></message>
   <message><source>Move a partition's leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader einer Partition verschieben</translation></message>
   <message><source>Number of hits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anzahl Treffer</translation></message>
   <message><source>Of group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Gruppe</translation></message>
   <message><source>On %1. Samsa's own clients are never affected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auf %1. Samsas eigene Clients sind nie betroffen.</translation></message>
   <message><source>One way only</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur eine Richtung</translation></message>
   <message><source>Only for</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur für</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Pause a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker anhalten</translation></message>
   <message><source>Process</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prozess</translation></message>
   <message><source>Rebalance a group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rebalancing einer Gruppe auslösen</translation></message>
   <message><source>Request</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anfrage</translation></message>
   <message><source>Restart a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker neu starten</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seed</translation></message>
   <message><source>Show the choices</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auswahl anzeigen</translation></message>
   <message><source>Speed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tempo</translation></message>
   <message><source>This loses data.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dabei gehen Daten verloren.</translation></message>
   <message><source>To broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zu Broker</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>Topic and partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic und Partition</translation></message>
   <message><source>Transactional ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transaktions-ID</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer</translation></message>
   <message><source>When</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wann</translation></message>
   <message><source>all others</source>
-    <translation type="unfinished"></translation></message>
+    <translation>alle anderen</translation></message>
   <message><source>always</source>
-    <translation type="unfinished"></translation></message>
+    <translation>immer</translation></message>
   <message><source>any</source>
-    <translation type="unfinished"></translation></message>
+    <translation>beliebig</translation></message>
   <message><source>healing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dem Beheben</translation></message>
   <message><source>no limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbegrenzt</translation></message>
 </context>
 <context>
   <name>ui::lab::LabForm</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
 </context>
 <context>
   <name>ui::lab::LabPage</name>
   <message><source>%1 is stopped</source>
     <translation>%1 ist gestoppt</translation></message>
   <message><source>%1 runs Apache Kafka, whose brokers cannot be watched or given faults from the inside. You can still kill and pause them on the overview.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 läuft mit Apache Kafka, dessen Broker sich nicht von innen beobachten oder stören lassen. In der Übersicht können Sie sie dennoch hart beenden und anhalten.</translation></message>
   <message><source>Add fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störung hinzufügen</translation></message>
   <message><source>Break a link, a request, a disk, a broker or a group on purpose</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Leitung, eine Anfrage, einen Datenträger, einen Broker oder eine Gruppe absichtlich stören</translation></message>
   <message><source>Could not save %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 konnte nicht gespeichert werden: %2</translation></message>
   <message><source>Fault scripts (*.faults)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störungsskripte (*.faults)</translation></message>
   <message><source>It breaks brokers on purpose and rewinds their data, so it never touches a cluster elsewhere. Start a local cluster and point your application at that.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es stört Broker absichtlich und spult ihre Daten zurück, daher rührt es nie einen entfernten Cluster an. Starten Sie einen lokalen Cluster und richten Sie Ihre Anwendung darauf.</translation></message>
   <message><source>Its faults and its timeline ended with it. Its data and snapshots are kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seine Störungen und seine Zeitleiste endeten mit ihm. Seine Daten und Snapshots bleiben erhalten.</translation></message>
   <message><source>Loading from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird von %1 geladen</translation></message>
   <message><source>Plays faults that a correct application survives, with quiet periods between them, until you heal all. The same seed gives the same schedule.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Spielt Störungen ab, die eine korrekte Anwendung übersteht, mit Ruhephasen dazwischen, bis Sie alle beheben. Derselbe Seed ergibt denselben Ablauf.</translation></message>
   <message><source>Run chaos</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Chaos starten</translation></message>
   <message><source>Samsa keeps trying.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa versucht es weiter.</translation></message>
   <message><source>Samsa's engine</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsas Engine</translation></message>
   <message><source>Save the script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Skript speichern</translation></message>
   <message><source>Saved %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 gespeichert</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seed</translation></message>
   <message><source>Show all clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Clients anzeigen</translation></message>
   <message><source>The cluster was deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster wurde gelöscht</translation></message>
   <message><source>The lab is for local clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Labor ist für lokale Cluster</translation></message>
   <message><source>The lab needs Samsa's engine</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Labor braucht Samsas Engine</translation></message>
   <message><source>The lab of %1 does not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Labor von %1 antwortet nicht</translation></message>
   <message><source>The page has not loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Seite ist nicht geladen</translation></message>
   <message><source>Traffic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Traffic</translation></message>
   <message><source>a new one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein neuer</translation></message>
   <message><source>not updated since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>seit %1 nicht aktualisiert</translation></message>
   <message><source>partly unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>teils unbekannt</translation></message>
 </context>
 <context>
   <name>ui::lab::MapLayout</name>
   <message><source>%1 more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 weitere</translation></message>
   <message numerus="yes"><source>%n client(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Client</numerusform><numerusform>%n Clients</numerusform></translation></message>
   <message><source>Broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>Choose one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen wählen</translation></message>
   <message><source>Crashed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abgestürzt</translation></message>
   <message><source>Cut off for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 abgeschnitten</translation></message>
   <message><source>Does not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Antwortet nicht</translation></message>
   <message><source>Killed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hart beendet</translation></message>
   <message><source>Leadership unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader unbekannt</translation></message>
   <message><source>Leads %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Führt %1</translation></message>
   <message numerus="yes"><source>Leads %Ln partition(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Führt %Ln Partition</numerusform><numerusform>Führt %Ln Partitionen</numerusform></translation></message>
   <message><source>Leads no partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Führt keine Partition</translation></message>
   <message><source>Link between %1 and broker %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leitung zwischen %1 und Broker %2</translation></message>
   <message><source>Link between brokers %1 and %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leitung zwischen Broker %1 und %2</translation></message>
   <message><source>No client ID</source>
     <translation>Keine Client-ID</translation></message>
   <message><source>Paused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Angehalten</translation></message>
   <message><source>Quorum follower</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quorum-Follower</translation></message>
   <message><source>Quorum leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quorum-Leader</translation></message>
   <message><source>Running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Läuft</translation></message>
   <message><source>Starting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Startet</translation></message>
   <message><source>Stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gestoppt</translation></message>
   <message><source>idle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>untätig</translation></message>
   <message><source>in sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>synchron</translation></message>
   <message><source>reads %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>liest %1</translation></message>
   <message><source>writes %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>schreibt %1</translation></message>
 </context>
 <context>
   <name>ui::lab::MetadataLogPage</name>
   <message><source>Any broker's</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beliebiger Broker</translation></message>
   <message><source>Copy of the log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopie des Logs</translation></message>
   <message><source>Filter by type, topic or broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach Typ, Topic oder Broker filtern</translation></message>
   <message><source>Filter records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Records filtern</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lädt…</translation></message>
   <message><source>Metadata log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Metadaten-Log</translation></message>
   <message><source>No record matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Record passt.</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset</translation></message>
   <message><source>Record</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Record</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeit</translation></message>
   <message><source>Traffic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Traffic</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Typ</translation></message>
   <message><source>incomplete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unvollständig</translation></message>
   <message><source>newest first; the newest may not be committed yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>neueste zuerst; die neuesten sind möglicherweise noch nicht committet</translation></message>
   <message><source>not updated</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht aktualisiert</translation></message>
   <message><source>the newest %L1 records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die neuesten %L1 Records</translation></message>
 </context>
 <context>
   <name>ui::lab::ScriptsPage</name>
   <message><source># One fault per line, after "at", "every" or "when".</source>
-    <translation type="unfinished"></translation></message>
+    <translation># Eine Störung pro Zeile, nach "at", "every" oder "when".</translation></message>
   <message><source>%1 more</source>
     <translation>%1 weitere</translation></message>
   <message numerus="yes"><source>%Ln fault(s) fired so far.</source>
     <translation><numerusform>Bisher %Ln Störung ausgelöst.</numerusform><numerusform>Bisher %Ln Störungen ausgelöst.</numerusform></translation></message>
   <message><source>A script is already running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es läuft bereits ein Skript</translation></message>
   <message><source>Could not open %1: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 konnte nicht geöffnet werden: %2.</translation></message>
   <message><source>Edit what fired</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ablauf bearbeiten</translation></message>
   <message><source>Experiments</source>
     <translation>Experimente</translation></message>
   <message><source>Fails over as slowly as Kafka, stops on a full disk, and hides nothing from clients. Run chaos turns it on while it plays.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schaltet so langsam um wie Kafka, stoppt bei vollem Datenträger und verbirgt nichts vor Clients. „Chaos starten“ schaltet es für seine Dauer ein.</translation></message>
   <message><source>Fault scripts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störungsskripte</translation></message>
   <message><source>Fault scripts (*.faults);;All files (*)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Störungsskripte (*.faults);;Alle Dateien (*)</translation></message>
   <message><source>Like Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wie Kafka</translation></message>
   <message><source>Loading…</source>
     <translation>Wird geladen…</translation></message>
   <message><source>No fault has fired yet.</source>
@@ -17738,39 +17758,39 @@
   <message><source>No script is running.</source>
     <translation>Es läuft kein Skript.</translation></message>
   <message><source>Open a .faults file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine .faults-Datei öffnen</translation></message>
   <message><source>Open a script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Skript öffnen</translation></message>
   <message><source>Opened %1. Ctrl+Z in the editor brings your draft back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 geöffnet. Strg+Z im Editor holt Ihren Entwurf zurück.</translation></message>
   <message><source>Open…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Öffnen…</translation></message>
   <message><source>Play random faults that a correct application survives</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zufällige Störungen abspielen, die eine korrekte Anwendung übersteht</translation></message>
   <message><source>Replace the text with a script that repeats the last run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Text durch ein Skript ersetzen, das den letzten Lauf wiederholt</translation></message>
   <message><source>Run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lauf</translation></message>
   <message><source>Run chaos…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Chaos starten…</translation></message>
   <message><source>Run script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Skript starten</translation></message>
   <message><source>Running with seed %1. </source>
     <translation>Läuft mit Seed %1. </translation></message>
   <message><source>Save the script as a .faults file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Skript als .faults-Datei speichern</translation></message>
   <message><source>Save…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Speichern…</translation></message>
   <message><source>Script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Skript</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seed</translation></message>
   <message><source>Start the cluster to check the script.</source>
     <translation>Starten Sie den Cluster, um das Skript zu prüfen.</translation></message>
   <message><source>Stop and heal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stoppen und beheben</translation></message>
   <message><source>Stop the script and end every fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Skript stoppen und jede Störung beenden</translation></message>
   <message><source>The script has an error</source>
     <translation>Das Skript enthält einen Fehler</translation></message>
   <message><source>The script is empty</source>
@@ -17780,13 +17800,13 @@
   <message><source>What it does</source>
     <translation>Wirkung</translation></message>
   <message><source>a new one for each run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>für jeden Lauf ein neuer</translation></message>
   <message><source>draft</source>
     <translation>Entwurf</translation></message>
   <message><source>it is not a file that can be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es ist keine lesbare Datei</translation></message>
   <message><source>it is not a text of at most 1 MB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es ist kein Text von höchstens 1 MB</translation></message>
 </context>
 <context>
   <name>ui::lab::SegmentsPage</name>
@@ -17939,7 +17959,7 @@
   <message><source>API, topic or error</source>
     <translation>API, Topic oder Fehler</translation></message>
   <message><source>Add a fault here…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hier Störung hinzufügen…</translation></message>
   <message><source>All</source>
     <translation>Alle</translation></message>
   <message><source>Broker</source>
@@ -17989,7 +18009,7 @@
   <message><source>Not captured</source>
     <translation>Nicht aufgezeichnet</translation></message>
   <message><source>Out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Veraltet</translation></message>
   <message><source>Passwords and tokens are never captured</source>
     <translation>Passwörter und Tokens werden nie aufgezeichnet</translation></message>
   <message><source>Pause</source>
@@ -18277,9 +18297,9 @@
   <message><source>Details</source>
     <translation>Details</translation></message>
   <message><source>Elect preferred leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bevorzugte Leader wählen</translation></message>
   <message><source>Elect unclean leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader unsauber wählen</translation></message>
   <message><source>Even out the bytes that the brokers hold</source>
     <translation>Die Datenmenge der Broker ausgleichen</translation></message>
   <message><source>Every preferred replica that is in sync already leads</source>
@@ -18313,7 +18333,7 @@
   <message><source>No partitions are moving between brokers</source>
     <translation>Es werden keine Partitionen zwischen Brokern verschoben</translation></message>
   <message><source>No partitions are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es werden keine Partitionen verschoben.</translation></message>
   <message><source>No throttle is set</source>
     <translation>Es ist keine Drosselung gesetzt</translation></message>
   <message><source>Place replicas by hand</source>
@@ -18339,7 +18359,7 @@
   <message><source>Set throttle</source>
     <translation>Drosselung setzen</translation></message>
   <message><source>The brokers report no feature levels.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Broker melden keine Feature-Stufen.</translation></message>
   <message><source>The cluster has no quorum</source>
     <translation>Der Cluster hat kein Quorum</translation></message>
   <message><source>The quorum is unknown because %1.</source>
@@ -18384,7 +18404,7 @@
   <message><source>No quota matches the filter.</source>
     <translation>Keine Quota passt zum Filter.</translation></message>
   <message><source>No quotas are set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es sind keine Quotas gesetzt.</translation></message>
   <message><source>Quotas</source>
     <translation>Quotas</translation></message>
   <message><source>Remove all limits of the selected quotas</source>
@@ -18425,7 +18445,7 @@
   <message><source>No transaction is open.</source>
     <translation>Keine Transaktion ist offen.</translation></message>
   <message><source>None found, but the list is incomplete.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine gefunden, aber die Liste ist unvollständig.</translation></message>
   <message><source>Nothing matches the filter.</source>
     <translation>Nichts passt zum Filter.</translation></message>
   <message><source>Open the application</source>
@@ -18756,7 +18776,7 @@
   <message><source>Compose a new message for this topic</source>
     <translation>Eine neue Nachricht für dieses Topic verfassen</translation></message>
   <message><source>Connecting to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung zu %1 wird hergestellt</translation></message>
   <message><source>Continue</source>
     <translation>Fortsetzen</translation></message>
   <message><source>Continue the search</source>
@@ -18782,13 +18802,13 @@
   <message><source>Could not read the messages</source>
     <translation>Die Nachrichten konnten nicht gelesen werden</translation></message>
   <message><source>Create a topic first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erstellen Sie zuerst ein Topic.</translation></message>
   <message><source>Dead letters</source>
     <translation>Dead Letters</translation></message>
   <message><source>Edit a copy of the selected message and send it</source>
     <translation>Eine Kopie der ausgewählten Nachricht bearbeiten und senden</translation></message>
   <message><source>Edit as a draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als Entwurf bearbeiten</translation></message>
   <message><source>Enter what to search for</source>
     <translation>Geben Sie ein, wonach gesucht werden soll</translation></message>
   <message><source>Export…</source>
@@ -18848,7 +18868,7 @@
   <message><source>No search is shown</source>
     <translation>Es wird keine Suche angezeigt</translation></message>
   <message><source>No topics yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Topics</translation></message>
   <message><source>One of the two is no longer loaded. Select it again.</source>
     <translation>Eine der beiden ist nicht mehr geladen. Wählen Sie sie erneut aus.</translation></message>
   <message><source>Only after a case-sensitive text search</source>
@@ -19266,7 +19286,7 @@
   <message><source>Kill</source>
     <translation>Hart beenden</translation></message>
   <message><source>Kill broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hart beenden</translation></message>
   <message><source>Last log lines</source>
     <translation>Letzte Log-Zeilen</translation></message>
   <message><source>Last log lines of broker %1</source>
@@ -19282,21 +19302,21 @@
   <message><source>Pause</source>
     <translation>Anhalten</translation></message>
   <message><source>Pause broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 anhalten</translation></message>
   <message><source>Replicas</source>
     <translation>Replikate</translation></message>
   <message><source>Restart</source>
     <translation>Neustart</translation></message>
   <message><source>Restart broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 neu starten</translation></message>
   <message><source>Resume</source>
     <translation>Fortsetzen</translation></message>
   <message><source>Resume broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 fortsetzen</translation></message>
   <message><source>Start</source>
     <translation>Starten</translation></message>
   <message><source>Start broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 starten</translation></message>
   <message><source>Up</source>
     <translation>Laufzeit</translation></message>
   <message><source>not known</source>
@@ -19385,7 +19405,7 @@
   <message><source>Partitions led by each broker</source>
     <translation>Partitionen, deren Leader der jeweilige Broker ist</translation></message>
   <message><source>Show as table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als Tabelle anzeigen</translation></message>
   <message><source>broker %1 %2 since %3</source>
     <translation>Broker %1 %2 seit %3</translation></message>
   <message><source>leads %1</source>
@@ -19412,7 +19432,7 @@
   <message><source>Connect</source>
     <translation>Verbinden</translation></message>
   <message><source>Connecting to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung zu %1 wird hergestellt</translation></message>
   <message><source>Copy address</source>
     <translation>Adresse kopieren</translation></message>
   <message><source>Copy the bootstrap servers</source>
@@ -19426,13 +19446,13 @@
   <message><source>It %1. It restarts automatically. Log: %2</source>
     <translation>Status: %1. Sie startet automatisch neu. Log: %2</translation></message>
   <message><source>It is already stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er ist bereits gestoppt</translation></message>
   <message><source>It is running</source>
     <translation>Er läuft</translation></message>
   <message><source>Its data is kept in %1.</source>
     <translation>Seine Daten liegen in %1.</translation></message>
   <message><source>Kill broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 hart beenden</translation></message>
   <message><source>Kill the broker</source>
     <translation>Broker hart beenden</translation></message>
   <message><source>Let its process continue</source>
@@ -19440,7 +19460,7 @@
   <message><source>Overview</source>
     <translation>Übersicht</translation></message>
   <message><source>Pause broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 anhalten</translation></message>
   <message><source>Pause the broker</source>
     <translation>Broker anhalten</translation></message>
   <message><source>Refresh</source>
@@ -19448,11 +19468,11 @@
   <message><source>Reload everything from the cluster</source>
     <translation>Alles neu vom Cluster laden</translation></message>
   <message><source>Restart broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 neu starten</translation></message>
   <message><source>Restart the broker</source>
     <translation>Broker neu starten</translation></message>
   <message><source>Resume broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 fortsetzen</translation></message>
   <message><source>Resume the broker</source>
     <translation>Broker fortsetzen</translation></message>
   <message><source>Samsa's engine</source>
@@ -19472,7 +19492,7 @@
   <message><source>Start a broker that is down</source>
     <translation>Einen ausgefallenen Broker starten</translation></message>
   <message><source>Start broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 starten</translation></message>
   <message><source>Start cluster</source>
     <translation>Cluster starten</translation></message>
   <message><source>Start the broker</source>
@@ -19494,7 +19514,7 @@
   <message><source>This machine has no cluster with that name any more.</source>
     <translation>Auf diesem Rechner gibt es keinen Cluster dieses Namens mehr.</translation></message>
   <message><source>and %1 more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>und %1 weitere</translation></message>
   <message><source>cluster id %1</source>
     <translation>Cluster-ID %1</translation></message>
   <message><source>connecting</source>
@@ -19543,7 +19563,7 @@
   <message><source>Limits of the plan</source>
     <translation>Limits des Tarifs</translation></message>
   <message><source>Select a group first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst eine Gruppe aus</translation></message>
   <message><source>shared plan</source>
     <translation>geteilter Tarif</translation></message>
   <message><source>that consumers may join</source>
@@ -19714,7 +19734,7 @@
   <message><source>Open or delete a saved copy</source>
     <translation>Einen gespeicherten Kopiervorgang öffnen oder löschen</translation></message>
   <message><source>Partitioner</source>
-    <translation>Partitionierer</translation></message>
+    <translation>Partitioner</translation></message>
   <message><source>Replay %1</source>
     <translation>%1 erneut senden</translation></message>
   <message><source>Samsa cannot open its database</source>
@@ -19820,7 +19840,7 @@
   <message><source>Field</source>
     <translation>Feld</translation></message>
   <message><source>Kind of change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Art der Änderung</translation></message>
   <message><source>Message</source>
     <translation>Nachricht</translation></message>
   <message><source>New value</source>
@@ -19932,7 +19952,7 @@
   <message><source>One value per line</source>
     <translation>Ein Wert pro Textzeile</translation></message>
   <message><source>Partitioner</source>
-    <translation>Partitionierer</translation></message>
+    <translation>Partitioner</translation></message>
   <message><source>Protobuf type, optional</source>
     <translation>Protobuf-Typ, optional</translation></message>
   <message><source>Read as</source>
@@ -20018,7 +20038,7 @@
   <message><source>No rate limit</source>
     <translation>Kein Limit</translation></message>
   <message><source>Partitioner</source>
-    <translation>Partitionierer</translation></message>
+    <translation>Partitioner</translation></message>
   <message><source>The most messages to send per second. You can change it during the run.</source>
     <translation>Die Höchstzahl gesendeter Nachrichten pro Sekunde. Sie können sie während des Laufs ändern.</translation></message>
 </context>
@@ -20027,7 +20047,7 @@
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
   <message><source>%1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf %2</translation></message>
   <message numerus="yes"><source>At most %1 message(s)</source>
     <translation><numerusform>Höchstens %1 Nachricht</numerusform><numerusform>Höchstens %1 Nachrichten</numerusform></translation></message>
   <message><source>Before anything is written.</source>
@@ -20108,7 +20128,7 @@
   <message><source>Copy %1 to %2</source>
     <translation>%1 nach %2 kopieren</translation></message>
   <message><source>Could not save %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 konnte nicht gespeichert werden: %2</translation></message>
   <message><source>Count</source>
     <translation>Zählen</translation></message>
   <message><source>Import</source>
@@ -20154,13 +20174,13 @@
   <message><source>Send</source>
     <translation>Senden</translation></message>
   <message><source>Send %1 back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 zurücksenden</translation></message>
   <message><source>Send only the first messages of each topic. The rest can follow without them.</source>
     <translation>Nur die ersten Nachrichten jedes Topics senden. Der Rest kann ohne sie folgen.</translation></message>
   <message><source>Send without transactions</source>
     <translation>Ohne Transaktionen senden</translation></message>
   <message><source>Show as a command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als Befehl anzeigen</translation></message>
   <message><source>Stop</source>
     <translation>Stoppen</translation></message>
   <message><source>Stop after the current batch. The same form continues from there.</source>
@@ -20243,7 +20263,7 @@
 <context>
   <name>ui::schemas::SchemaDialog</name>
   <message><source>%1 cannot be read: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 kann nicht gelesen werden: %2</translation></message>
   <message><source>%1 is larger than 1 MB, too large for a registry.</source>
     <translation>%1 ist größer als 1 MB und damit zu groß für eine Registry.</translation></message>
   <message><source>Cancel</source>
@@ -20267,7 +20287,7 @@
   <message><source>New version of %1</source>
     <translation>Neue Version von %1</translation></message>
   <message><source>Open a file…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datei öffnen…</translation></message>
   <message><source>Open a schema</source>
     <translation>Schema öffnen</translation></message>
   <message><source>References</source>
@@ -20374,7 +20394,7 @@
   <message><source>Old messages can still be read, and the schema can be restored</source>
     <translation>Alte Nachrichten bleiben lesbar, und das Schema lässt sich wiederherstellen</translation></message>
   <message><source>Open its topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic öffnen</translation></message>
   <message><source>Producers register a schema with their first message. You can also register one here.</source>
     <translation>Producer registrieren ein Schema mit ihrer ersten Nachricht. Sie können auch hier eines registrieren.</translation></message>
   <message><source>Refresh</source>
@@ -20476,7 +20496,7 @@
   <message><source>Hide settings that need a broker restart</source>
     <translation>Einstellungen ausblenden, die einen Neustart des Brokers erfordern</translation></message>
   <message><source>No settings were edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Einstellung wurde bearbeitet</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
   <message><source>Reload the settings</source>
@@ -20488,7 +20508,7 @@
   <message><source>Settings</source>
     <translation>Einstellungen</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>These values apply to every broker that has none of its own.</source>
     <translation>Diese Werte gelten für jeden Broker, der keine eigenen hat.</translation></message>
   <message><source>Undo all edits on this page</source>
@@ -20556,7 +20576,7 @@
   <message><source>No broker reachable</source>
     <translation>Kein Broker erreichbar</translation></message>
   <message><source>No topics yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Topics</translation></message>
   <message><source>Off</source>
     <translation>Aus</translation></message>
   <message><source>Page title 17</source>
@@ -20720,7 +20740,7 @@
   <message><source>&amp;View</source>
     <translation>&amp;Ansicht</translation></message>
   <message><source>Add a connection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung hinzufügen</translation></message>
   <message><source>All commands</source>
     <translation>Alle Befehle</translation></message>
   <message><source>Back</source>
@@ -20903,7 +20923,7 @@
   <message><source>Partitions</source>
     <translation>Partitionen</translation></message>
   <message><source>State</source>
-    <translation>Status</translation></message>
+    <translation>Zustand</translation></message>
   <message><source>all replicas in sync</source>
     <translation>alle Replikate synchron</translation></message>
 </context>
@@ -20912,7 +20932,7 @@
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
   <message><source>Add cluster</source>
-    <translation>Cluster hinzufügen</translation></message>
+    <translation>Neuer Cluster</translation></message>
   <message><source>Add one to begin</source>
     <translation>Fügen Sie einen hinzu</translation></message>
   <message><source>Choose one</source>
@@ -20976,7 +20996,7 @@
 <context>
   <name>ui::state::CompareView</name>
   <message><source>%1 cannot be read: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 kann nicht gelesen werden: %2</translation></message>
   <message><source>Choose a state file first.</source>
     <translation>Wählen Sie zuerst eine Zustandsdatei.</translation></message>
   <message><source>Choose a state file or drop one here to see how the cluster differs from it. Nothing changes until you apply it.</source>
@@ -21079,7 +21099,7 @@
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
   <message><source>Enter a name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie einen Namen ein.</translation></message>
   <message><source>New number of partitions</source>
     <translation>Neue Anzahl der Partitionen</translation></message>
   <message><source>New total</source>
@@ -21096,7 +21116,7 @@
   <message><source>%1 expired</source>
     <translation>%1 abgelaufen</translation></message>
   <message><source>%1 is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist leer</translation></message>
   <message numerus="yes"><source>%1 message(s) analyzed, %2 read</source>
     <translation><numerusform>%1 Nachricht analysiert, %2 gelesen</numerusform><numerusform>%1 Nachrichten analysiert, %2 gelesen</numerusform></translation></message>
   <message><source>%1 read, %2 of the offsets</source>
@@ -21158,7 +21178,7 @@
   <message><source>Stop the analysis</source>
     <translation>Analyse stoppen</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>The topic's cleanup.policy does not include compact</source>
     <translation>Die cleanup.policy des Topics enthält nicht compact</translation></message>
   <message><source>There are too many keys to hold in memory, so their number is estimated from a sample.</source>
@@ -21205,7 +21225,7 @@
   <message><source>Consumers</source>
     <translation>Consumer</translation></message>
   <message><source>Loading the groups of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppen von %1 werden geladen</translation></message>
   <message><source>No group reads %1</source>
     <translation>Keine Gruppe liest %1</translation></message>
   <message><source>No known group reads %1</source>
@@ -21213,11 +21233,11 @@
   <message><source>Open group</source>
     <translation>Gruppe öffnen</translation></message>
   <message><source>Select a group first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie zuerst eine Gruppe aus</translation></message>
   <message><source>Show the group's partitions and members, or reset its offsets</source>
     <translation>Partitionen und Mitglieder der Gruppe anzeigen oder ihre Offsets zurücksetzen</translation></message>
   <message><source>There may be some, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Möglicherweise gibt es welche. Grund: %1.</translation></message>
   <message><source>groups may be missing</source>
     <translation>Gruppen können fehlen</translation></message>
 </context>
@@ -21369,7 +21389,7 @@
   <message><source>Reload this topic</source>
     <translation>Dieses Topic neu laden</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>There is no topic %1</source>
     <translation>Es gibt kein Topic %1</translation></message>
 </context>
@@ -21384,7 +21404,7 @@
   <message><source>Discard</source>
     <translation>Verwerfen</translation></message>
   <message><source>No settings were edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Einstellung wurde bearbeitet</translation></message>
   <message><source>Review the plan and apply the new values</source>
     <translation>Den Plan prüfen und die neuen Werte anwenden</translation></message>
   <message><source>Show or hide what the log cleaner removes</source>
@@ -21457,7 +21477,7 @@
   <message><source>Internal topics</source>
     <translation>Interne Topics</translation></message>
   <message><source>Loading the topics of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topics von %1 werden geladen</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
   <message><source>No topic is known to be under min.insync.replicas.</source>
@@ -21465,11 +21485,11 @@
   <message><source>No topic matches the filter.</source>
     <translation>Kein Topic passt zum Filter.</translation></message>
   <message><source>No topics yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Topics</translation></message>
   <message><source>No visible topic has problems any more.</source>
     <translation>Kein sichtbares Topic hat mehr Probleme.</translation></message>
   <message><source>Open in a new tab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In neuem Tab öffnen</translation></message>
   <message><source>Open the application</source>
     <translation>Anwendung öffnen</translation></message>
   <message><source>Partitions</source>
@@ -21505,7 +21525,7 @@
   <message><source>Show this topic's leaders, replicas and offsets</source>
     <translation>Leader, Replikate und Offsets dieses Topics anzeigen</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>This login may not describe them, so they are not listed or counted.</source>
     <translation>Dieser Anmeldung fehlt für sie das Recht Describe, daher werden sie weder aufgelistet noch gezählt.</translation></message>
   <message><source>Topics</source>
@@ -21578,11 +21598,11 @@
   <message><source>Will be recorded in the audit log.</source>
     <translation>Wird im Audit-Log festgehalten.</translation></message>
   <message><source>With Kafka's tools</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit Kafkas Werkzeugen</translation></message>
   <message><source>With curl</source>
     <translation>Mit curl</translation></message>
   <message><source>With the samsa command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit dem Befehl samsa</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
   <message><source>removed</source>

@@ -431,6 +431,8 @@
 </context>
 <context>
   <name>State</name>
+  <message numerus="yes"><source>%1 and %n more</source>
+    <translation><numerusform>%1 and %n more</numerusform><numerusform>%1 and %n more</numerusform></translation></message>
   <message numerus="yes"><source>%Ln created</source>
     <translation><numerusform>%Ln created</numerusform><numerusform>%Ln created</numerusform></translation></message>
   <message numerus="yes"><source>%Ln deleted</source>
@@ -453,11 +455,6 @@
     <translation><numerusform>The file has %n more mistake.</numerusform><numerusform>The file has %n more mistakes.</numerusform></translation></message>
   <message numerus="yes"><source>The file lists %n version(s) of %1, and a reference counts them from 1.</source>
     <translation><numerusform>The file lists %n version of %1, and a reference counts them from 1.</numerusform><numerusform>The file lists %n versions of %1, and a reference counts them from 1.</numerusform></translation></message>
-</context>
-<context>
-  <name>StateCopy</name>
-  <message numerus="yes"><source>There are %n more note(s).</source>
-    <translation><numerusform>There is %n more note.</numerusform><numerusform>There are %n more notes.</numerusform></translation></message>
 </context>
 <context>
   <name>Text</name>

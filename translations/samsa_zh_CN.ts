@@ -678,6 +678,8 @@
     <translation>Samsa 监视该组的时间还不够长</translation></message>
   <message><source>Set the webhook of %1</source>
     <translation>设置 %1 的 Webhook</translation></message>
+  <message><source>Set the webhook of %1</source><comment>done</comment>
+    <translation type="unfinished"></translation></message>
   <message><source>Set webhook</source>
     <translation>设置 Webhook</translation></message>
   <message><source>Silence</source>
@@ -2363,6 +2365,8 @@
     <translation>重置偏移量</translation></message>
   <message><source>Reset the offsets of %1</source>
     <translation>重置 %1 的偏移量</translation></message>
+  <message><source>Reset the offsets of %1</source><comment>done</comment>
+    <translation type="unfinished"></translation></message>
   <message><source>Restart</source>
     <translation>重启</translation></message>
   <message><source>Restart %1 and all its tasks</source>
@@ -3902,6 +3906,8 @@
     <translation>用户的密码；在 Confluent Cloud 上为密钥的 Secret，代替 KAFKA_API_SECRET。</translation></message>
   <message><source>These brokers are reachable only from a VPC. Connect through a VPN, or add an SSH host to the connection.</source>
     <translation>这些 Broker 只能从 VPC 内访问。请通过 VPN 连接，或为连接添加 SSH 主机。</translation></message>
+  <message><source>This is the cluster in %1. Another may have the same name. %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This is the region of your account, not that of the cluster.</source>
     <translation>这是账号所在的区域，而不是集群的区域。</translation></message>
   <message><source>This login sees no Kafka cluster.</source>
@@ -4791,45 +4797,45 @@
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> 及另外 %n 个</numerusform></translation></message>
   <message><source>%1 ends before the committed offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的末尾在已提交的偏移量之前。</translation></message>
   <message><source>%1 exists</source>
     <translation>%1 已存在</translation></message>
   <message><source>%1 has not advanced for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已有 %2没有进展。</translation></message>
   <message><source>%1 is not a share group, so Kafka does not count its deliveries.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 不是共享组，因此 Kafka 不统计其投递次数。</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 尚未列出</translation></message>
   <message><source>%1 message behind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>落后 %1 条消息</translation></message>
   <message><source>%1 messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条消息</translation></message>
   <message><source>%1 messages behind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>落后 %1 条消息</translation></message>
   <message><source>%1 messages waiting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条消息等待中</translation></message>
   <message><source>%1 of %2 partitions as planned</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 个分区中有 %1 个符合计划</translation></message>
   <message><source>%1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 上的 %1</translation></message>
   <message><source>%1 read again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新读取 %1</translation></message>
   <message><source>%1 skipped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>跳过 %1</translation></message>
   <message><source>%1 still exists</source>
     <translation>%1 仍然存在</translation></message>
   <message><source>%1, about %2 to go</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，大约还需 %2</translation></message>
   <message><source>%1, since %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，自 %2 起</translation></message>
   <message><source>%1, steady</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，保持平稳</translation></message>
   <message><source>%1: %2</source>
     <translation>%1：%2</translation></message>
   <message numerus="yes"><source>%n partition(s) as planned</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个分区符合计划</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个分区将没有已提交的偏移量，因此由 auto.offset.reset 决定消费者从何处开始。</numerusform></translation></message>
   <message><source>--%1 takes a whole number, but got '%2'</source>
     <translation>--%1 需要整数，但收到的是“%2”</translation></message>
   <message><source>--set names %1 twice</source>
@@ -4841,37 +4847,37 @@
   <message><source>--topic takes a name, or a name with partitions such as orders:0,2, but got '%1'</source>
     <translation>--topic 需要名称或带分区的名称（如 orders:0,2），但收到的是“%1”</translation></message>
   <message><source>0 s</source>
-    <translation type="unfinished"></translation></message>
+    <translation>0 秒</translation></message>
   <message><source>1 message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 条消息</translation></message>
   <message><source>1 message waiting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 条消息等待中</translation></message>
   <message numerus="yes"><source>; %n more partition(s) affected</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>；另有 %n 个分区受影响</numerusform></translation></message>
   <message><source>; earlier messages were deleted unread</source>
-    <translation type="unfinished"></translation></message>
+    <translation>；更早的消息未被读取就已删除</translation></message>
   <message><source>A topic, or some of its partitions: orders:0,2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>一个主题或其部分分区：orders:0,2。</translation></message>
   <message><source>An open transaction at offset %1 of %2 holds up read_committed consumers; %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 中偏移量 %1 处未结束的事务阻塞了 read_committed 消费者；%3</translation></message>
   <message><source>An open transaction holds up %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>一个未结束的事务阻塞了 %1。</translation></message>
   <message><source>Assignor</source>
     <translation>分配器</translation></message>
   <message><source>Behind</source>
     <translation>落后</translation></message>
   <message><source>Cannot be undone: Kafka cannot restore acknowledgements.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法撤销：Kafka 无法恢复确认。</translation></message>
   <message><source>Cannot be undone: some partitions have no start offset to return to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法撤销：部分分区没有可返回的起始偏移量。</translation></message>
   <message><source>Cannot be undone: there are no offsets to restore.</source>
     <translation>无法撤销：没有可恢复的偏移量。</translation></message>
   <message><source>Changelogs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更日志</translation></message>
   <message><source>Changes where the group continues reading. Its consumers must be stopped. Without --topic, it covers every partition in which the group has an offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改组继续读取的位置。其消费者必须已停止。不指定 --topic 时，涵盖该组有偏移量的所有分区。</translation></message>
   <message numerus="yes"><source>Commits an offset for %n partition(s) that had none.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>为 %n 个原本没有偏移量的分区提交偏移量。</numerusform></translation></message>
   <message><source>Consumers can join it.</source>
     <translation>消费者可以加入该组。</translation></message>
   <message><source>Consumers cannot join it until it is created again.</source>
@@ -4879,9 +4885,9 @@
   <message><source>Consumers that restart in this group begin as set by %1.</source>
     <translation>在此组中重启的消费者将按 %1 的设置开始。</translation></message>
   <message><source>Continue at this offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从此偏移量继续。</translation></message>
   <message><source>Continue with the first message at or after this time, such as yesterday or 2026-03-01T12:00.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从此时间或之后的第一条消息继续，例如 昨天 或 2026-03-01T12:00。</translation></message>
   <message><source>Coordinator</source>
     <translation>协调器</translation></message>
   <message><source>Create a consumer group</source>
@@ -4895,7 +4901,7 @@
   <message><source>Created group %1</source>
     <translation>已创建组 %1</translation></message>
   <message><source>Creates the group, which does not exist yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建尚不存在的该组。</translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>
     <translation><numerusform>删除 %n 个组</numerusform></translation></message>
   <message><source>Delete group</source>
@@ -4915,11 +4921,11 @@
   <message><source>Deletes its start offsets, acknowledgements and delivery counts.</source>
     <translation>删除其起始偏移量、确认记录和投递次数。</translation></message>
   <message><source>Deliveries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>投递次数</translation></message>
   <message><source>From offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>起始偏移量</translation></message>
   <message><source>Fully caught up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已完全追上。</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>Groups</source>
@@ -4927,31 +4933,31 @@
   <message><source>Groups that no consumer has used yet may be missing, because %1 could not be asked: %2</source>
     <translation>由于无法查询 %1，可能缺少尚未被消费者使用过的组：%2</translation></message>
   <message><source>Hands the member's partitions to the others without waiting for its session to time out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将该成员的分区交给其他成员，而不等待其会话超时。</translation></message>
   <message><source>If the consumer is still running, it joins again by itself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如果消费者仍在运行，它会自行重新加入。</translation></message>
   <message><source>If the group does not exist, create it as a share group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如果该组不存在，则将其创建为共享组。</translation></message>
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它保存着一次正在运行或已中断的重放的位置。</translation></message>
   <message><source>Its consumers begin at these offsets.</source>
     <translation>其消费者从这些偏移量开始。</translation></message>
   <message><source>Its consumers stopped a moment ago.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其消费者刚刚停止。</translation></message>
   <message><source>Its members have no partitions.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其成员没有分区。</translation></message>
   <message><source>Its offsets expired, or its topics were deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其偏移量已过期，或其主题已被删除。</translation></message>
   <message><source>Kafka cannot remove members of a %1 group; stop the client instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 无法移除 %1 组的成员；请改为停止客户端</translation></message>
   <message><source>Kafka records a delivery only when it ends. The login needs Read on __share_group_state.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 仅在投递结束时才记录它。登录身份需要 __share_group_state 的 Read 权限。</translation></message>
   <message><source>Keeping up: its lag keeps returning to near zero.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>跟得上：积压总是回落到接近零。</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
   <message><source>Lag growing by %1 per second</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压每秒增长 %1</translation></message>
   <message><source>List groups with their lag</source>
     <translation>列出各组及其积压</translation></message>
   <message><source>List only the groups that match. * stands for any text.</source>
@@ -4959,33 +4965,33 @@
   <message><source>Members</source>
     <translation>成员</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息</translation></message>
   <message><source>Messages of %1 were deleted before the group read them.</source>
     <translation>%1 的部分消息在该组读取之前已被删除。</translation></message>
   <message><source>Move by this many offsets. A negative number moves back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移动指定数量的偏移量。负数表示后退。</translation></message>
   <message><source>Nearly caught up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>即将追上。</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个分区没有变化。</numerusform></translation></message>
   <message><source>No committed offset to shift, so left unchanged: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有可移动的已提交偏移量，因此保持不变：%1。</translation></message>
   <message><source>No group was found.</source>
     <translation>未找到组。</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有等待再次投递的消息。</translation></message>
   <message><source>Nobody has read %1 for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已有 %2无人读取。</translation></message>
   <message><source>Nobody has read %1 for %2; %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已有 %2无人读取；%3</translation></message>
   <message><source>Nothing is committed in %1, although messages arrived %2 ago; up to %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中没有任何提交，尽管消息在 %2前就已到达；最多 %3</translation></message>
   <message><source>Nothing is committed in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中没有任何提交。</translation></message>
   <message><source>Nothing is committed in %1; up to %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中没有任何提交；最多 %2。</translation></message>
   <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 已提交偏移量 %1，但分区在 %3 处结束：主题被重新创建过，或丢失了消息。</translation></message>
   <message><source>On Heroku's shared plans, a group has to be created before consumers can join it. Elsewhere, create one so that it gets every message that arrives from now on.</source>
     <translation>在 Heroku 的共享套餐中，必须先创建组，消费者才能加入。在其他地方，创建组可使其收到从现在起到达的每条消息。</translation></message>
   <message><source>On this %1 plan, every group's name begins with “%2”. Clients use the whole name.</source>
@@ -4993,109 +4999,109 @@
   <message><source>One look cannot tell whether a lag is growing or a consumer is stalled. `samsa watch` and the window follow groups over time.</source>
     <translation>单次查看无法判断积压是否在增长或消费者是否停滞。`samsa watch` 和窗口会持续跟踪各组。</translation></message>
   <message><source>Out of range, so set to the nearest offset: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>超出范围，因此设为最接近的偏移量：%1。</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Partitions</source>
     <translation>分区</translation></message>
   <message><source>Protocol</source>
     <translation>协议</translation></message>
   <message><source>Read all messages again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新读取所有消息。</translation></message>
   <message><source>Reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取</translation></message>
   <message><source>Remove a member from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从 %1 中移除成员</translation></message>
   <message><source>Remove a member from a group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从组中移除成员</translation></message>
   <message><source>Remove member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除成员</translation></message>
   <message><source>Removed a member from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已从 %1 中移除成员</translation></message>
   <message><source>Repartitions to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重分区到</translation></message>
   <message><source>Reset a group's offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重置组的偏移量</translation></message>
   <message><source>Reset offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重置偏移量</translation></message>
   <message><source>Reset offsets of %1</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>Reset the offsets of %1</source>
     <translation>重置 %1 的偏移量</translation></message>
-  <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it.</source>
+  <message><source>Reset the offsets of %1</source><comment>done</comment>
     <translation type="unfinished"></translation></message>
+  <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it.</source>
+    <translation>设置单个分区的偏移量：orders:0=42。偏移量“none”表示删除。</translation></message>
   <message><source>Show a group's offsets, lag and members</source>
     <translation>显示组的偏移量、积压和成员</translation></message>
   <message><source>Show a share group's messages in flight</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示共享组正在投递的消息</translation></message>
   <message><source>Skip all unread messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>跳过所有未读消息。</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
   <message><source>Status</source>
     <translation>状况</translation></message>
   <message><source>Subtopology</source>
-    <translation type="unfinished"></translation></message>
+    <translation>子拓扑</translation></message>
   <message><source>The cluster does not report this group's lag, so the numbers ignore messages that were acknowledged after the start offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群不报告该组的积压，因此这些数字未考虑起始偏移量之后已确认的消息。</translation></message>
   <message><source>The consumer of %1 has not advanced for %2; %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的消费者已有 %2没有进展；%3</translation></message>
   <message><source>The consumers of this group commit without joining it, as Flink's do, and Samsa could not check whether they are running. Stop them first, or their next commit overwrites this change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组的消费者不加入组就提交（如 Flink 的消费者），Samsa 无法检查它们是否正在运行。请先停止它们，否则其下一次提交会覆盖此更改。</translation></message>
   <message><source>The group could not be read completely: %1</source>
     <translation>无法完整读取该组：%1</translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组会忘记其投递次数，以及之后哪些消息已被确认。</translation></message>
   <message><source>The group has no members but still commits, most recently %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组没有成员但仍在提交，最近一次是 %1。可能有 Flink 之类的作业正在运行。请先停止它，否则其下一次提交会覆盖此更改。</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>该组尚无拓扑。</translation></message>
   <message><source>The group may have more offsets than are listed, because %1. They are deleted too, and undo cannot restore them.</source>
     <translation>该组的偏移量可能多于所列。原因：%1。它们也会被删除，且撤销无法恢复。</translation></message>
   <message><source>The group may have offsets in other topics, which are not reset, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组可能在其他主题中还有偏移量，它们不会被重置。原因：%1。</translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组将再均衡。该成员已读取但未提交的消息会被再次读取。</translation></message>
   <message><source>The group starts at the present end of this topic.</source>
     <translation>该组从此主题当前的末尾开始。</translation></message>
   <message><source>The group.</source>
     <translation>组。</translation></message>
   <message><source>The group. It is created if --topic is given and it does not exist.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组。如果指定了 --topic 且该组不存在，则会创建它。</translation></message>
   <message><source>The groups to delete.</source>
     <translation>要删除的组。</translation></message>
   <message><source>The lag is the number of messages that a group can still read. Behind is the age of the oldest of them.</source>
     <translation>积压是组仍可读取的消息数。落后是其中最早一条距今的时间。</translation></message>
   <message><source>The lag is unknown because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压未知。原因：%1。</translation></message>
   <message><source>The lag may be higher because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压可能更高。原因：%1。</translation></message>
   <message><source>The lag of %1 has not fallen for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的积压已有 %2未下降。</translation></message>
   <message><source>The lag of %1 has not fallen for %2: it went from %3 to %4</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的积压已有 %2未下降：从 %3 变为 %4</translation></message>
   <message numerus="yes"><source>The lag of %n more group(s) is not exact.</source>
     <translation><numerusform>另有 %n 个组的积压不精确。</numerusform></translation></message>
   <message><source>The member's ID, its instance ID, or a client ID that no other member has.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>成员的 ID、其实例 ID，或其他成员都没有的客户端 ID。</translation></message>
   <message><source>The name of the new group.</source>
     <translation>新组的名称。</translation></message>
   <message><source>The offset of %1 went back from %2 to %3, %4</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的偏移量从 %2 回退到 %3，%4</translation></message>
   <message><source>The share group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>共享组。</translation></message>
   <message><source>The workers of a Kafka Connect cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka Connect 集群的 Worker。</translation></message>
   <message><source>These numbers are %1 old, because %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些数字是 %1前的。原因：%2。</translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
     <translation>无法读取这些偏移量，因此撤销无法恢复它们：%1。</translation></message>
   <message><source>These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些偏移量已不存在，因此由 auto.offset.reset 决定消费者从何处开始：%1。</translation></message>
   <message><source>This login may not see all of the group's offsets.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份可能看不到该组的全部偏移量。</translation></message>
   <message><source>This login sees all of the group's offsets.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份可以看到该组的所有偏移量。</translation></message>
   <message><source>To undo it, delete the group.</source>
     <translation>如需撤销，请删除该组。</translation></message>
   <message><source>Topology</source>
@@ -5105,2320 +5111,2320 @@
   <message><source>Undo creates the group again, with its offsets.</source>
     <translation>撤销会重新创建该组及其偏移量。</translation></message>
   <message><source>Undo restores the current offsets if the group has not read since.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如果该组此后没有读取，撤销会恢复当前的偏移量。</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会恢复起始偏移量，但不会恢复其后的确认。</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them: up to %1 would be delivered again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会恢复起始偏移量，但不会恢复其后的确认：最多 %1会被再次投递。</translation></message>
   <message><source>Undo restores these offsets.</source>
     <translation>撤销会恢复这些偏移量。</translation></message>
   <message><source>Up to %1 message will be read again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最多 %1 条消息将被再次读取。</translation></message>
   <message><source>Up to %1 message will be skipped: this group will never read it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最多 %1 条消息将被跳过：该组永远不会读取它。</translation></message>
   <message><source>Up to %1 messages will be read again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最多 %1 条消息将被再次读取。</translation></message>
   <message><source>Up to %1 messages will be skipped: this group will never read them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最多 %1 条消息将被跳过：该组永远不会读取它们。</translation></message>
   <message><source>Waiting for more commits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在等待更多提交。</translation></message>
   <message><source>a group needs a name</source>
     <translation>组需要名称</translation></message>
   <message><source>a group with this name already exists</source>
     <translation>已存在同名的组</translation></message>
   <message><source>acknowledged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已确认</translation></message>
   <message><source>an offset cannot be negative; to go back, use --shift-by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量不能为负数；如需后退，请使用 --shift-by</translation></message>
   <message><source>archived</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已归档</translation></message>
   <message><source>behind</source>
     <translation>落后</translation></message>
   <message><source>broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>caught up</source>
     <translation>已追上</translation></message>
   <message><source>choose exactly one of %1</source>
     <translation>请从 %1 中选择且只选择一个</translation></message>
   <message><source>committing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>提交中</translation></message>
   <message><source>create group %1</source>
     <translation>创建组 %1</translation></message>
   <message><source>delete group %1</source>
     <translation>删除组 %1</translation></message>
   <message><source>deliveries of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的投递</translation></message>
   <message><source>describe group %1</source>
     <translation>查询组 %1</translation></message>
   <message><source>empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>空</translation></message>
   <message><source>every partition is already at that offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有分区都已位于该偏移量</translation></message>
   <message><source>fine</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正常</translation></message>
   <message><source>gone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已消失</translation></message>
   <message><source>group</source>
     <translation>组</translation></message>
   <message numerus="yes"><source>it has %n member(s) (%1): stop all consumers before resetting offsets</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>它有 %n 个成员（%1）：重置偏移量前请停止所有消费者</numerusform></translation></message>
   <message numerus="yes"><source>it has %n member(s): stop them first</source>
     <translation><numerusform>该组有 %n 个成员：请先停止它们</numerusform></translation></message>
   <message><source>it has already left the group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它已离开该组</translation></message>
   <message><source>lag growing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压增长中</translation></message>
   <message><source>lagging</source>
-    <translation type="unfinished"></translation></message>
+    <translation>落后</translation></message>
   <message><source>no offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无偏移量</translation></message>
   <message><source>none skipped or read again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无跳过或重新读取</translation></message>
   <message><source>not acknowledged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未确认</translation></message>
   <message><source>not known yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚不清楚</translation></message>
   <message><source>not ready</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未就绪</translation></message>
   <message><source>past the end</source>
-    <translation type="unfinished"></translation></message>
+    <translation>超出末尾</translation></message>
   <message><source>rebalancing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>再均衡中</translation></message>
   <message><source>recovering</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复中</translation></message>
   <message><source>remove a member from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从 %1 中移除成员</translation></message>
   <message><source>replay</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重放</translation></message>
   <message><source>reset offsets</source>
     <translation>重置偏移量</translation></message>
   <message><source>reset offsets of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重置 %1 的偏移量</translation></message>
   <message><source>rewound</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已回退</translation></message>
   <message><source>several members are called %1; use a member ID from `samsa group describe`</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有多个成员名为 %1；请使用 `samsa group describe` 中的成员 ID</translation></message>
   <message><source>stable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>稳定</translation></message>
   <message><source>stalled</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停滞</translation></message>
   <message><source>stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已停止</translation></message>
   <message><source>the group exists, but %1</source>
     <translation>该组存在，但%1</translation></message>
   <message numerus="yes"><source>the group has %n member(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>该组有 %n 个成员</numerusform></translation></message>
   <message><source>the group has active members (%1)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组有活动成员（%1）</translation></message>
   <message><source>the group has no member %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组没有成员 %1</translation></message>
   <message><source>the group has no offsets; choose a topic to give it some</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组没有偏移量；请选择一个主题来为其设置偏移量</translation></message>
   <message><source>the group is %1; offsets can only be reset while it has no members</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组的状态为 %1；只有在没有成员时才能重置偏移量</translation></message>
   <message><source>the offset of %1 could not be committed: %2</source>
     <translation>无法提交 %1 的偏移量：%2</translation></message>
   <message><source>the offset of %1 could not be read: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %1 的偏移量：%2</translation></message>
   <message><source>the offsets of %1 are not available; it may have no leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的偏移量不可用；它可能没有 Leader</translation></message>
   <message><source>the stored offsets cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取已存储的偏移量</translation></message>
   <message><source>there is no partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1 不存在</translation></message>
   <message><source>there is no such group</source>
     <translation>该组不存在</translation></message>
   <message><source>there is no such group; choose a topic to create the group with offsets for that topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组不存在；请选择一个主题，以创建带有该主题偏移量的组</translation></message>
   <message><source>there is no topic %1</source>
     <translation>没有主题 %1</translation></message>
   <message><source>this cluster creates a group when its first consumer joins; to create it earlier, name its topics with --topic</source>
     <translation>此集群在第一个消费者加入时创建组；如需提前创建，请用 --topic 指定其主题</translation></message>
   <message><source>this login no longer sees the same topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份看到的主题已发生变化</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
 </context>
 <context>
   <name>HealthEvidence</name>
   <message><source>%1 of its %2 voters do not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其 %2 个投票者中有 %1 个没有响应</translation></message>
   <message><source>the brokers cannot reach an active controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 无法连接到活动控制器</translation></message>
   <message><source>the cluster does not describe its quorum (%1)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群不提供其仲裁的信息（%1）</translation></message>
   <message><source>the cluster drops requests for its quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群丢弃了查询其仲裁的请求</translation></message>
   <message><source>the quorum has not answered yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仲裁尚未响应</translation></message>
   <message><source>the quorum is not answering</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仲裁没有响应</translation></message>
   <message><source>this cluster does not report a KRaft quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群未报告 KRaft 仲裁</translation></message>
   <message><source>this login may not describe the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份没有集群的 Describe 权限</translation></message>
 </context>
 <context>
   <name>InterruptedReplays</name>
   <message><source>Pause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停</translation></message>
   <message><source>Resume</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止</translation></message>
   <message><source>paused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已暂停</translation></message>
   <message><source>running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行中</translation></message>
 </context>
 <context>
   <name>JsonNode</name>
   <message><source>(%1 bytes)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>（%1 字节）</translation></message>
   <message><source>array, %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数组，%1</translation></message>
   <message><source>no bytes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无字节</translation></message>
   <message numerus="yes"><source>object, %n field(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>对象，%n 个字段</numerusform></translation></message>
 </context>
 <context>
   <name>Ksql</name>
   <message><source>%1 is now stored in another topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 现在存储在另一个主题中</translation></message>
   <message><source>%1 is stored in the topic %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 存储在主题 %2 中。</translation></message>
   <message><source>%1 stands for a value that Samsa does not store. Write the value again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 代表一个 Samsa 不存储的值。请重新输入该值</translation></message>
   <message><source>A file with the statements.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>包含语句的文件。</translation></message>
   <message><source>A push query reads only new messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>推送查询只读取新消息。</translation></message>
   <message><source>A terminated query loses its state and cannot be resumed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>被终止的查询会丢失其状态，且无法恢复。</translation></message>
   <message><source>Deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除</translation></message>
   <message><source>Details</source>
-    <translation type="unfinished"></translation></message>
+    <translation>详情</translation></message>
   <message><source>End a SELECT after this many rows.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在指定行数后结束 SELECT。</translation></message>
   <message><source>End a SELECT after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在指定秒数后结束 SELECT。</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组</translation></message>
   <message><source>Key format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键格式</translation></message>
   <message><source>Latest error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最近的错误</translation></message>
   <message><source>List ksqlDB's streams, tables and queries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出 ksqlDB 的流、表和查询</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>No query is running.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有正在运行的查询。</translation></message>
   <message><source>No row has arrived so far.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目前尚未收到任何行。</translation></message>
   <message><source>PRINT is not supported. Open the topic in Messages, or use samsa search</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不支持 PRINT。请在“消息”中打开该主题，或使用 samsa search</translation></message>
   <message><source>Queries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查询</translation></message>
   <message><source>Query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查询</translation></message>
   <message><source>RUN SCRIPT works only in ksqlDB's own shell. Paste the script, or use --file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>RUN SCRIPT 只能在 ksqlDB 自己的 shell 中使用。请粘贴脚本，或使用 --file</translation></message>
   <message numerus="yes"><source>Ran %n ksqlDB statement(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>已运行 %n 条 ksqlDB 语句</numerusform></translation></message>
   <message><source>Reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取</translation></message>
   <message><source>Rows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>行</translation></message>
   <message><source>Run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行</translation></message>
   <message numerus="yes"><source>Run %n ksqlDB statement(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>运行 %n 条 ksqlDB 语句</numerusform></translation></message>
   <message><source>Run a SELECT although the cluster has masking rules. The audit log records it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>即使集群有脱敏规则也运行 SELECT。审计日志会记录此操作。</translation></message>
   <message><source>Run ksqlDB statements</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行 ksqlDB 语句</translation></message>
   <message><source>Run ksqlDB statements that change something</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行会做出更改的 ksqlDB 语句</translation></message>
   <message><source>Run ksqlDB statements that only read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行只读的 ksqlDB 语句</translation></message>
   <message><source>Samsa cannot undo this. It can undo only CREATE STREAM, CREATE TABLE, PAUSE and RESUME.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法撤销此操作。它只能撤销 CREATE STREAM、CREATE TABLE、PAUSE 和 RESUME。</translation></message>
   <message numerus="yes"><source>Samsa ended the query after %n row(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>Samsa 在 %n 行后结束了查询</numerusform></translation></message>
   <message numerus="yes"><source>Samsa ended the query after %n second(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>Samsa 在 %n 秒后结束了查询</numerusform></translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>状态</translation></message>
   <message><source>Streams</source>
-    <translation type="unfinished"></translation></message>
+    <translation>流</translation></message>
   <message><source>Tables</source>
-    <translation type="unfinished"></translation></message>
+    <translation>表</translation></message>
   <message><source>The list is empty.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列表为空。</translation></message>
   <message><source>The query %1, which writes to %2, ends.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>写入 %2 的查询 %1 将结束。</translation></message>
   <message><source>The query returned no rows.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查询未返回任何行。</translation></message>
   <message><source>The server has no streams.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器上没有流。</translation></message>
   <message><source>The server has no tables.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器上没有表。</translation></message>
   <message><source>The server is the connection's setting ksql.url.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器由连接的配置 ksql.url 指定。</translation></message>
   <message><source>The statements run in order. If one fails, those before it stay in effect.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>语句按顺序运行。如果某条失败，之前的语句仍然有效。</translation></message>
   <message><source>The statements, separated by semicolons.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>语句，以分号分隔。</translation></message>
   <message><source>The topic %1 and its messages stay.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1 及其消息将保留。</translation></message>
   <message><source>The topic %1 is deleted with all its messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1 及其所有消息将被删除。</translation></message>
   <message><source>The topic behind the stream or table is deleted with all its messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该流或表背后的主题及其所有消息将被删除。</translation></message>
   <message><source>These are SELECT, SHOW, LIST, DESCRIBE, EXPLAIN and ASSERT.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>即 SELECT、SHOW、LIST、DESCRIBE、EXPLAIN 和 ASSERT。</translation></message>
   <message><source>These include CREATE, DROP, INSERT, PAUSE and TERMINATE. SET and DEFINE apply to the statements that follow them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>包括 CREATE、DROP、INSERT、PAUSE 和 TERMINATE。SET 和 DEFINE 作用于其后的语句。</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Undo runs %1 Topics and their messages stay.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会运行 %1 主题及其消息将保留。</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
   <message><source>Value format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值格式</translation></message>
   <message><source>Writes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>写入</translation></message>
   <message><source>a SELECT must be the last statement, because it may never end</source>
-    <translation type="unfinished"></translation></message>
+    <translation>SELECT 必须是最后一条语句，因为它可能永远不会结束</translation></message>
   <message><source>a proxy got no answer from the server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>代理未收到服务器的响应</translation></message>
   <message><source>a row is larger than 64 MB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有一行大于 64 MB</translation></message>
   <message><source>deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除</translation></message>
   <message><source>failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败</translation></message>
   <message><source>give either the statements or --file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请提供语句或 --file，二者选一</translation></message>
   <message><source>it has no statement to run. SET and DEFINE apply only to statements that follow them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其中没有可运行的语句。SET 和 DEFINE 只作用于其后的语句</translation></message>
   <message><source>it is longer than 4 million characters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>长度超过 400 万个字符</translation></message>
   <message><source>it must be between 1 and %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>必须介于 1 和 %1 之间</translation></message>
   <message><source>ksqlDB at %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>位于 %1 的 ksqlDB</translation></message>
   <message><source>line %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 行</translation></message>
   <message><source>paused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已暂停</translation></message>
   <message><source>running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行中</translation></message>
   <message><source>setting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配置</translation></message>
   <message><source>statement %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>语句 %1</translation></message>
   <message><source>statement %1 of %2 failed, and those before it stay in effect: %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 条语句（共 %2 条）失败，之前的语句仍然有效：%3</translation></message>
   <message><source>the answer (HTTP %1) is not that of a ksqlDB server; check the address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该响应（HTTP %1）不是来自 ksqlDB 服务器；请检查地址</translation></message>
   <message><source>the answer to SHOW %1 has no list</source>
-    <translation type="unfinished"></translation></message>
+    <translation>SHOW %1 的响应中没有列表</translation></message>
   <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群有脱敏规则，而 ksqlDB 的行无法脱敏</translation></message>
   <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked. Add --show-originals to see them; the audit log records that</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群有脱敏规则，而 ksqlDB 的行无法脱敏。添加 --show-originals 即可查看；审计日志会记录此操作</translation></message>
   <message><source>the comment is not closed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>注释未闭合</translation></message>
   <message><source>the connection names no ksqlDB server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该连接未指定 ksqlDB 服务器</translation></message>
   <message><source>the connection names no ksqlDB server. Add ksql.url to its settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该连接未指定 ksqlDB 服务器。请在其配置中添加 ksql.url</translation></message>
   <message><source>the login may not do this</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权执行此操作</translation></message>
   <message><source>the quote %1 is not closed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>引号 %1 未闭合</translation></message>
   <message><source>the response is not that of a ksqlDB server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该响应不是来自 ksqlDB 服务器</translation></message>
   <message><source>the response was cut off</source>
-    <translation type="unfinished"></translation></message>
+    <translation>响应被截断</translation></message>
   <message><source>the rows of a query on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对 %1 的查询所返回的行</translation></message>
   <message><source>the script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>脚本</translation></message>
   <message><source>the server confirmed it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器已确认</translation></message>
   <message><source>the server is starting or overloaded; try again shortly</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器正在启动或已过载；请稍后重试</translation></message>
   <message><source>the server queued the statement, but has not confirmed that it ran</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器已将语句加入队列，但尚未确认其已执行</translation></message>
   <message><source>the server refused the login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器拒绝了登录</translation></message>
   <message><source>the server sent a row that does not match its columns</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器发送了与列不匹配的行</translation></message>
   <message><source>the server sent a row that is not JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器发送了不是 JSON 的行</translation></message>
   <message><source>this statement does not only read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此语句不是只读的</translation></message>
   <message><source>this statement may change something. Run it with ksql run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此语句可能会做出更改。请使用 ksql run 运行</translation></message>
   <message><source>this statement only reads. Run it with ksql query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此语句是只读的。请使用 ksql query 运行</translation></message>
   <message><source>unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知</translation></message>
 </context>
 <context>
   <name>Kubectl</name>
   <message><source>%1 kubectl says: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 kubectl 提示：%2</translation></message>
   <message><source>Kubernetes forbids this. Ask its administrator for access, or use another context.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kubernetes 禁止此操作。请向其管理员申请权限，或使用其他上下文。</translation></message>
   <message><source>Kubernetes has no such object. Check its name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kubernetes 中没有此对象。请检查其名称。</translation></message>
   <message><source>No pod behind %1 is ready. Wait until one is, or find out why with “%2”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 背后没有就绪的 Pod。请等待其就绪，或用“%2”查明原因。</translation></message>
   <message><source>No service or pod in the namespace %1 has the address %2:%3. Compare it with what “%4” lists. If it is an external listener's, connect without Kubernetes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命名空间 %1 中没有地址为 %2:%3 的服务或 Pod。请与“%4”列出的内容对照。如果这是外部监听器的地址，请不通过 Kubernetes 连接。</translation></message>
   <message><source>Several Strimzi clusters advertise %1: %2. Add ?cluster=NAME to the route.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有多个 Strimzi 集群公布了 %1：%2。请在路由中添加 ?cluster=NAME。</translation></message>
   <message><source>Several brokers or listeners of %1 advertise %2. Use another listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的多个 Broker 或监听器公布了 %2。请使用其他监听器。</translation></message>
   <message><source>The Kubernetes API server cannot be reached. Check your network and VPN, and that your address is on the server's allowlist.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法连接 Kubernetes API 服务器。请检查网络和 VPN，并确认您的地址在服务器的允许列表中。</translation></message>
   <message><source>The login plug-in %1 was not found. Install it, and make sure that its folder is in PATH.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到登录插件 %1。请安装它，并确保其所在文件夹位于 PATH 中。</translation></message>
   <message><source>The pod %1 is not running. Wait until it is ready, or find out why with “%2”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Pod %1 未在运行。请等待其就绪，或用“%2”查明原因。</translation></message>
   <message><source>The pod %1 refuses connections to port %2. It may not be ready. Wait until it is, or find out why with “%3”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Pod %1 拒绝连接端口 %2。它可能尚未就绪。请等待其就绪，或用“%3”查明原因。</translation></message>
   <message><source>The port-forward to the pod %1 ended. Try again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>到 Pod %1 的端口转发已结束。请重试。</translation></message>
   <message><source>The port-forward to the pod %1 failed. Check the pod with “%2”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>到 Pod %1 的端口转发失败。请用“%2”检查该 Pod。</translation></message>
   <message><source>The service %1 has no port %2. Use one of its ports: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务 %1 没有端口 %2。请使用其端口之一：%3。</translation></message>
   <message><source>The service %1 selects no pods, so it cannot be forwarded. Use the address that it points to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务 %1 未选择任何 Pod，因此无法转发。请使用它所指向的地址。</translation></message>
   <message><source>There is no pod %1. It may be restarting. Compare its name with what “%2” lists.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Pod %1 不存在。它可能正在重启。请将其名称与“%2”列出的内容对照。</translation></message>
   <message><source>This Kubernetes cluster has no such kind of resource.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此 Kubernetes 集群没有这种资源。</translation></message>
   <message><source>Your Kubernetes login has expired or needs your input. Log in again, until “%1” works in a terminal without prompting.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>您的 Kubernetes 登录已过期或需要输入。请重新登录，直到“%1”能在终端中无需提示地运行。</translation></message>
   <message><source>Your Kubernetes role does not allow port-forwards. Ask an administrator for the verb “create” on pods/portforward, or use an external listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>您的 Kubernetes 角色不允许端口转发。请向管理员申请 pods/portforward 的“create”权限，或使用外部监听器。</translation></message>
   <message><source>Your Kubernetes role does not allow this. Ask an administrator for the verb “%1” on %2, or use another context.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>您的 Kubernetes 角色不允许此操作。请向管理员申请 %2 的“%1”权限，或使用其他上下文。</translation></message>
   <message><source>Your kubeconfig has no context named %1. Check the variable KUBECONFIG, or choose one of those that “kubectl config get-contexts” lists.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>您的 kubeconfig 中没有名为 %1 的上下文。请检查变量 KUBECONFIG，或从“kubectl config get-contexts”列出的上下文中选择。</translation></message>
   <message><source>kubectl cannot use your kubeconfig. Correct that file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl 无法使用您的 kubeconfig。请修正该文件。</translation></message>
   <message><source>kubectl did not answer in time. Its login may be waiting for you, or you may need a VPN. Run “%1” in a terminal, and then try again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl 未及时响应。可能是登录正在等待您操作，或需要 VPN。请在终端中运行“%1”，然后重试。</translation></message>
   <message><source>kubectl did not print JSON. Check that no script around it adds text.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl 未输出 JSON。请确认没有包装脚本添加额外文本。</translation></message>
   <message><source>kubectl failed. Check that “%1” works in a terminal.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl 运行失败。请确认“%1”能在终端中运行。</translation></message>
   <message><source>kubectl printed too much. Search a single namespace.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl 的输出过多。请只搜索一个命名空间。</translation></message>
   <message><source>kubectl was not found. Install it, and make sure that its folder is in PATH.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到 kubectl。请安装它，并确保其所在文件夹位于 PATH 中。</translation></message>
   <message><source>“%1” cannot be a name in Kubernetes. Use lower-case letters, digits and hyphens.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“%1”不能用作 Kubernetes 中的名称。请使用小写字母、数字和连字符。</translation></message>
 </context>
 <context>
   <name>Kubernetes</name>
   <message><source>%1 does not name exactly one service. Use a URL that samsa kubernetes describe lists.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 不能唯一确定一个服务。请使用 samsa kubernetes describe 列出的 URL。</translation></message>
   <message><source>%1, client certificate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，客户端证书</translation></message>
   <message><source>%1, custom login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，自定义登录</translation></message>
   <message><source>%1, no login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，无需登录</translation></message>
   <message><source>A client.properties file with further settings, such as a login of your own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>包含更多配置（例如您自己的登录身份）的 client.properties 文件。</translation></message>
   <message><source>Accept settings that send a password without TLS.</source>
     <translation>接受不经 TLS 发送密码的配置。</translation></message>
   <message><source>An external listener is reached without kubectl, so these services inside Kubernetes are left out: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>外部监听器不通过 kubectl 访问，因此略去了 Kubernetes 内部的这些服务：%1。</translation></message>
   <message><source>Authentication</source>
-    <translation type="unfinished"></translation></message>
+    <translation>身份验证</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群</translation></message>
   <message><source>Cluster ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群 ID</translation></message>
   <message><source>Context</source>
-    <translation type="unfinished"></translation></message>
+    <translation>上下文</translation></message>
   <message><source>Contexts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>上下文</translation></message>
   <message><source>Could not list %1. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法列出 %1。%2</translation></message>
   <message><source>Could not read the secret %1 in the namespace %2. %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取命名空间 %2 中的 Secret %1。%3</translation></message>
   <message><source>Could not read the security settings of %1. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %1 的安全配置。%2</translation></message>
   <message><source>Current</source>
-    <translation type="unfinished"></translation></message>
+    <translation>当前</translation></message>
   <message><source>Find Kafka clusters in Kubernetes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在 Kubernetes 中查找 Kafka 集群</translation></message>
   <message><source>Headless service</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无头服务</translation></message>
   <message><source>It finds those of Strimzi, Bitnami and Confluent for Kubernetes, and headless services with a Kafka port.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可找到 Strimzi、Bitnami 和 Confluent for Kubernetes 的集群，以及带 Kafka 端口的无头服务。</translation></message>
   <message><source>It reads your kubeconfig, and contacts no server.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只读取您的 kubeconfig，不连接任何服务器。</translation></message>
   <message><source>Its operator reports that the cluster is not ready: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其 Operator 报告集群未就绪：%1</translation></message>
   <message><source>Kafka clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 集群</translation></message>
   <message><source>Kind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>种类</translation></message>
   <message><source>Kubernetes does not say how this cluster is secured. If it needs TLS or a login, add them to the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kubernetes 未说明此集群的安全方式。如果需要 TLS 或登录，请将其添加到连接中。</translation></message>
   <message><source>List the contexts of your kubectl</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出 kubectl 的上下文</translation></message>
   <message><source>Listeners</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器</translation></message>
   <message><source>Lock the cluster against changes.</source>
     <translation>锁定集群以防变更。</translation></message>
   <message><source>Mark the cluster as production, which locks it against changes.</source>
     <translation>将集群标记为生产环境，从而锁定以防变更。</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>Name the namespace that has your Kafka cluster. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请指定 Kafka 集群所在的命名空间。%1</translation></message>
   <message><source>Namespace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命名空间</translation></message>
   <message><source>No Kafka cluster was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到 Kafka 集群。</translation></message>
   <message><source>No Kafka cluster was found. Check --context and --namespace.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到 Kafka 集群。请检查 --context 和 --namespace。</translation></message>
   <message><source>No TLS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无 TLS</translation></message>
   <message><source>No cluster with this name was found, only these: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到此名称的集群，只找到这些：%1。</translation></message>
   <message><source>No listener of this cluster takes the login of %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群没有接受 %1 登录身份的监听器。</translation></message>
   <message><source>No service was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到服务。</translation></message>
   <message><source>No user was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到用户。</translation></message>
   <message><source>Platform</source>
-    <translation type="unfinished"></translation></message>
+    <translation>平台</translation></message>
   <message><source>Ready</source>
-    <translation type="unfinished"></translation></message>
+    <translation>就绪</translation></message>
   <message><source>Samsa knows of no login at the listener %1. Leave out the user, or choose another listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 未发现监听器 %1 有登录方式。请省略用户，或选择其他监听器。</translation></message>
   <message><source>Save a connection to a cluster in Kubernetes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存到 Kubernetes 中集群的连接</translation></message>
   <message><source>Schema registry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema Registry</translation></message>
   <message><source>Secret</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Secret</translation></message>
   <message><source>Server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器</translation></message>
   <message><source>Servers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器</translation></message>
   <message><source>Services</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务</translation></message>
   <message><source>Several namespaces have a cluster with this name. Choose one with --namespace: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>多个命名空间中有同名集群。请用 --namespace 选择其一：%1。</translation></message>
   <message><source>Show the listeners, users and services of a cluster in Kubernetes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示 Kubernetes 中集群的监听器、用户和服务</translation></message>
   <message><source>TLS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>TLS</translation></message>
   <message><source>The KafkaUser, or the chart's user, whose secret has the login.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>KafkaUser 或 Chart 的用户，其 Secret 中包含登录身份。</translation></message>
   <message><source>The cluster's CA was not found. Unless this computer trusts it already, add its certificate to the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到集群的 CA。除非此计算机已信任它，否则请将其证书添加到连接中。</translation></message>
   <message><source>The connection reaches brokers and services through port-forwards of your kubectl. The CA and the user's login are copied from the cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该连接通过您的 kubectl 的端口转发访问 Broker 和服务。CA 和用户的登录身份从集群中复制。</translation></message>
   <message><source>The list is partial: your role may not list all namespaces, so only these were searched: %1. Name another namespace to search it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列表不完整：您的角色无权列出所有命名空间，因此只搜索了这些：%1。指定其他命名空间即可搜索它。</translation></message>
   <message><source>The listener %1 has no address yet. Wait until the cluster is ready, or choose an internal listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器 %1 还没有地址。请等待集群就绪，或选择内部监听器。</translation></message>
   <message><source>The listener %1 needs a login (%2). Add one to the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器 %1 需要登录（%2）。请为连接添加登录身份。</translation></message>
   <message><source>The listener %1 needs a login (%2). Give it with --file, or choose one of these users with --user: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器 %1 需要登录（%2）。请用 --file 提供，或用 --user 选择以下用户之一：%3。</translation></message>
   <message><source>The listener %1 needs a login (%2). Name a user with --user, or give the login with --file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器 %1 需要登录（%2）。请用 --user 指定用户，或用 --file 提供登录身份。</translation></message>
   <message><source>The listener. The default is an internal one, with TLS if there is one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器。默认为内部监听器，优先使用带 TLS 的。</translation></message>
   <message><source>The name of the new connection. The default is the cluster's.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新连接的名称。默认为集群的名称。</translation></message>
   <message><source>The secret %1 has no %2 for this user. Choose another user or listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Secret %1 中没有此用户的 %2。请选择其他用户或监听器。</translation></message>
   <message><source>The user %1 cannot log in at the listener %2 (%3). Choose another user or listener.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户 %1 无法在监听器 %2 上登录（%3）。请选择其他用户或监听器。</translation></message>
   <message><source>The user %1 has no secret. Wait until its KafkaUser is ready, or supply its login yourself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户 %1 没有 Secret。请等待其 KafkaUser 就绪，或自行提供其登录身份。</translation></message>
   <message><source>This cluster has no listener for clients.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群没有供客户端使用的监听器。</translation></message>
   <message><source>This cluster has no listener named %1. Choose one of these: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群没有名为 %1 的监听器。请从以下选择：%2。</translation></message>
   <message><source>This cluster has no user named %1, nor any other for the listener %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群没有名为 %1 的用户，也没有其他可用于监听器 %2 的用户。</translation></message>
   <message><source>This cluster has no user named %1. Choose one of these: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群没有名为 %1 的用户。请从以下选择：%2。</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>类型</translation></message>
   <message><source>URL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>URL</translation></message>
   <message><source>Unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知</translation></message>
   <message><source>Use none of the services by default.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>默认不使用任何服务。</translation></message>
   <message><source>Use this service, by its name or URL, instead of those that are used by default.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用此服务（名称或 URL），而不是默认使用的服务。</translation></message>
   <message><source>Used by default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>默认使用</translation></message>
   <message><source>Users</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本</translation></message>
   <message><source>Where to save secrets. The default is the keychain if there is one, and else the vault.</source>
     <translation>机密的保存位置。默认使用密钥环；如果没有，则使用保险库。</translation></message>
   <message><source>Your kubeconfig has no context named %1. Choose one of these: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>您的 kubeconfig 中没有名为 %1 的上下文。请从以下选择：%2。</translation></message>
   <message><source>Your kubeconfig has no contexts.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>您的 kubeconfig 中没有上下文。</translation></message>
   <message><source>Your kubeconfig has no contexts. Get one from the administrator of the Kubernetes cluster, or set the variable KUBECONFIG.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>您的 kubeconfig 中没有上下文。请向 Kubernetes 集群的管理员获取，或设置变量 KUBECONFIG。</translation></message>
   <message><source>Your kubeconfig has no current context. Choose one of these: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>您的 kubeconfig 没有当前上下文。请从以下选择：%1。</translation></message>
   <message><source>not everything could be listed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未能列出全部内容</translation></message>
 </context>
 <context>
   <name>Lab</name>
   <message><source>%1 (fault %2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1（故障 %2）</translation></message>
   <message><source>%1 did not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 没有响应</translation></message>
   <message><source>%1 ms</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 毫秒</translation></message>
   <message><source>%1, taken %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，创建于 %2</translation></message>
   <message><source>'%1' is not a whole number</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“%1”不是整数</translation></message>
   <message><source>--limit was reached</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已达到 --limit</translation></message>
   <message><source>A .faults file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>一个 .faults 文件。</translation></message>
   <message><source>A deleted snapshot cannot be restored.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除的快照无法恢复。</translation></message>
   <message><source>A topic whose cleanup.policy has compact.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>cleanup.policy 包含 compact 的主题。</translation></message>
   <message><source>Add fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加故障</translation></message>
   <message><source>Add the fault again to bring it back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>再次添加该故障即可恢复它。</translation></message>
   <message><source>Added a fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已添加故障</translation></message>
   <message><source>Advance clock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>拨快时钟</translation></message>
   <message><source>Advance the clock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>拨快时钟</translation></message>
   <message><source>Age the data by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>让数据老化 %1</translation></message>
   <message><source>Age the data of a local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>让本地集群的数据老化</translation></message>
   <message><source>Aged the data by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据已老化 %1</translation></message>
   <message><source>At most this many.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最多显示的数量。</translation></message>
   <message><source>Batches</source>
-    <translation type="unfinished"></translation></message>
+    <translation>批次</translation></message>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Capture keys, values and headers too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>同时捕获键、值和消息头。</translation></message>
   <message><source>Capture the requests of a local cluster's clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>捕获本地集群客户端的请求</translation></message>
   <message><source>Caused a fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已引发故障</translation></message>
   <message><source>Change how the cluster fails</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改集群的故障行为</translation></message>
   <message><source>Client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端</translation></message>
   <message><source>Clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端</translation></message>
   <message><source>Compact %1 now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>立即压实 %1</translation></message>
   <message><source>Compact a topic of a local cluster now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>立即压实本地集群的主题</translation></message>
   <message><source>Compact now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>立即压实</translation></message>
   <message><source>Compact topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>压实主题</translation></message>
   <message><source>Compacted %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已压实 %1</translation></message>
   <message><source>Compression</source>
-    <translation type="unfinished"></translation></message>
+    <translation>压缩</translation></message>
   <message><source>Connected clients carry on; those that need a restart are named.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已连接的客户端继续运行；需要重启的客户端会被列出。</translation></message>
   <message><source>Connections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接</translation></message>
   <message><source>Data aged by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据已老化</translation></message>
   <message><source>Delete a snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除快照</translation></message>
   <message><source>Delete snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除快照</translation></message>
   <message><source>Delete the new cluster to remove it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除新集群即可将其移除。</translation></message>
   <message><source>Delete the snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除快照 %1</translation></message>
   <message><source>Delete the snapshot.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除该快照即可。</translation></message>
   <message><source>Deleted the snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除快照 %1</translation></message>
   <message><source>Details</source>
-    <translation type="unfinished"></translation></message>
+    <translation>详情</translation></message>
   <message><source>End one fault, or all faults and the running script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结束一个故障，或结束所有故障和正在运行的脚本</translation></message>
   <message><source>Ended</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已结束</translation></message>
   <message><source>Evidence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>证据</translation></message>
   <message><source>Fail like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>像 Apache Kafka 一样处理故障</translation></message>
   <message><source>Fails like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障行为同 Apache Kafka</translation></message>
   <message><source>Fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障</translation></message>
   <message><source>Faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障</translation></message>
   <message><source>Faults that a correct application survives follow each other.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将接连出现正确的应用程序能够承受的故障。</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字段</translation></message>
   <message><source>File</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件</translation></message>
   <message><source>Finding</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发现</translation></message>
   <message><source>Findings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发现</translation></message>
   <message><source>First offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>首个偏移量</translation></message>
   <message><source>Forget what was seen so far.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清除此前观察到的内容。</translation></message>
   <message><source>Fork</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分叉</translation></message>
   <message><source>Fork %1@%2 as %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将 %1@%2 分叉为 %3</translation></message>
   <message><source>Fork cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分叉集群</translation></message>
   <message><source>Groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组</translation></message>
   <message><source>Heal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修复</translation></message>
   <message><source>Heal all faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修复所有故障</translation></message>
   <message><source>Heal all faults to stop it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修复所有故障即可停止。</translation></message>
   <message><source>Heal fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修复故障 %1</translation></message>
   <message><source>Heal faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修复故障</translation></message>
   <message><source>Heal the fault to end it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修复该故障即可结束它。</translation></message>
   <message><source>Healed all faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已修复所有故障</translation></message>
   <message><source>Healed fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已修复故障 %1</translation></message>
   <message><source>Hits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命中次数</translation></message>
   <message><source>How long to capture.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>捕获的时长。</translation></message>
   <message><source>How much: 90m, 12h or 8d.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时长：90m、12h 或 8d。</translation></message>
   <message><source>ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ID</translation></message>
   <message><source>It has the messages, offsets, schemas, ACLs and the clock.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其中包含消息、偏移量、Schema、ACL 和时钟。</translation></message>
   <message><source>It returns when retention, compaction and expiry have run.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在保留、压实和过期处理完成后返回。</translation></message>
   <message><source>Kind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>种类</translation></message>
   <message><source>Lab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>实验室</translation></message>
   <message><source>Latency</source>
-    <translation type="unfinished"></translation></message>
+    <translation>延迟</translation></message>
   <message><source>Leader epoch</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader 纪元</translation></message>
   <message><source>Level</source>
-    <translation type="unfinished"></translation></message>
+    <translation>级别</translation></message>
   <message><source>Library</source>
-    <translation type="unfinished"></translation></message>
+    <translation>库</translation></message>
   <message><source>List the clients that are connected to a local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出连接到本地集群的客户端</translation></message>
   <message><source>List the faults of a local cluster, with their hits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出本地集群的故障及其命中次数</translation></message>
   <message><source>List the snapshots of a local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出本地集群的快照</translation></message>
   <message><source>Make a local cluster as slow to recover as Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>让本地集群恢复得和 Apache Kafka 一样慢</translation></message>
   <message><source>Marker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>标记</translation></message>
   <message><source>Messages are removed if a later one has the same key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如果之后有键相同的消息，之前的消息将被移除。</translation></message>
   <message><source>Messages that only a leader has may be lost.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有 Leader 才有的消息可能会丢失。</translation></message>
   <message><source>Messages that only the leader has are lost.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有 Leader 才有的消息将会丢失。</translation></message>
   <message><source>Messages, offsets and transactional IDs that outlive their retention are deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>超过保留期的消息、偏移量和事务 ID 将被删除。</translation></message>
   <message><source>Messages, offsets, topics, schemas and ACLs from after the snapshot are removed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快照之后的消息、偏移量、主题、Schema 和 ACL 将被移除。</translation></message>
   <message><source>Metadata records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>元数据记录</translation></message>
   <message><source>Modified</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修改时间</translation></message>
   <message><source>No client is connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有已连接的客户端。</translation></message>
   <message><source>No request was captured.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未捕获到请求。</translation></message>
   <message><source>None was captured.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未捕获到。</translation></message>
   <message><source>Note</source>
-    <translation type="unfinished"></translation></message>
+    <translation>备注</translation></message>
   <message><source>Nothing has happened.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚未发生任何事件。</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>Only a rewind to an earlier snapshot brings the data back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有回退到更早的快照才能找回数据。</translation></message>
   <message><source>Only this client ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅限此客户端 ID。</translation></message>
   <message><source>Play random faults, or a script of faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>注入随机故障，或运行故障脚本</translation></message>
   <message><source>Process</source>
-    <translation type="unfinished"></translation></message>
+    <translation>进程</translation></message>
   <message><source>Producer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生产者</translation></message>
   <message><source>Program</source>
-    <translation type="unfinished"></translation></message>
+    <translation>程序</translation></message>
   <message><source>Reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取</translation></message>
   <message><source>Record</source>
-    <translation type="unfinished"></translation></message>
+    <translation>记录</translation></message>
   <message><source>Records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>记录</translation></message>
   <message><source>Recover quickly</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快速恢复</translation></message>
   <message><source>Report the mistakes of a local cluster's clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>报告本地集群客户端的错误用法</translation></message>
   <message><source>Request</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请求</translation></message>
   <message><source>Requests</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请求</translation></message>
   <message><source>Response</source>
-    <translation type="unfinished"></translation></message>
+    <translation>响应</translation></message>
   <message><source>Restart %1 afterwards: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>之后请重启 %1：%2</translation></message>
   <message><source>Result</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结果</translation></message>
   <message><source>Rewind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>回退</translation></message>
   <message><source>Rewind %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将 %1 回退到 %2</translation></message>
   <message><source>Rewind a local cluster to a snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将本地集群回退到快照</translation></message>
   <message><source>Rewind cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>回退集群</translation></message>
   <message><source>Rewound %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已将 %1 回退到 %2</translation></message>
   <message><source>Rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>规则</translation></message>
   <message><source>Run a fault script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行故障脚本</translation></message>
   <message><source>Run chaos</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行混沌测试</translation></message>
   <message><source>Seed of the running script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在运行的脚本的种子</translation></message>
   <message><source>Seen</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已观察到</translation></message>
   <message><source>Segments on broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 上的日志段</translation></message>
   <message><source>Sequence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>序列号</translation></message>
   <message><source>Show a partition's segments and batches</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示分区的日志段和批次</translation></message>
   <message><source>Show faults, elections, in-sync changes, repairs and rebalances</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示故障、选举、ISR 变化、修复和再均衡</translation></message>
   <message><source>Show the entries after this ID, instead of the newest.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示此 ID 之后的条目，而不是最新的条目。</translation></message>
   <message><source>Show the fields of this captured request and of its response.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示此捕获的请求及其响应的字段。</translation></message>
   <message><source>Show the records of the metadata log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示元数据日志的记录</translation></message>
   <message><source>Size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>大小</translation></message>
   <message><source>Snapshots</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快照</translation></message>
   <message><source>Start a new cluster from a snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从快照启动新集群</translation></message>
   <message><source>Started chaos</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已启动混沌测试</translation></message>
   <message><source>Started the fork %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已启动分叉 %1</translation></message>
   <message><source>Started the script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已启动脚本</translation></message>
   <message><source>Stop watching afterwards.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>之后停止观察。</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>摘要</translation></message>
   <message><source>Switch it back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>切换回去即可。</translation></message>
   <message><source>Tag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>标签</translation></message>
   <message><source>Take a snapshot of a local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为本地集群创建快照</translation></message>
   <message><source>Take snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建快照</translation></message>
   <message><source>Take the snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建快照 %1</translation></message>
   <message><source>Taken</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建时间</translation></message>
   <message><source>The active segments are closed, and the dirty ratio is ignored.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>活动日志段将被关闭，并忽略脏数据比例。</translation></message>
   <message><source>The broker whose files are read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>要读取其文件的 Broker。</translation></message>
   <message><source>The brokers pause while their files are copied.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制文件期间，Broker 会暂停。</translation></message>
   <message><source>The brokers restart, open transactions are aborted and groups rebalance.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 将重启，未结束的事务将被中止，各组将再均衡。</translation></message>
   <message><source>The check-up has not seen enough to say anything.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>体检观察到的信息还不足以得出结论。</translation></message>
   <message><source>The check-up has watched since %1. Brokers see what was delivered, not what was processed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>体检自 %1 起开始观察。Broker 只能看到投递了什么，看不到处理了什么。</translation></message>
   <message><source>The clock only goes forward.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时钟只能向前拨。</translation></message>
   <message><source>The cluster can no longer be rewound to it. Forks of it are not affected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群将无法再回退到该快照。从它分叉出的集群不受影响。</translation></message>
   <message><source>The cluster has no faults.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群没有故障。</translation></message>
   <message><source>The cluster has no snapshots.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群没有快照。</translation></message>
   <message><source>The cluster now fails like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群的故障行为现在与 Apache Kafka 相同</translation></message>
   <message><source>The cluster now recovers quickly</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群现在会快速恢复</translation></message>
   <message><source>The fault, as 'samsa cluster faults' lists it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障，与“samsa cluster faults”列出的一致。</translation></message>
   <message><source>The first offset to show.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>要显示的第一个偏移量。</translation></message>
   <message><source>The fork gets ports of its own, and runs until it is stopped.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分叉会获得自己的端口，并一直运行到被停止。</translation></message>
   <message><source>The name of the new cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新集群的名称。</translation></message>
   <message><source>The partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区。</translation></message>
   <message><source>The running script stops.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在运行的脚本将停止。</translation></message>
   <message><source>The same seed gives the same schedule.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>相同的种子产生相同的时间表。</translation></message>
   <message><source>The segments have no batches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些日志段中没有批次。</translation></message>
   <message><source>The snapshot's name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快照的名称。</translation></message>
   <message><source>The snapshot. NAME@TAG names the cluster and its snapshot at once.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快照。NAME@TAG 可同时指定集群及其快照。</translation></message>
   <message><source>The topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题。</translation></message>
   <message><source>There is none yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂无。</translation></message>
   <message><source>They continue in the background until 'samsa cluster heal'.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它们会在后台持续，直到运行“samsa cluster heal”。</translation></message>
   <message><source>This lasts until the cluster stops.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此设置持续到集群停止为止。</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间</translation></message>
   <message><source>Timeline</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间线</translation></message>
   <message><source>Timestamps do not change, and clients keep real time.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间戳不变，客户端仍使用真实时间。</translation></message>
   <message><source>To go back, rewind to a snapshot.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如需恢复，请回退到快照。</translation></message>
   <message><source>To keep the present state, take a snapshot first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如需保留当前状态，请先创建快照。</translation></message>
   <message><source>To undo it, rewind to the snapshot %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如需撤销，请回退到快照 %1。</translation></message>
   <message><source>Took the snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已创建快照 %1</translation></message>
   <message><source>Transactional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>事务性</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>类型</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户</translation></message>
   <message><source>Valid</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有效</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本</translation></message>
   <message><source>Watch for this long first, such as 30s. Watching begins with the first check-up or fault.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>先观察这么长时间，例如 30s。观察从第一次体检或故障开始。</translation></message>
   <message><source>What happened</source>
-    <translation type="unfinished"></translation></message>
+    <translation>事件</translation></message>
   <message><source>What to change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修改建议</translation></message>
   <message><source>Whether the cluster fails like Apache Kafka.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群的故障行为是否与 Apache Kafka 相同。</translation></message>
   <message><source>Writes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>写入</translation></message>
   <message><source>a copy of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的拷贝</translation></message>
   <message><source>aged by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已老化</translation></message>
   <message><source>as it is now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>当前状态</translation></message>
   <message><source>broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>brokers %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群 %1</translation></message>
   <message><source>data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据</translation></message>
   <message><source>fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障</translation></message>
   <message><source>fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障 %1</translation></message>
   <message><source>it can be at most 1h</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最多为 1h</translation></message>
   <message><source>it exists; delete it, or choose another tag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它已存在；请将其删除，或选择其他标签</translation></message>
   <message><source>it is not complete on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在 %1 上不完整</translation></message>
   <message><source>its replicas went from %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其副本从 %1 变为 %2</translation></message>
   <message><source>like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>与 Apache Kafka 相同</translation></message>
   <message><source>min.compaction.lag.ms and delete.retention.ms still apply.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>min.compaction.lag.ms 和 delete.retention.ms 仍然有效。</translation></message>
   <message><source>more follow with --from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用 --from %1 查看更多</translation></message>
   <message><source>quick</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快速</translation></message>
   <message><source>recovery</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复方式</translation></message>
   <message><source>restart %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启 %1</translation></message>
   <message><source>seed %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>种子 %1</translation></message>
   <message><source>snapshot %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快照 %1</translation></message>
   <message><source>step %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>步骤 %1</translation></message>
   <message><source>the clients of %1 could not be checked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法检查 %1 的客户端</translation></message>
   <message><source>the cluster already fails like Apache Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群的故障行为已与 Apache Kafka 相同</translation></message>
   <message><source>the cluster already recovers quickly</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群已处于快速恢复模式</translation></message>
   <message><source>the cluster as it is now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群的当前状态</translation></message>
   <message><source>the cluster has no faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群没有故障</translation></message>
   <message><source>the cluster has no snapshots</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群没有快照</translation></message>
   <message><source>the fault's ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障的 ID</translation></message>
   <message><source>the lab could not keep everything</source>
-    <translation type="unfinished"></translation></message>
+    <translation>实验室未能保留全部内容</translation></message>
   <message><source>the lab works only on local clusters; 'samsa cluster list' shows them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>实验室仅适用于本地集群；“samsa cluster list”可列出它们</translation></message>
   <message><source>the seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>种子</translation></message>
   <message><source>the stored change is incomplete</source>
     <translation>存储的变更不完整</translation></message>
   <message><source>there is no such fault; choose one of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该故障不存在；请从 %1 中选择</translation></message>
   <message><source>there is no such snapshot; choose one of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该快照不存在；请从 %1 中选择</translation></message>
   <message><source>this change was made for the cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此更改是针对集群 %1 的</translation></message>
   <message><source>this cluster has masking rules, which cannot be applied to traffic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群有脱敏规则，而这些规则无法应用于流量</translation></message>
 </context>
 <context>
   <name>LabText</name>
   <message><source>Break a local cluster on purpose</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故意给本地集群制造故障</translation></message>
   <message><source>The fault's verb and its arguments.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障的动词及其参数。</translation></message>
   <message><source>The faults are: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可用的故障：%1。</translation></message>
   <message><source>The snapshot %1 is not replaced meanwhile.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快照 %1 在此期间未被替换。</translation></message>
   <message><source>the snapshot %1 was replaced</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快照 %1 已被替换</translation></message>
 </context>
 <context>
   <name>Lag</name>
   <message><source>%1 has no leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 没有 Leader</translation></message>
   <message><source>%1 has offsets that are not messages, left by transactions or compaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中有不对应消息的偏移量，由事务或压实留下</translation></message>
   <message><source>broker %1 has not listed its groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 尚未列出其组</translation></message>
   <message><source>some groups have no coordinator that answers</source>
     <translation>部分组没有能响应的协调器</translation></message>
   <message><source>some groups may not be visible to this login</source>
     <translation>部分组对此登录身份可能不可见</translation></message>
   <message><source>the committed offset of %1 could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %1 的已提交偏移量</translation></message>
   <message><source>the committed offset of %1 lies beyond its end</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的已提交偏移量超出了其末尾</translation></message>
   <message><source>the group has no committed offset in %1, so its lag is counted from the first message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组在 %1 中没有已提交的偏移量，因此积压从第一条消息算起</translation></message>
   <message><source>the group has no committed offset in %1, which it may also read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组在 %1 中没有已提交的偏移量，而它可能也读取该主题</translation></message>
   <message><source>the group has no committed offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组没有已提交的偏移量</translation></message>
   <message><source>the group may read topics that are not visible to this login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组可能读取了此登录身份不可见的主题</translation></message>
   <message><source>the group's coordinator has not answered</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组的协调器尚未响应</translation></message>
   <message><source>the group's offsets have not been read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚未读取该组的偏移量</translation></message>
   <message><source>the leader of %1 has not answered</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的 Leader 尚未响应</translation></message>
   <message><source>the members of the group could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取该组的成员</translation></message>
   <message><source>the offsets of %1 were counted, but not its messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>统计了 %1 的偏移量，但未统计其消息</translation></message>
   <message><source>the timestamp of the oldest unread message is not known</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最早的未读消息的时间戳未知</translation></message>
   <message><source>the topic %1 is not visible to this login, or does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1 对此登录身份不可见，或不存在</translation></message>
   <message><source>this login may no longer see the group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份已无权查看该组</translation></message>
   <message><source>this login may not read %1, so its offsets are counted instead of its messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权读取 %1，因此统计的是偏移量而不是消息</translation></message>
   <message><source>this login may not see everything that the group reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份可能看不到该组读取的全部内容</translation></message>
 </context>
 <context>
   <name>LocalCluster</name>
   <message><source>%1 is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已清空</translation></message>
   <message><source>%1 is gone</source>
     <translation>%1 已不存在</translation></message>
   <message><source>%1 still has its data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的数据仍然存在</translation></message>
   <message><source>%1 was deleted or reset, and holds other data now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已被删除或重置，现在包含的是其他数据</translation></message>
   <message numerus="yes"><source>%n setting(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 项配置</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个主题将被永久删除（消息：最多 %1）。</numerusform></translation></message>
   <message><source>; choose another port, or leave it empty to use a free one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>；请选择其他端口，或留空以使用空闲端口</translation></message>
   <message><source>Add broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加 Broker</translation></message>
   <message><source>All its topics and messages will be permanently deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其所有主题和消息将被永久删除。</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>无法撤销。</translation></message>
   <message><source>Change cluster settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改集群配置</translation></message>
   <message><source>Change it back in the cluster's settings.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可在集群的配置中改回。</translation></message>
   <message><source>Change settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改配置</translation></message>
   <message><source>Change the settings of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改 %1 的配置</translation></message>
   <message><source>Connected now: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>当前已连接：%1。</translation></message>
   <message><source>Create a secure cluster, or explicitly allow access without a password.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请创建安全集群，或明确允许无密码访问。</translation></message>
   <message><source>Delete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除</translation></message>
   <message><source>Delete cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除集群</translation></message>
   <message><source>Delete the cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除集群 %1</translation></message>
   <message><source>Delete the data of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除 %1 的数据</translation></message>
   <message><source>Deleted the cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除集群 %1</translation></message>
   <message><source>Deleted the data of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除 %1 的数据</translation></message>
   <message><source>It keeps its name, its ports and the settings that it starts with.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它会保留名称、端口和启动配置。</translation></message>
   <message><source>It keeps its name, its ports, the settings that it starts with, its certificates and the users that it was created with.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它会保留名称、端口、启动配置、证书以及创建时的用户。</translation></message>
   <message><source>Its consumer groups, schemas and quotas will be deleted, too, as will the users, ACLs and settings that were added while it was running.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其消费者组、Schema 和配额也将被删除，运行期间添加的用户、ACL 和配置同样如此。</translation></message>
   <message><source>Kill broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>强制终止 Broker</translation></message>
   <message><source>Kill broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>强制终止 Broker %1</translation></message>
   <message><source>Killed broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已强制终止 Broker %1</translation></message>
   <message><source>Nobody has deleted the data of %1 since this plan was made.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自生成此计划以来，没有人删除过 %1 的数据。</translation></message>
   <message><source>Pause broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停 Broker</translation></message>
   <message><source>Pause broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停 Broker %1</translation></message>
   <message><source>Paused broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已暂停 Broker %1</translation></message>
   <message><source>Replace disk</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更换磁盘</translation></message>
   <message><source>Reset cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重置集群</translation></message>
   <message><source>Restart broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启 Broker</translation></message>
   <message><source>Restart broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启 Broker %1</translation></message>
   <message><source>Restarted broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已重启 Broker %1</translation></message>
   <message><source>Resume broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复 Broker</translation></message>
   <message><source>Resume broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复 Broker %1</translation></message>
   <message><source>Resumed broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已恢复 Broker %1</translation></message>
   <message><source>Start broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>启动 Broker</translation></message>
   <message><source>Start broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>启动 Broker %1</translation></message>
   <message><source>Started broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已启动 Broker %1</translation></message>
   <message><source>Stop or start broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止或启动 Broker</translation></message>
   <message><source>The cluster is stopped and started again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群将停止并重新启动。</translation></message>
   <message><source>Updated the settings of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已更新 %1 的配置</translation></message>
   <message><source>Upgrade cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>升级集群</translation></message>
   <message><source>a line takes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>a line takes</translation></message>
   <message><source>a program run by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>由 %1 运行的程序</translation></message>
   <message><source>broker %1 of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 的 Broker %1</translation></message>
   <message><source>cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群</translation></message>
   <message><source>crashed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已崩溃</translation></message>
   <message><source>data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据</translation></message>
   <message><source>killed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已强制终止</translation></message>
   <message><source>listeners</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器</translation></message>
   <message><source>only brokers of a local cluster can be stopped and started from here</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有本地集群的 Broker 才能在此停止和启动</translation></message>
   <message><source>paused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已暂停</translation></message>
   <message><source>running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行中</translation></message>
   <message><source>running again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已重新运行</translation></message>
   <message><source>specify after the address how</source>
-    <translation type="unfinished"></translation></message>
+    <translation>specify after the address how</translation></message>
   <message><source>starting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>启动中</translation></message>
   <message><source>stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已停止</translation></message>
   <message><source>stopping</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止中</translation></message>
   <message><source>the address must be followed by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>the address must be followed by</translation></message>
   <message><source>the stored change is incomplete</source>
     <translation>存储的变更不完整</translation></message>
   <message><source>there is no such broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该 Broker 不存在</translation></message>
   <message><source>there is no such local cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该本地集群不存在</translation></message>
 </context>
 <context>
   <name>Main</name>
   <message><source>Samsa's database cannot be used, so nothing is saved: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 的数据库无法使用，因此不会保存任何内容：%1</translation></message>
 </context>
 <context>
   <name>Maintenance</name>
   <message><source>"%1" is not a limit for %2. Use one of these: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“%1”不是适用于 %2 的限额。请使用以下之一：%3。</translation></message>
   <message><source>"%1" is not a partition. Write the topic and the number, as in orders-3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“%1”不是分区。请写出主题和编号，例如 orders-3。</translation></message>
   <message><source>"%1" is not a throttle. Give a rate such as 10MB/s, or "none".</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“%1”不是有效的限流。请给出 10MB/s 之类的速率，或“none”。</translation></message>
   <message><source>"%1" needs a list of broker IDs, as in orders-0=2,3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“%1”需要 Broker ID 列表，例如 orders-0=2,3。</translation></message>
   <message><source>"log_dirs" must have one path, or "any", for each replica</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"log_dirs" 必须为每个副本提供一个路径或 "any"</translation></message>
   <message><source>"partition" must be the number of a partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"partition" 必须是分区的编号</translation></message>
   <message><source>"replicas" must be a list of broker IDs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"replicas" 必须是 Broker ID 列表</translation></message>
   <message><source>"samsa broker disks" lists the directories.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“samsa broker disks”可列出目录。</translation></message>
   <message><source>"samsa partition throttle --remove" also removes it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“samsa partition throttle --remove”也可将其移除。</translation></message>
   <message><source>"topic" must be the name of a topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"topic" 必须是主题的名称</translation></message>
   <message><source>"version" must be 1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>"version" 必须为 1</translation></message>
   <message><source>%1 cannot go to broker %2, which is down or does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 无法迁到 Broker %2，它已宕机或不存在</translation></message>
   <message><source>%1 has no leader to copy from; start one of its brokers first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 没有可供复制的 Leader；请先启动它的一个 Broker</translation></message>
   <message><source>%1 has only %2 free.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 只有 %2 可用。</translation></message>
   <message><source>%1 is already moving, and this replaces its move.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已在迁移，本次操作将替换该迁移。</translation></message>
   <message><source>%1 is already moving; wait for it, or cancel its move</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已在迁移；请等待，或取消其迁移</translation></message>
   <message><source>%1 is assigned twice.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 被分配了两次。</translation></message>
   <message><source>%1 is not one of the online log directories of broker %2, which are %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 不是 Broker %2 的在线日志目录，在线目录为 %3</translation></message>
   <message><source>%1 keeps no replica that is in sync, so its move waits until one catches up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 不会保留任何已同步的副本，因此其迁移会等到有副本追上为止。</translation></message>
   <message><source>%1 needs a list of different brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 需要互不相同的 Broker 列表</translation></message>
   <message><source>%1 on broker %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %2 上的 %1</translation></message>
   <message><source>%1 out of sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 未同步</translation></message>
   <message><source>%1 out, %2 in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>出 %1，入 %2</translation></message>
   <message><source>%1 still moving</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 仍在迁移</translation></message>
   <message><source>%1 still moving; wait with "samsa partition moves --wait"</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 仍在迁移；请用“samsa partition moves --wait”等待</translation></message>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 至 %2</translation></message>
   <message><source>%1 will span fewer racks.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 跨越的机架将减少。</translation></message>
   <message><source>%1, from offset %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，自偏移量 %2 起</translation></message>
   <message><source>%1, overdue</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，已超时</translation></message>
   <message><source>%1; overrides %2 for %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；覆盖了 %3 的 %2</translation></message>
   <message><source>%1; use a login that may describe all topics, or name the topics to move</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；请使用对所有主题都有 Describe 权限的登录身份，或指定要迁移的主题</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个迁移未开始</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个副本</numerusform></translation></message>
   <message numerus="yes"><source>%n new leader(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个新 Leader</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个主题</numerusform></translation></message>
   <message><source>--start-offset must be a whole number.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>--start-offset 必须是整数。</translation></message>
   <message><source>--timeout needs --wait and a number of seconds above zero.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>--timeout 需要 --wait 以及大于零的秒数。</translation></message>
   <message><source>A broker is up only if it answers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 只有在响应时才算在线。</translation></message>
   <message><source>A move cannot finish while its partitions grow faster than the throttle.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只要分区的增长速度超过限流速率，迁移就无法完成。</translation></message>
   <message><source>A partition and its brokers, as in orders-0=2,3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区及其 Broker，例如 orders-0=2,3。</translation></message>
   <message><source>A quota for an IP address cannot also name a user or a client ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>IP 地址的配额不能同时指定用户或客户端 ID。</translation></message>
   <message><source>Abort an open or hanging transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>中止未结束或悬挂的事务</translation></message>
   <message><source>Abort hanging transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>中止悬挂事务</translation></message>
   <message><source>Abort the hanging transaction on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>中止 %1 上的悬挂事务</translation></message>
   <message><source>Abort the transaction of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>中止 %1 的事务</translation></message>
   <message><source>Abort transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>中止事务</translation></message>
   <message><source>Aborted the hanging transaction on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已中止 %1 上的悬挂事务</translation></message>
   <message><source>Aborted the transaction of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已中止 %1 的事务</translation></message>
   <message><source>Aborting an open transaction fences its producer. A hanging one is unknown to its coordinator, so it is named by its partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>中止未结束的事务会隔离其生产者。协调器不知道悬挂事务的存在，因此要通过分区来指定它。</translation></message>
   <message><source>Age</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时长</translation></message>
   <message><source>Also list the producers that the partitions remember.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>同时列出分区记住的生产者。</translation></message>
   <message><source>Also list the replicas in each directory, largest first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>同时列出每个目录中的副本，从大到小排列。</translation></message>
   <message><source>Applies to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>适用于</translation></message>
   <message><source>Balance partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>均衡分区</translation></message>
   <message><source>Balance the brokers by size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按大小均衡 Broker</translation></message>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Broker %1 already has a lower throttle of %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 已有更低的限流 %2。</translation></message>
   <message><source>Broker %1 already has a throttle and does not reveal its rate.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 已有限流，且不公开其速率。</translation></message>
   <message><source>Broker %1 did not answer, so the levels that it supports are unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 没有响应，因此其支持的级别未知。</translation></message>
   <message><source>Broker %1 does not report its log directories. If it holds the only replica of a topic that this login cannot see, that replica stays.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 不报告其日志目录。如果它持有此登录身份看不到的主题的唯一副本，该副本将留在原处。</translation></message>
   <message><source>Broker %1 has no other replicas.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 没有其他副本。</translation></message>
   <message><source>Broker %1 needs %2 but has only %3 free.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 需要 %2，但只有 %3 可用。</translation></message>
   <message><source>Brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Brokers down</source>
-    <translation type="unfinished"></translation></message>
+    <translation>宕机的 Broker</translation></message>
   <message><source>Brokers that are down keep their throttle until it is removed again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>宕机的 Broker 会保留其限流，直到再次移除。</translation></message>
   <message><source>By every broker that responded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有已响应的 Broker 均支持</translation></message>
   <message><source>Cancel moves</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消迁移</translation></message>
   <message><source>Cancel moves between brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消 Broker 之间的迁移</translation></message>
   <message numerus="yes"><source>Cancelled %Ln move(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>已取消 %Ln 个迁移</numerusform></translation></message>
   <message><source>Cannot be undone, but you can set a throttle whenever partitions are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法撤销，但只要有分区在迁移，就可以设置限流。</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>无法撤销。</translation></message>
   <message numerus="yes"><source>Change %n quota(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>更改 %n 个配额</numerusform></translation></message>
   <message><source>Change all topics, also internal ones.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改所有主题，包括内部主题。</translation></message>
   <message><source>Change or remove the replication throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改或移除复制限流</translation></message>
   <message><source>Change quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改配额</translation></message>
   <message><source>Change the quota of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改 %1 的配额</translation></message>
   <message><source>Change the replication factor of topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改主题的副本因子</translation></message>
   <message><source>Change throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改限流</translation></message>
   <message><source>Changed the quota of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已更改 %1 的配额</translation></message>
   <message><source>Changes the leader of %1. Clients switch over by themselves, and no data is copied.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改 %1 的 Leader。客户端会自行切换，不会复制任何数据。</translation></message>
   <message><source>Check the cluster's health</source>
-    <translation type="unfinished"></translation></message>
+    <translation>检查集群的健康状况</translation></message>
   <message><source>Checks that every broker answers, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login may not see every topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>检查每个 Broker 是否响应、仲裁是否有 Leader，以及所有副本是否已同步。如果无法查明（例如登录身份无权查看所有主题），检查同样会失败。</translation></message>
   <message><source>Choose the brokers of partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为分区选择 Broker</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群</translation></message>
   <message><source>Connections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接</translation></message>
   <message><source>Consumers with read_committed never get its messages, and can read what follows them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用 read_committed 的消费者永远不会收到其消息，并可以读取其后的消息。</translation></message>
   <message><source>Controllers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>控制器</translation></message>
   <message><source>Copied</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已复制</translation></message>
   <message><source>Copies %1 to %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将 %1 复制到 %2。</translation></message>
   <message><source>Copies %1, which takes about %2 at %3 per broker. Incoming messages make it take longer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将复制 %1，按每个 Broker %3 计算约需 %2。新写入的消息会延长所需时间。</translation></message>
   <message><source>Copies %1. How long that takes is unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将复制 %1。所需时间未知。</translation></message>
   <message><source>Directory</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目录</translation></message>
   <message><source>Disk used</source>
-    <translation type="unfinished"></translation></message>
+    <translation>磁盘已用</translation></message>
   <message><source>Drain the broker and stop it first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先迁空并停止该 Broker。</translation></message>
   <message><source>Each broker applies the limits separately, and slows down clients that exceed them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个 Broker 分别应用这些限额，并对超出的客户端降速。</translation></message>
   <message><source>Effective quotas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生效的配额</translation></message>
   <message><source>Elect leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选举 Leader</translation></message>
   <message><source>Elect partition leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选举分区 Leader</translation></message>
   <message><source>Elect preferred leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选举首选 Leader</translation></message>
   <message><source>Elect unclean leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选举未同步的 Leader</translation></message>
   <message><source>Elected preferred leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已选举首选 Leader</translation></message>
   <message><source>Elected unclean leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已选举未同步的 Leader</translation></message>
   <message><source>Endpoints</source>
-    <translation type="unfinished"></translation></message>
+    <translation>端点</translation></message>
   <message><source>Enter a number above zero.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入大于零的数字。</translation></message>
   <message><source>Enter a rate above zero, such as 10 MB/s.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入大于零的速率，例如 10 MB/s。</translation></message>
   <message><source>Enter a whole number.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入整数。</translation></message>
   <message><source>Epoch</source>
-    <translation type="unfinished"></translation></message>
+    <translation>纪元</translation></message>
   <message><source>Feature</source>
-    <translation type="unfinished"></translation></message>
+    <translation>特性</translation></message>
   <message><source>Features</source>
-    <translation type="unfinished"></translation></message>
+    <translation>特性</translation></message>
   <message><source>Fetch</source>
-    <translation type="unfinished"></translation></message>
+    <translation>拉取</translation></message>
   <message><source>Fewer replicas than min.insync.replicas, so producers with acks=all may fail: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>副本数少于 min.insync.replicas，因此使用 acks=all 的生产者可能会失败：%1。</translation></message>
   <message><source>Free</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可用</translation></message>
   <message><source>From</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从</translation></message>
   <message><source>From the progress of the last minute, or else from the throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>根据最近一分钟的进度估算，否则根据限流估算</translation></message>
   <message><source>Give a broker its share of the replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为 Broker 分配其应承担的副本</translation></message>
   <message><source>Give either a name after --%1, or --default-%1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请在 --%1 后给出名称，或使用 --default-%1。</translation></message>
   <message><source>Give either a transactional ID, or --partition for a hanging transaction.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请提供事务 ID，或用 --partition 指定悬挂事务。</translation></message>
   <message><source>Give offline partitions a leader that is out of sync. Messages may be lost.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为离线分区指定未同步的 Leader。消息可能会丢失。</translation></message>
   <message><source>Give one of a rate, --remove and --remove-all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请在速率、--remove 和 --remove-all 中选择一项。</translation></message>
   <message><source>Health</source>
-    <translation type="unfinished"></translation></message>
+    <translation>健康状况</translation></message>
   <message><source>Host</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主机</translation></message>
   <message><source>How far a broker may be from the mean size, in percent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 可偏离平均大小的百分比。</translation></message>
   <message><source>In sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已同步</translation></message>
   <message><source>Include the partitions of this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>包含此主题的分区。</translation></message>
   <message><source>It copies few bytes, keeps each partition in as many racks as now, and never makes the fullest broker fuller. Partitions that are moving or out of sync stay where they are.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它只复制少量字节，保持每个分区跨越的机架数不变，且绝不会让最满的 Broker 更满。正在迁移或未同步的分区保持原位。</translation></message>
   <message><source>It includes moves that other tools started.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>包括其他工具发起的迁移。</translation></message>
   <message><source>It is unknown which throttles are Samsa's: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不知道哪些限流是 Samsa 设置的：%1。</translation></message>
   <message><source>It may hold replicas that are not counted because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它可能持有未被统计的副本。原因：%1。</translation></message>
   <message><source>It refuses if the broker holds replicas of topics that the login cannot see. "samsa partition moves --wait" waits for the end.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如果该 Broker 上有登录身份看不到的主题的副本，则会拒绝执行。“samsa partition moves --wait”可等待迁移结束。</translation></message>
   <message><source>It returns leadership to the first replica of each partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将 Leader 角色交还给每个分区的第一个副本。</translation></message>
   <message><source>It still holds replicas of %1, which stay under-replicated until you move them off it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它仍持有 %1 的副本，在迁出之前，这些分区将一直副本不足。</translation></message>
   <message><source>Kafka keeps a throttle after the moves end. Samsa's window removes Samsa's own; a script runs "samsa partition moves --wait" and then this command with --remove.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移结束后 Kafka 仍会保留限流。Samsa 的窗口会移除 Samsa 自己的限流；脚本则应运行“samsa partition moves --wait”，再带 --remove 运行此命令。</translation></message>
   <message><source>Kafka leaves out the transactional IDs that the login may not describe.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 会略去登录身份没有 Describe 权限的事务 ID。</translation></message>
   <message><source>Lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压</translation></message>
   <message><source>Last fetch</source>
-    <translation type="unfinished"></translation></message>
+    <translation>上次拉取</translation></message>
   <message><source>Last message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最后一条消息</translation></message>
   <message><source>Leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader</translation></message>
   <message><source>Leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader 数</translation></message>
   <message><source>Left to copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>待复制</translation></message>
   <message><source>Level</source>
-    <translation type="unfinished"></translation></message>
+    <translation>级别</translation></message>
   <message><source>Limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>限额</translation></message>
   <message><source>Limits per broker, as NAME=VALUE.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个 Broker 的限额，格式为 NAME=VALUE。</translation></message>
   <message><source>List open and hanging transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出未结束和悬挂的事务</translation></message>
   <message><source>List partitions, and say why one is not healthy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出分区，并说明不健康的原因</translation></message>
   <message><source>List the brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出 Broker</translation></message>
   <message><source>List the client quotas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出客户端配额</translation></message>
   <message><source>List the cluster's feature levels</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出集群的特性级别</translation></message>
   <message><source>List the log directories and their free space</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出日志目录及其可用空间</translation></message>
   <message><source>Listeners</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器</translation></message>
   <message><source>Log directories</source>
-    <translation type="unfinished"></translation></message>
+    <translation>日志目录</translation></message>
   <message><source>Make sure this login may describe all transactional IDs. Otherwise a live transaction can look like a hanging one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请确保此登录身份对所有事务 ID 都有 Describe 权限。否则，进行中的事务可能看起来像悬挂事务。</translation></message>
   <message><source>Metadata records behind the leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>落后于 Leader 的元数据记录数</translation></message>
   <message><source>Min ISR</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最小 ISR</translation></message>
   <message><source>More partitions may be under min ISR, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可能还有更多分区低于最小 ISR。原因：%1。</translation></message>
   <message><source>Move %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移 %1</translation></message>
   <message><source>Move all replicas off a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁出某个 Broker 上的所有副本</translation></message>
   <message><source>Move only replicas of this topic. The default is all topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只迁移此主题的副本。默认为所有主题。</translation></message>
   <message><source>Move partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移分区</translation></message>
   <message><source>Move partitions as a reassignment file says</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按重分配文件迁移分区</translation></message>
   <message><source>Move partitions off %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从 %1 迁出分区</translation></message>
   <message><source>Move partitions onto %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将分区迁入 %1</translation></message>
   <message><source>Move replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移副本</translation></message>
   <message><source>Move replicas between directories of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在 %1 的目录之间迁移副本</translation></message>
   <message><source>Move replicas to another log directory of their broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将副本迁移到其 Broker 的另一个日志目录</translation></message>
   <message><source>Move to directory</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移到目录</translation></message>
   <message><source>Move without a throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不限流迁移</translation></message>
   <message><source>Moves</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>Name the topics, or give --all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请指定主题，或使用 --all。</translation></message>
   <message><source>New partitions will no longer be placed on it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新分区将不再放置在它上面。</translation></message>
   <message><source>No broker has a throttle.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有 Broker 设置了限流。</translation></message>
   <message><source>No data is copied.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不会复制任何数据。</translation></message>
   <message><source>No further move is started.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有开始新的迁移。</translation></message>
   <message><source>No idempotent or transactional producer was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到幂等或事务性生产者。</translation></message>
   <message><source>No open transaction was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到未结束的事务。</translation></message>
   <message><source>No other partition is moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有其他分区正在迁移。</translation></message>
   <message><source>No partition matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有匹配的分区。</translation></message>
   <message><source>No partitions are moving between brokers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有分区正在 Broker 之间迁移。</translation></message>
   <message><source>No partitions are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有分区正在迁移。</translation></message>
   <message><source>No quotas are set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未设置配额。</translation></message>
   <message><source>Nobody else changes the throttles of these brokers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有其他人更改这些 Broker 的限流。</translation></message>
   <message><source>Node</source>
-    <translation type="unfinished"></translation></message>
+    <translation>节点</translation></message>
   <message><source>None was found, but the list may be incomplete.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到，但列表可能不完整。</translation></message>
   <message><source>Note</source>
-    <translation type="unfinished"></translation></message>
+    <translation>备注</translation></message>
   <message><source>Of the whole volume, including other files</source>
-    <translation type="unfinished"></translation></message>
+    <translation>针对整个卷，包括其他文件</translation></message>
   <message><source>Offline partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>离线分区</translation></message>
   <message><source>Online</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在线</translation></message>
   <message><source>Only partitions that refuse writes with acks=all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅限拒绝 acks=all 写入的分区。</translation></message>
   <message><source>Only partitions whose first replica could lead but does not.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅限第一个副本可以担任却未担任 Leader 的分区。</translation></message>
   <message><source>Only partitions with a replica on this broker.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅限在此 Broker 上有副本的分区。</translation></message>
   <message><source>Only partitions with a replica that is out of sync.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅限有未同步副本的分区。</translation></message>
   <message><source>Only partitions without a leader that answers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅限没有可响应 Leader 的分区。</translation></message>
   <message><source>Only what Samsa set is removed. Other throttles stay, and rates that Samsa replaced are restored.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只移除 Samsa 设置的内容。其他限流保持不变，被 Samsa 替换的速率将恢复。</translation></message>
   <message><source>Open transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未结束的事务</translation></message>
   <message><source>Other moves are running, and keep their throttle: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其他迁移正在进行，并保留其限流：%1。</translation></message>
   <message><source>Other moves are running: %1. Their throttle on broker %2 changes from %3 to %4.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其他迁移正在进行：%1。它们在 Broker %2 上的限流将从 %3 变为 %4。</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Partition changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区变更</translation></message>
   <message><source>Partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Partitions such as orders-3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区，例如 orders-3。</translation></message>
   <message><source>Partitions such as orders-3. The default is all that are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区，例如 orders-3。默认为所有正在迁移的分区。</translation></message>
   <message><source>Partitions such as orders-3. The default is all that need an election.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区，例如 orders-3。默认为所有需要选举的分区。</translation></message>
   <message><source>Partitions under min ISR refuse writes with acks=all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>低于最小 ISR 的分区会拒绝 acks=all 的写入。</translation></message>
   <message><source>Place replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>放置副本</translation></message>
   <message><source>Place the replicas of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>放置 %1 的副本</translation></message>
   <message><source>Port</source>
-    <translation type="unfinished"></translation></message>
+    <translation>端口</translation></message>
   <message><source>Produce</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生产</translation></message>
   <message><source>Producer ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生产者 ID</translation></message>
   <message><source>Producers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生产者</translation></message>
   <message><source>Quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仲裁</translation></message>
   <message><source>Quorum leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仲裁 Leader</translation></message>
   <message><source>Quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配额</translation></message>
   <message><source>Quotas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配额</translation></message>
   <message><source>Rack</source>
-    <translation type="unfinished"></translation></message>
+    <translation>机架</translation></message>
   <message><source>Reassigns %1. Old replicas are deleted once the new ones are in sync.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重分配 %1。新副本同步后，旧副本将被删除。</translation></message>
   <message><source>Remove Samsa's throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除 Samsa 的限流</translation></message>
   <message><source>Remove a stopped broker from the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从集群中移除已停止的 Broker</translation></message>
   <message><source>Remove all throttles</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除所有限流</translation></message>
   <message><source>Remove every replication throttle, whoever set it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除所有复制限流，无论由谁设置。</translation></message>
   <message><source>Remove limits from a quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从配额中移除限额</translation></message>
   <message><source>Remove only what Samsa set, once no partition is moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在没有分区迁移时，只移除 Samsa 设置的内容。</translation></message>
   <message><source>Remove the quota of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除 %1 的配额</translation></message>
   <message><source>Remove throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除限流</translation></message>
   <message><source>Removed Samsa's throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已移除 Samsa 的限流</translation></message>
   <message><source>Removed the throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已移除限流</translation></message>
   <message><source>Replace a lower throttle that is already set. This speeds up other moves, too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>替换已设置的更低限流。这也会加快其他迁移。</translation></message>
   <message><source>Replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>副本</translation></message>
   <message><source>Replicas out of sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未同步的副本</translation></message>
   <message><source>Request time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请求时间</translation></message>
   <message><source>Role</source>
-    <translation type="unfinished"></translation></message>
+    <translation>角色</translation></message>
   <message><source>Samsa keeps it, so it also limits this move. To use %1 instead, replace the throttle (--replace-throttle).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 会保留它，因此它也会限制本次迁移。要改用 %1，请替换限流（--replace-throttle）。</translation></message>
   <message><source>Samsa's throttle is still set. "samsa partition throttle --remove" removes it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 的限流仍然有效。“samsa partition throttle --remove”可将其移除。</translation></message>
   <message><source>Samsa's window removes the throttle when the moves end, but only while the cluster is unlocked. If it is locked again by then, or the window is closed, the throttle stays until you unlock the cluster in the window.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移结束时，Samsa 的窗口会移除限流，但前提是集群处于解锁状态。如果届时集群已重新锁定或窗口已关闭，限流将一直保留，直到您在窗口中解锁集群。</translation></message>
   <message><source>Samsa's window removes the throttle when the moves end. If the window is closed or the cluster is locked by then, the throttle stays until the window can change the cluster again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移结束时，Samsa 的窗口会移除限流。如果届时窗口已关闭或集群已锁定，限流将一直保留，直到窗口能够再次更改集群。</translation></message>
   <message><source>Say whose quota it is with --user, --client-id or --ip.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请用 --user、--client-id 或 --ip 指明配额属于谁。</translation></message>
   <message><source>Set by Samsa</source>
-    <translation type="unfinished"></translation></message>
+    <translation>由 Samsa 设置</translation></message>
   <message><source>Set limits of a quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设置配额的限额</translation></message>
   <message><source>Set replication factor</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设置副本因子</translation></message>
   <message><source>Set the replication factor of %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将 %1 的副本因子设为 %2</translation></message>
   <message><source>Set the throttle to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将限流设为 %1</translation></message>
   <message><source>Set throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设置限流</translation></message>
   <message><source>Setting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配置</translation></message>
   <message><source>Show one broker and its log directories</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示一个 Broker 及其日志目录</translation></message>
   <message><source>Show the controller quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示控制器仲裁</translation></message>
   <message><source>Show the running moves, their time left and the throttles</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示进行中的迁移、剩余时间和限流</translation></message>
   <message><source>Show which limits apply to a client, and why</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示适用于某个客户端的限额及其原因</translation></message>
   <message><source>Since it began; for a hanging transaction, since its last message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自开始算起；悬挂事务则自其最后一条消息算起</translation></message>
   <message><source>Size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>大小</translation></message>
   <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would lose a rack, or may not move.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分 Broker 与平均值的偏差仍超过 %1 %。其余副本太大、迁移后会少一个机架，或不允许迁移。</translation></message>
   <message><source>Some sizes are not known, so the duration and the disk space needed cannot be estimated.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分大小未知，因此无法估算所需的时间和磁盘空间。</translation></message>
   <message numerus="yes"><source>Started %Ln move(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>已开始 %Ln 个迁移</numerusform></translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>状态</translation></message>
   <message><source>Still moving: %1. Copying may then slow down producers and consumers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仍在迁移：%1。之后复制可能会拖慢生产者和消费者。</translation></message>
   <message><source>Stop moving</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止迁移</translation></message>
   <message><source>Stop moving %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止迁移 %1</translation></message>
   <message><source>Stop waiting after this many seconds, and exit with 3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在指定秒数后停止等待，并以 3 退出。</translation></message>
   <message><source>Supported</source>
-    <translation type="unfinished"></translation></message>
+    <translation>支持范围</translation></message>
   <message><source>The IP address that the quota applies to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配额适用的 IP 地址。</translation></message>
   <message><source>The Kafka release that matches the newest metadata.version the broker supports</source>
-    <translation type="unfinished"></translation></message>
+    <translation>与该 Broker 支持的最新 metadata.version 对应的 Kafka 版本</translation></message>
   <message><source>The broker registers again when it is started.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该 Broker 启动时会重新注册。</translation></message>
   <message><source>The broker that holds the replicas.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>持有这些副本的 Broker。</translation></message>
   <message><source>The broker's ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 的 ID。</translation></message>
   <message><source>The brokers hold %1 now, and %2 afterwards.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>各 Broker 现在存有 %1，之后为 %2。</translation></message>
   <message><source>The brokers report no feature levels.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 未报告特性级别。</translation></message>
   <message><source>The client ID that the quota applies to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配额适用的客户端 ID。</translation></message>
   <message><source>The client's ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端的 ID。</translation></message>
   <message><source>The client's IP address.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端的 IP 地址。</translation></message>
   <message><source>The client's user. The default is ANONYMOUS.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端的用户。默认为 ANONYMOUS。</translation></message>
   <message><source>The counts of leaders and replicas may be too low because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader 和副本的数量可能偏低。原因：%1。</translation></message>
   <message><source>The directory's path on the broker. The default is the other directory with the most free space.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目录在 Broker 上的路径。默认为其他目录中可用空间最多的一个。</translation></message>
   <message><source>The file has the format of kafka-reassign-partitions.sh, and may include log_dirs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该文件采用 kafka-reassign-partitions.sh 的格式，可以包含 log_dirs。</translation></message>
   <message><source>The first broker of each list is the preferred leader. A longer or shorter list changes the partition's replication factor.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个列表中的第一个 Broker 是首选 Leader。列表变长或变短会改变分区的副本因子。</translation></message>
   <message><source>The first offset of the hanging transaction, if there are several.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>悬挂事务的第一个偏移量（有多个时使用）。</translation></message>
   <message><source>The most that each broker copies per second, or "none".</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个 Broker 每秒最多复制的量，或“none”。</translation></message>
   <message><source>The moves did not end in time. They continue.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移未按时结束，仍在继续。</translation></message>
   <message><source>The names of the limits. The default is all of them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>限额的名称。默认为全部。</translation></message>
   <message><source>The new leaders are out of sync. Messages they lack will be permanently lost, even acknowledged ones. If you can, start the brokers that are down instead.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新的 Leader 未同步。它们缺少的消息将永久丢失，即使是已确认的消息。如有可能，请改为启动宕机的 Broker。</translation></message>
   <message><source>The new number of replicas of each partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个分区新的副本数。</translation></message>
   <message><source>The new rate for the running moves, per broker, such as 10MB/s.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>进行中的迁移的新速率（每个 Broker），例如 10MB/s。</translation></message>
   <message><source>The partition of a hanging transaction, such as orders-3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>悬挂事务所在的分区，例如 orders-3。</translation></message>
   <message><source>The quorum could not be checked because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法检查仲裁。原因：%1。</translation></message>
   <message><source>The quorum is lost because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仲裁已丢失。原因：%1。</translation></message>
   <message><source>The quota applies to each IP address that has none of its own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配额适用于每个没有自己配额的 IP 地址。</translation></message>
   <message><source>The quota applies to each client ID that has none of its own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配额适用于每个没有自己配额的客户端 ID。</translation></message>
   <message><source>The quota applies to each user that has none of its own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配额适用于每个没有自己配额的用户。</translation></message>
   <message><source>The rate applies to all running moves, whoever started them: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该速率适用于所有进行中的迁移，无论由谁发起：%1。</translation></message>
   <message><source>The reassignment, as JSON.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON 格式的重分配方案。</translation></message>
   <message><source>The throttle does not limit copies between the directories of one broker.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>限流不限制同一 Broker 的目录之间的复制。</translation></message>
   <message><source>The tolerance must be between 1 and 100 percent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>容差必须介于 1% 和 100% 之间。</translation></message>
   <message><source>The topics to change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>要更改的主题。</translation></message>
   <message><source>The topics to list. The default is all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>要列出的主题。默认为全部。</translation></message>
   <message><source>The transactional ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>事务 ID。</translation></message>
   <message><source>The user that the quota applies to.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配额适用的用户。</translation></message>
   <message><source>They stay on their old brokers, and what was copied so far is deleted. Their preferred leaders may change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它们将留在原来的 Broker 上，已复制的数据将被删除。其首选 Leader 可能会改变。</translation></message>
   <message><source>This cluster does not accept a throttle (%1), so the partitions move without one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群不接受限流（%1），因此分区将在不限流的情况下迁移。</translation></message>
   <message><source>This fences its producer. If the application is still running, it fails until it creates a new producer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这会隔离其生产者。如果应用程序仍在运行，在创建新的生产者之前它会一直失败。</translation></message>
   <message><source>This includes throttles that other tools set. Replicas catch up at full speed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>包括其他工具设置的限流。副本将全速追赶。</translation></message>
   <message><source>This is a default: it applies to everyone without a more specific quota, including Samsa.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这是默认配额：它适用于所有没有更具体配额的对象，包括 Samsa。</translation></message>
   <message><source>This plan may leave out some topics because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此计划可能遗漏部分主题。原因：%1。</translation></message>
   <message><source>Throttles</source>
-    <translation type="unfinished"></translation></message>
+    <translation>限流</translation></message>
   <message><source>Time left</source>
-    <translation type="unfinished"></translation></message>
+    <translation>剩余时间</translation></message>
   <message><source>Timeout</source>
-    <translation type="unfinished"></translation></message>
+    <translation>超时</translation></message>
   <message><source>To</source>
-    <translation type="unfinished"></translation></message>
+    <translation>到</translation></message>
   <message><source>To cancel a move between log directories, move the replica to where it is.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>要取消日志目录之间的迁移，请将副本迁移到它当前所在的位置。</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Total</source>
-    <translation type="unfinished"></translation></message>
+    <translation>总计</translation></message>
   <message><source>Transactional ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>事务 ID</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>类型</translation></message>
   <message><source>Under min ISR</source>
-    <translation type="unfinished"></translation></message>
+    <translation>低于最小 ISR</translation></message>
   <message><source>Under-replicated</source>
-    <translation type="unfinished"></translation></message>
+    <translation>副本不足</translation></message>
   <message><source>Undo moves the partitions back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会将分区迁回。</translation></message>
   <message><source>Undo moves the replicas back to their brokers and directories.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会将副本迁回原来的 Broker 和目录。</translation></message>
   <message><source>Undo moves the replicas back, or cancels a copy that is under way.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会将副本迁回，或取消正在进行的复制。</translation></message>
   <message><source>Undo restores the previous throttle while the partitions are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在分区迁移期间，撤销会恢复之前的限流。</translation></message>
   <message><source>Undo restores the previous values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会恢复之前的值。</translation></message>
   <message><source>Undo starts the moves again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会重新开始迁移。</translation></message>
   <message><source>Unregister %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>注销 %1</translation></message>
   <message><source>Unregister broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>注销 Broker</translation></message>
   <message><source>Unregistered %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已注销 %1</translation></message>
   <message><source>Use it for a broker that is new or was drained.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用于新加入或已迁空的 Broker。</translation></message>
   <message><source>Users and client IDs take producer_byte_rate, consumer_byte_rate, request_percentage and controller_mutation_rate. IP addresses take connection_creation_rate.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户和客户端 ID 可使用 producer_byte_rate、consumer_byte_rate、request_percentage 和 controller_mutation_rate。IP 地址可使用 connection_creation_rate。</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本</translation></message>
   <message><source>Wait until no partition is moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>等待直到没有分区在迁移。</translation></message>
   <message><source>When the moves have ended, "samsa partition throttle --remove" removes Samsa's throttle.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移结束后，“samsa partition throttle --remove”可移除 Samsa 的限流。</translation></message>
   <message><source>Where a limit is removed, the next matching quota applies, if there is one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除限额后，将应用下一个匹配的配额（如果有）。</translation></message>
   <message><source>Why</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原因</translation></message>
   <message><source>With a single replica, losing one broker loses messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有一个副本时，失去一个 Broker 就会丢失消息。</translation></message>
   <message><source>With several filters, it lists the partitions that match any of them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有多个筛选条件时，列出符合其中任一条件的分区。</translation></message>
   <message><source>Without a throttle, copying may slow down producers and consumers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不限流时，复制可能会拖慢生产者和消费者。</translation></message>
   <message><source>a move is just being started; wait for it to end</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有迁移正在启动；请等待其结束</translation></message>
   <message><source>a transaction coordinator is offline</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有事务协调器离线</translation></message>
   <message><source>aborted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已中止</translation></message>
   <message><source>aborting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>中止中</translation></message>
   <message><source>about %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>约 %1</translation></message>
   <message><source>active controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>活动控制器</translation></message>
   <message><source>address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>地址</translation></message>
   <message><source>all topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有主题</translation></message>
   <message><source>another move was started, and it may rely on the throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已开始另一个迁移，它可能依赖该限流</translation></message>
   <message><source>at least %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>至少 %1</translation></message>
   <message><source>broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>broker %1 did not report its directories (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 未报告其目录（%2）</translation></message>
   <message><source>broker %1 did not report its log directories</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 未报告其日志目录</translation></message>
   <message><source>broker %1 did not report its sizes (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 未报告其大小（%2）</translation></message>
   <message><source>broker %1 did not report its throttle (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 未报告其限流（%2）</translation></message>
   <message><source>broker %1 does not answer</source>
     <translation>Broker %1 无响应</translation></message>
   <message><source>broker %1 has an offline log directory</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 有离线的日志目录</translation></message>
   <message><source>broker %1 has no other log directory that is online</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 没有其他在线的日志目录</translation></message>
   <message><source>broker %1 has no replica of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 没有 %2 的副本</translation></message>
   <message><source>broker %1 has received more replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 接收了更多副本</translation></message>
   <message numerus="yes"><source>broker %1 holds %Ln replica(s) of topics that this login cannot see</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>Broker %1 上有 %Ln 个副本属于此登录身份看不到的主题</numerusform></translation></message>
   <message><source>broker %1 is down</source>
     <translation>Broker %1 已宕机</translation></message>
   <message><source>broker %1 is down or does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 已宕机或不存在</translation></message>
   <message><source>broker %1 is listed twice</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 被列出了两次</translation></message>
   <message><source>broker %1 is not responding</source>
     <translation>Broker %1 无响应</translation></message>
   <message><source>broker %1 is up but has fallen behind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 在线但已落后</translation></message>
   <message><source>can be upgraded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可升级</translation></message>
   <message><source>client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端</translation></message>
   <message><source>committing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>提交中</translation></message>
   <message><source>copying</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制中</translation></message>
   <message><source>copying on broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在 Broker %1 上复制</translation></message>
   <message><source>degraded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>降级</translation></message>
   <message><source>directory offline</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目录离线</translation></message>
   <message><source>disk nearly full</source>
-    <translation type="unfinished"></translation></message>
+    <translation>磁盘将满</translation></message>
   <message><source>down</source>
-    <translation type="unfinished"></translation></message>
+    <translation>宕机</translation></message>
   <message><source>each %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个%1</translation></message>
   <message><source>entry %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>条目 %1</translation></message>
   <message><source>every other broker that is up already has a replica of some of its partitions; add a broker, or lower their replication factor first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对于它的部分分区，其他所有在线 Broker 都已有副本；请添加 Broker，或先降低这些分区的副本因子</translation></message>
   <message><source>every preferred replica that is in sync is already the leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有已同步的首选副本都已是 Leader</translation></message>
   <message><source>fewer than two brokers are up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在线的 Broker 少于两个</translation></message>
   <message><source>following</source>
-    <translation type="unfinished"></translation></message>
+    <translation>跟随中</translation></message>
   <message><source>hanging</source>
-    <translation type="unfinished"></translation></message>
+    <translation>悬挂</translation></message>
   <message><source>has a leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有 Leader</translation></message>
   <message><source>healthy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>健康</translation></message>
   <message><source>in sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已同步</translation></message>
   <message><source>it already has these limits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它已有这些限额</translation></message>
   <message><source>it has already ended</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它已经结束</translation></message>
   <message><source>it has no replica of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它没有 %1 的副本</translation></message>
   <message><source>it has not ended yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它尚未结束</translation></message>
   <message><source>it is moving to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它正在迁移到 %1</translation></message>
   <message><source>it is not hanging now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它现在没有悬挂</translation></message>
   <message><source>it is running; move its partitions off and stop it first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它正在运行；请先迁出其分区并将其停止</translation></message>
   <message><source>it is the whole output of --generate; keep only the JSON that was proposed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这是 --generate 的完整输出；请只保留建议的 JSON</translation></message>
   <message><source>it may still be in progress; wait until its last message is older than transaction.max.timeout.ms</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它可能仍在进行；请等到其最后一条消息的时间超过 transaction.max.timeout.ms</translation></message>
   <message><source>it needs a list "partitions" with at least one entry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>需要至少包含一个条目的 "partitions" 列表</translation></message>
   <message><source>its coordinator knows of no open transaction; for a hanging one, use --partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其协调器没有未结束事务的记录；对于悬挂事务，请使用 --partition</translation></message>
   <message><source>its outcome is already decided; it ends when all its partitions are available</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其结果已确定；所有分区可用后它就会结束</translation></message>
   <message><source>kept</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保留</translation></message>
   <message><source>leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader</translation></message>
   <message><source>line %1 is not valid JSON (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 行不是有效的 JSON（%2）</translation></message>
   <message><source>list partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出分区</translation></message>
   <message><source>lost</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已丢失</translation></message>
   <message><source>min.insync.replicas of %1 cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %1 的 min.insync.replicas</translation></message>
   <message><source>min.insync.replicas then requires every replica, so one broker down stops producers with acks=all: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>届时 min.insync.replicas 将要求所有副本，因此只要一个 Broker 宕机，使用 acks=all 的生产者就会停止：%1。</translation></message>
   <message><source>move replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移副本</translation></message>
   <message><source>moving</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移中</translation></message>
   <message><source>moving to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在迁移到 %1</translation></message>
   <message><source>no leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无 Leader</translation></message>
   <message><source>no offline partition has a replica on a broker that is up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有离线分区在在线的 Broker 上有副本</translation></message>
   <message><source>no partition is moving between brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有分区正在 Broker 之间迁移</translation></message>
   <message><source>no partition needs to move</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有分区需要迁移</translation></message>
   <message><source>no quota matches</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有匹配的配额</translation></message>
   <message><source>no such broker is registered</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有注册这样的 Broker</translation></message>
   <message><source>no such broker is up or holds a replica</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有这样的 Broker 在线或持有副本</translation></message>
   <message><source>no such transaction is hanging</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有这样的悬挂事务</translation></message>
   <message><source>no throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不限流</translation></message>
   <message><source>no throttle is set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未设置限流</translation></message>
   <message><source>no throttle of Samsa's is set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有由 Samsa 设置的限流</translation></message>
   <message><source>none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无</translation></message>
   <message><source>not fetching</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未拉取</translation></message>
   <message><source>not known</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知</translation></message>
   <message><source>not known: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知：%1</translation></message>
   <message><source>not known: the login needs Describe on the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知：登录身份需要集群的 Describe 权限</translation></message>
   <message><source>not responding</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无响应</translation></message>
   <message><source>not visible</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不可见</translation></message>
   <message><source>observer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>观察者</translation></message>
   <message><source>offline</source>
-    <translation type="unfinished"></translation></message>
+    <translation>离线</translation></message>
   <message><source>open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未结束</translation></message>
   <message><source>open from offset %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自偏移量 %1 起未结束</translation></message>
   <message><source>possibly hanging</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可能悬挂</translation></message>
   <message><source>producer %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生产者 %1</translation></message>
   <message><source>read the reassignment file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取重分配文件</translation></message>
   <message><source>read the throttle of broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取 Broker %1 的限流</translation></message>
   <message><source>set for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为 %1 设置</translation></message>
   <message><source>some moves have not started</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分迁移尚未开始</translation></message>
   <message><source>some replicas may be hidden because %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分副本可能被隐藏，原因：%1</translation></message>
   <message><source>somebody else changed the throttle of broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其他人更改了 Broker %1 的限流</translation></message>
   <message><source>the broker is down or does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该 Broker 已宕机或不存在</translation></message>
   <message><source>the brokers hold %1, and no replica that may move would even that out</source>
-    <translation type="unfinished"></translation></message>
+    <translation>各 Broker 存有 %1，没有可迁移的副本能使其更均衡</translation></message>
   <message><source>the brokers hold %1, which is already within %2 % of the mean</source>
-    <translation type="unfinished"></translation></message>
+    <translation>各 Broker 存有 %1，与平均值的偏差已在 %2 % 以内</translation></message>
   <message><source>the cluster has no quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群没有仲裁</translation></message>
   <message><source>the controller does not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>控制器没有响应</translation></message>
   <message><source>the controller does not answer, so it is unknown which brokers lead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>控制器没有响应，因此不知道哪些 Broker 是 Leader</translation></message>
   <message numerus="yes"><source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>日志目录中有 %Ln 个副本属于此登录身份看不到的主题</numerusform></translation></message>
   <message><source>the moves have already finished, or never started</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移已经完成，或从未开始</translation></message>
   <message><source>the partition is listed twice</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该分区被列出了两次</translation></message>
   <message><source>the replicas are already there</source>
-    <translation type="unfinished"></translation></message>
+    <translation>副本已在该位置</translation></message>
   <message><source>the replication factor must be between 1 and %1, the number of brokers that are up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>副本因子必须介于 1 和 %1（在线 Broker 的数量）之间</translation></message>
   <message><source>the stored goal is unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>存储的目标未知</translation></message>
   <message><source>there are several; choose one with --start-offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有多个；请用 --start-offset 选择其一</translation></message>
   <message><source>there is no partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1 不存在</translation></message>
   <message><source>there is no such broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该 Broker 不存在</translation></message>
   <message><source>there is no such partition, or this login cannot see it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该分区不存在，或此登录身份看不到它</translation></message>
   <message><source>there is no such quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该配额不存在</translation></message>
   <message><source>there is no topic %1, or this login cannot see it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1 不存在，或此登录身份看不到它</translation></message>
   <message><source>this cluster does not accept a throttle (%1)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群不接受限流（%1）</translation></message>
   <message><source>this login may not read the brokers' settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权读取 Broker 的配置</translation></message>
   <message><source>this login may not see every topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份可能看不到所有主题</translation></message>
   <message><source>throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>限流</translation></message>
   <message><source>throttle of broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 的限流</translation></message>
   <message><source>throttle, after the moves ended</source>
-    <translation type="unfinished"></translation></message>
+    <translation>限流（迁移结束后）</translation></message>
   <message><source>throttled</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已限流</translation></message>
   <message><source>throttled replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>被限流的副本</translation></message>
   <message><source>topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>topic not visible</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题不可见</translation></message>
   <message><source>transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>事务</translation></message>
   <message><source>under min ISR</source>
-    <translation type="unfinished"></translation></message>
+    <translation>低于最小 ISR</translation></message>
   <message><source>under-replicated</source>
-    <translation type="unfinished"></translation></message>
+    <translation>副本不足</translation></message>
   <message><source>unhealthy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不健康</translation></message>
   <message><source>unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知</translation></message>
   <message><source>up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在线</translation></message>
   <message><source>user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户</translation></message>
   <message><source>voter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>投票者</translation></message>
 </context>
 <context>
   <name>MaintenanceForms</name>
   <message><source>%1 (%2 free)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1（%2 可用）</translation></message>
   <message><source>A client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端 ID</translation></message>
   <message><source>A user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户</translation></message>
   <message><source>A user with a client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户加客户端 ID</translation></message>
   <message><source>Add quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加配额</translation></message>
   <message><source>An IP address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>IP 地址</translation></message>
   <message><source>Applies to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>适用于</translation></message>
   <message><source>Applies to the partitions that are moving now.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>适用于当前正在迁移的分区。</translation></message>
   <message><source>Change at least one limit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请至少更改一个限额。</translation></message>
   <message><source>Client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端 ID</translation></message>
   <message><source>Edit quota</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑配额</translation></message>
   <message><source>Enter at least one limit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请至少输入一个限额。</translation></message>
   <message><source>For %1. Limits are per broker; clear one to remove it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>适用于 %1。限额按每个 Broker 计；清空即可移除。</translation></message>
   <message><source>IP address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>IP 地址</translation></message>
   <message><source>Limits are per broker. Leave the name empty to set a default.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>限额按每个 Broker 计。名称留空即可设置默认值。</translation></message>
   <message><source>Move replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移副本</translation></message>
   <message><source>Move to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移到</translation></message>
   <message><source>Replicas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>副本</translation></message>
   <message><source>Select at least one replica.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请至少选择一个副本。</translation></message>
   <message><source>Select the replicas to move out of %1 on broker %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择要从 Broker %2 的 %1 中迁出的副本。</translation></message>
   <message><source>Set throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设置限流</translation></message>
   <message><source>The broker's other log directories are offline.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该 Broker 的其他日志目录均已离线。</translation></message>
   <message><source>This directory has no replicas.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此目录中没有副本。</translation></message>
   <message><source>Throttle per broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个 Broker 的限流</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户</translation></message>
   <message><source>each address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个地址</translation></message>
   <message><source>each client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个客户端</translation></message>
   <message><source>each user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个用户</translation></message>
   <message><source>for example %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>例如 %1</translation></message>
 </context>
 <context>
   <name>MaskDialog</name>
   <message numerus="yes"><source>%n message(s) could not be decoded.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 条消息无法解码。</numerusform></translation></message>
   <message><source>A * matches any text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>* 匹配任意文本</translation></message>
   <message><source>Enter a field, such as value.customer.email, or select a suggestion.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入字段（例如 value.customer.email），或选择一条建议。</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字段</translation></message>
   <message><source>Hide: every value becomes the same constant</source>
-    <translation type="unfinished"></translation></message>
+    <translation>隐藏：所有值都变为同一个常量</translation></message>
   <message><source>Keep last 4: the rest becomes asterisks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保留后 4 位：其余变为星号</translation></message>
   <message><source>Mask selected…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>脱敏所选项…</translation></message>
   <message><source>Masking guards against accidents on this computer. It is not access control.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>脱敏用于防止在此计算机上发生意外泄露。它不是访问控制。</translation></message>
   <message><source>Masking rules of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的脱敏规则</translation></message>
   <message><source>Method</source>
-    <translation type="unfinished"></translation></message>
+    <translation>方法</translation></message>
   <message><source>No field is masked.</source>
     <translation>没有字段被脱敏。</translation></message>
   <message><source>No unmasked field of the sample looks personal.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>样本中没有疑似个人信息的未脱敏字段。</translation></message>
   <message><source>Pseudonym: equal values get the same substitute</source>
-    <translation type="unfinished"></translation></message>
+    <translation>假名：相同的值得到相同的替代值</translation></message>
   <message><source>Reading the newest messages of %1…</source>
     <translation>正在读取 %1 的最新消息…</translation></message>
   <message><source>Remove: the field is left out or empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除：省略该字段或将其留空</translation></message>
   <message><source>Remove…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除…</translation></message>
   <message><source>Rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>规则</translation></message>
   <message><source>Sample a topic to find fields that look personal.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对主题采样，以查找疑似个人信息的字段。</translation></message>
   <message><source>Sample the topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对主题采样</translation></message>
   <message numerus="yes"><source>Sampled %n message(s). Check the other fields yourself.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>已采样 %n 条消息。其他字段请自行检查。</numerusform></translation></message>
   <message><source>Suggestions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>建议</translation></message>
   <message><source>The rules are not available: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>规则不可用：%1。</translation></message>
   <message><source>The topic has no messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该主题没有消息。</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
 </context>
 <context>
   <name>Masking</name>
   <message><source>%1 (guessed)</source>
     <translation>%1（推测）</translation></message>
   <message><source>%1 has no such rule; samsa mask list shows its rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 没有这样的规则；samsa mask list 可显示其规则</translation></message>
   <message><source>%1 in %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 中的 %1</translation></message>
   <message numerus="yes"><source>%n field(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个字段</numerusform></translation></message>
   <message numerus="yes"><source>%n message(s) could not be decoded</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 条消息无法解码</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 条规则</numerusform></translation></message>
   <message><source>A field such as value.customer.email. Append =last4, =hide or =remove if it should not get a pseudonym.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字段，例如 value.customer.email。如果不想使用假名，请追加 =last4、=hide 或 =remove。</translation></message>
   <message><source>A rule leads into a field whose content is encoded separately. Mask that field as a whole.</source>
     <translation>有规则指向某个字段的内部，而其内容是单独编码的。请对该字段整体脱敏。</translation></message>
   <message><source>Add masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加脱敏规则</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>错误文本可能引用失败消息的部分内容。</translation></message>
   <message><source>Dead letter topics and keys that repeat the value need rules of their own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>死信主题以及重复该值的键需要单独的规则。</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字段</translation></message>
   <message><source>Find fields that look personal</source>
     <translation>查找疑似个人信息的字段</translation></message>
   <message><source>Hide</source>
@@ -7436,61 +7442,61 @@
   <message><source>Keep last 4</source>
     <translation>保留后 4 位</translation></message>
   <message><source>List the masking rules of a cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出集群的脱敏规则</translation></message>
   <message><source>Lists, exports, copies to other clusters, commands and assistants get masked values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列表、导出、到其他集群的复制、命令和助手得到的都是脱敏后的值。</translation></message>
   <message><source>Mask</source>
-    <translation type="unfinished"></translation></message>
+    <translation>脱敏</translation></message>
   <message><source>Mask %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>脱敏 %1</translation></message>
   <message><source>Mask fields of a topic's messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对主题消息的字段脱敏</translation></message>
   <message><source>Masked %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已脱敏 %1</translation></message>
   <message><source>Masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>脱敏规则</translation></message>
   <message><source>Messages in which the field cannot be found for certain are withheld.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法确切找到该字段的消息将不予显示。</translation></message>
   <message><source>Messages sampled: %1. Check the other fields yourself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已采样的消息：%1。其他字段请自行检查。</translation></message>
   <message><source>Method</source>
-    <translation type="unfinished"></translation></message>
+    <translation>方法</translation></message>
   <message><source>No field is masked.</source>
     <translation>没有字段被脱敏。</translation></message>
   <message><source>No unmasked field of the sample looks personal.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>样本中没有疑似个人信息的未脱敏字段。</translation></message>
   <message><source>Only the rules that apply to this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅限适用于此主题的规则。</translation></message>
   <message><source>Originals will be visible, also to assistants.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原始值将可见，助手也能看到。</translation></message>
   <message><source>Pseudonym</source>
     <translation>假名</translation></message>
   <message><source>Reason</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原因</translation></message>
   <message><source>Remove</source>
     <translation>移除</translation></message>
   <message><source>Remove masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除脱敏规则</translation></message>
   <message><source>Samsa cannot find the masked fields for certain in a key that reads as %1.</source>
     <translation>在按 %1 读取的键中，Samsa 无法确切找到要脱敏的字段。</translation></message>
   <message><source>Samsa cannot find the masked fields for certain in a value that reads as %1.</source>
     <translation>在按 %1 读取的值中，Samsa 无法确切找到要脱敏的字段。</translation></message>
   <message><source>Saved with</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存于</translation></message>
   <message><source>Stop masking</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止脱敏</translation></message>
   <message><source>Stop masking %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止脱敏 %1</translation></message>
   <message><source>Stop masking fields</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止对字段脱敏</translation></message>
   <message><source>Stopped masking %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已停止脱敏 %1</translation></message>
   <message><source>Suggested rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>建议的规则</translation></message>
   <message><source>The JSON Schema with the ID %1 is not available from the schema registry.</source>
     <translation>无法从 Schema Registry 获取 ID 为 %1 的 JSON Schema。</translation></message>
   <message><source>The field of a rule, as `samsa mask list` shows it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>规则的字段，与 `samsa mask list` 显示的一致。</translation></message>
   <message><source>The key cannot be decoded. %1</source>
     <translation>无法解码键。%1</translation></message>
   <message><source>The key has fields that its Protobuf schema does not describe.</source>
@@ -7504,13 +7510,13 @@
   <message><source>The masking rules are not available: %1.</source>
     <translation>脱敏规则不可用：%1。</translation></message>
   <message><source>The rules are kept on this computer, so a locked cluster can get them too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>规则保存在此计算机上，因此已锁定的集群也可以添加。</translation></message>
   <message><source>The rules are kept on this computer. The cluster is not changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>规则保存在此计算机上。集群不会被更改。</translation></message>
   <message><source>The topic to sample.</source>
     <translation>要抽样的主题。</translation></message>
   <message><source>The topic. A * matches any text.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题。* 匹配任意文本。</translation></message>
   <message><source>The value cannot be decoded. %1</source>
     <translation>无法解码值。%1</translation></message>
   <message><source>The value has fields that its Protobuf schema does not describe.</source>
@@ -7518,13 +7524,13 @@
   <message><source>The value is damaged, so its fields cannot be found.</source>
     <translation>值已损坏，无法找到其字段。</translation></message>
   <message><source>This replaces a rule, and the new method may show more.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这会替换一条规则，新方法可能会显示更多内容。</translation></message>
   <message><source>To add them all: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>全部添加：%1</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Undo restores the rules as they are now.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会将规则恢复为当前的样子。</translation></message>
   <message><source>a bank account number</source>
     <translation>银行账号</translation></message>
   <message><source>a card number</source>
@@ -7548,11 +7554,11 @@
   <message><source>give the name of a topic, in which * matches any text</source>
     <translation>请给出主题名称，其中 * 匹配任意文本</translation></message>
   <message><source>it is already masked in this way</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它已按此方式脱敏</translation></message>
   <message><source>originals cannot be shown here</source>
-    <translation>此处无法显示原文</translation></message>
+    <translation>此处无法显示原始值</translation></message>
   <message><source>read the masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取脱敏规则</translation></message>
   <message><source>the audit log cannot be written: %1</source>
     <translation>无法写入审计日志：%1</translation></message>
   <message><source>the key of the pseudonyms is damaged</source>
@@ -7587,7 +7593,7 @@
   <message><source>%1 on the source</source>
     <translation>源集群上为 %1</translation></message>
   <message><source>%1 read again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新读取 %1</translation></message>
   <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login may not see them, or it is not the source.</source>
     <translation>%1 未显示该组在 %2 中的偏移量，因此那里的检查点可能已过时。可能是偏移量已被删除、此登录身份无权查看，或它并非源集群。</translation></message>
   <message><source>%1, version %2</source>
@@ -7709,7 +7715,7 @@
   <message><source>Newest checkpoint</source>
     <translation>最新检查点</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个分区没有变化。</numerusform></translation></message>
   <message><source>No heartbeat has arrived from %1 since %2. Either MirrorMaker or %1 is down.</source>
     <translation>自 %2 起未收到来自 %1 的心跳。MirrorMaker 或 %1 已宕机。</translation></message>
   <message><source>Not compared.</source>
@@ -8238,7 +8244,7 @@
   <message><source>the broker does not answer</source>
     <translation>Broker 没有响应</translation></message>
   <message><source>the cluster has no quorum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群没有仲裁</translation></message>
   <message><source>visible groups keeping up</source>
     <translation>可见的组都跟得上</translation></message>
 </context>
@@ -8425,7 +8431,7 @@
   <message><source>the server redirects elsewhere; check the address and the login</source>
     <translation>服务器重定向到其他位置；请检查地址和登录身份</translation></message>
   <message><source>the server refused the login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器拒绝了登录</translation></message>
   <message><source>the server refused the query (%1)</source>
     <translation>服务器拒绝了查询（%1）</translation></message>
 </context>
@@ -8727,6 +8733,8 @@
     <translation>此连接未指定 Heroku、Aiven、OVHcloud、Confluent Cloud 或 Amazon MSK</translation></message>
   <message><source>the connection has no login to the provider's API; add one with samsa provider sign-in</source>
     <translation>此连接没有服务商 API 的登录身份；请用 samsa provider sign-in 添加</translation></message>
+  <message><source>the connection is signed in to the cluster at %1, but its servers are now %2. Restore them, detach the provider in the connection's form, or connect again with samsa provider connect</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the response is not JSON; a proxy may have sent it</source>
     <translation>响应不是 JSON；可能来自代理</translation></message>
   <message><source>the server did not tell its time (HTTP %1)</source>
@@ -8765,6 +8773,8 @@
     <translation>%1 中满足 %2 的消息</translation></message>
   <message><source>The time range ends (%1) before it begins (%2).</source>
     <translation>时间范围的终点（%1）早于起点（%2）。</translation></message>
+  <message><source>all</source>
+    <translation type="unfinished"></translation></message>
   <message><source>committed messages only</source>
     <translation>仅已提交的消息</translation></message>
   <message><source>offset %1</source>
@@ -8834,7 +8844,7 @@
   <message><source>%1 still exists</source>
     <translation>%1 仍然存在</translation></message>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 至 %2</translation></message>
   <message><source>%1 uses the global level</source>
     <translation>%1 使用全局级别</translation></message>
   <message><source>%1, %2</source>
@@ -9165,7 +9175,7 @@
   <message><source>%1 more messages cannot be changed like this.</source>
     <translation>另有 %1 条消息无法这样修改。</translation></message>
   <message><source>%1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 上的 %1</translation></message>
   <message><source>%1 on %2 (%3)</source>
     <translation>%2 上的 %1（%3）</translation></message>
   <message><source>%1 partitions</source>
@@ -9881,7 +9891,7 @@
   <message><source>there are no messages in that range</source>
     <translation>该范围内没有消息</translation></message>
   <message><source>there is no partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1 不存在</translation></message>
   <message><source>there is no such file</source>
     <translation>没有此文件</translation></message>
   <message><source>there is no such topic</source>
@@ -10169,7 +10179,7 @@
 <context>
   <name>SearchMessages</name>
   <message numerus="yes"><source>%n message(s) could not be decoded</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 条消息无法解码</numerusform></translation></message>
   <message numerus="yes"><source>%n message(s) could not be masked and (is) withheld</source>
     <translation><numerusform>%n 条消息无法脱敏，不予显示</numerusform></translation></message>
   <message><source>A condition, such as: value.total &gt; 100 and key == "o-17".</source>
@@ -10233,7 +10243,7 @@
   <message><source>give either a text or a condition, not both</source>
     <translation>请指定文本或条件，不能同时指定</translation></message>
   <message><source>it must be between 1 and %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>必须介于 1 和 %1 之间</translation></message>
   <message><source>partition %1 could not be read completely (%2)</source>
     <translation>未能完整读取分区 %1（%2）</translation></message>
   <message><source>the oldest %1 offsets are in remote storage and were not searched (--remote reads them, which is slow and may be billed)</source>
@@ -11284,6 +11294,8 @@
 </context>
 <context>
   <name>State</name>
+  <message numerus="yes"><source>%1 and %n more</source>
+    <translation><numerusform>%1 及另外 %n 个</numerusform></translation></message>
   <message><source>%1 could not be read: %2</source>
     <translation>无法读取 %1：%2</translation></message>
   <message><source>%1 from %2</source>
@@ -11502,6 +11514,8 @@
     <translation>状态包括 Broker 配置、主题、ACL、配额、Schema 和连接器，不含机密。如有内容无法读取，导出结果会注明，退出码为 3。</translation></message>
   <message><source>The value must be %1.</source>
     <translation>值必须是 %1。</translation></message>
+  <message><source>The versions of a new subject are registered even if they are incompatible.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>These are not in the file, and only pruning deletes them: %1.</source>
     <translation>以下各项不在文件中，只有清除多余项时才会删除：%1。</translation></message>
   <message><source>These connectors are skipped: %1.</source>
@@ -11609,8 +11623,8 @@
     <translation>%1 正在运行，但未获得 %2 的完整状态。%3</translation></message>
   <message><source>%1 now has the state of %2, without messages.</source>
     <translation>%1 现已具有 %2 的状态（不含消息）。</translation></message>
-  <message numerus="yes"><source>There are %n more note(s).</source>
-    <translation><numerusform>还有 %n 条说明。</numerusform></translation></message>
+  <message><source>Copy</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>StateExport</name>
@@ -11676,6 +11690,8 @@
     <translation>该 Provider 无法表达以下连接器处于暂停或停止状态：</translation></message>
   <message><source>The provider cannot express these ACLs, so they are left out:</source>
     <translation>该 Provider 无法表达以下 ACL，因此已略去：</translation></message>
+  <message><source>The provider cannot express these denials. Without them, the other ACLs may allow more than they do now:</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The provider cannot express these quotas, so they are left out:</source>
     <translation>该 Provider 无法表达以下配额，因此已略去：</translation></message>
   <message><source>The provider cannot express these topic settings, so they are left out:</source>
@@ -11884,7 +11900,7 @@
   <message><source>A principal has a type and a name, such as User:alice.</source>
     <translation>主体由类型和名称组成，例如 User:alice。</translation></message>
   <message><source>A quota for an IP address cannot also name a user or a client ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>IP 地址的配额不能同时指定用户或客户端 ID。</translation></message>
   <message><source>A quota has either %1 or %2.</source>
     <translation>配额只能有 %1 或 %2 之一。</translation></message>
   <message><source>A restart leaves nothing to undo.</source>
@@ -12114,7 +12130,7 @@
   <message><source>Type</source>
     <translation>类型</translation></message>
   <message><source>Under min ISR</source>
-    <translation type="unfinished"></translation></message>
+    <translation>低于最小 ISR</translation></message>
   <message><source>Under-replicated</source>
     <translation>副本不足</translation></message>
   <message><source>Value</source>
@@ -12155,7 +12171,7 @@
 <context>
   <name>TimePlaces</name>
   <message><source>%1 in %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 中的 %1</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
 </context>
@@ -12236,7 +12252,7 @@
   <message><source>%1 has %2</source>
     <translation>%1 有 %2</translation></message>
   <message><source>%1 in %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 中的 %1</translation></message>
   <message><source>%1 is gone</source>
     <translation>%1 已不存在</translation></message>
   <message><source>%1 is not listed yet</source>
@@ -12254,7 +12270,7 @@
   <message><source>%1 replicas need as many brokers, but the cluster has %2 up</source>
     <translation>%1 个副本需要同样多的 Broker，但集群只有 %2 个在运行</translation></message>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 至 %2</translation></message>
   <message><source>%1 will be permanently deleted.</source>
     <translation>%1 将被永久删除。</translation></message>
   <message><source>%1, first offset</source>
@@ -12550,7 +12566,7 @@
   <message><source>Undo restores the previous values, but does not bring back removed messages.</source>
     <translation>撤销会恢复之前的值，但不会找回已移除的消息。</translation></message>
   <message><source>Undo restores the previous values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会恢复之前的值。</translation></message>
   <message><source>Up to %1 are beyond the new limit and will be permanently deleted.</source>
     <translation>最多 %1 超出新的限制，将被永久删除。</translation></message>
   <message><source>Up to %1 messages will be permanently deleted.</source>
@@ -12562,7 +12578,7 @@
   <message><source>Whether messages will be deleted is unknown: %1</source>
     <translation>是否会删除消息尚不清楚：%1</translation></message>
   <message><source>With a single replica, losing one broker loses messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有一个副本时，失去一个 Broker 就会丢失消息。</translation></message>
   <message><source>Without options, it deletes all messages. Settings, committed offsets and messages that arrive after the plan was made are kept.</source>
     <translation>不带选项时删除所有消息。配置、已提交的偏移量以及计划生成后到达的消息会保留。</translation></message>
   <message><source>a name is missing</source>
@@ -12676,7 +12692,7 @@
   <message><source>the topic's partitions could not be read</source>
     <translation>无法读取该主题的分区</translation></message>
   <message><source>there is no partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1 不存在</translation></message>
   <message><source>there is no such topic</source>
     <translation>没有此主题</translation></message>
   <message><source>there is no such topic, or this login may not describe it</source>
@@ -12970,6 +12986,8 @@
     <translation>别名展开后的文档过大。</translation></message>
   <message><source>The document is nested too deeply.</source>
     <translation>文档嵌套过深。</translation></message>
+  <message><source>The text that starts here never ends. Check its quotes.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>There is a control character here, so this is not a YAML file.</source>
     <translation>此处有控制字符，因此这不是 YAML 文件。</translation></message>
   <message><source>This alias has no anchor. Put quotes around a value that starts with *.</source>
@@ -13225,7 +13243,7 @@
   <message><source>This is not a local cluster</source>
     <translation>这不是本地集群</translation></message>
   <message><source>Updated the settings of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已更新 %1 的配置</translation></message>
   <message><source>Upgrade to this version's levels; metadata.version cannot be lowered again</source>
     <translation>升级到此版本的级别；metadata.version 无法再降低</translation></message>
   <message><source>Users and passwords…</source>
@@ -13351,7 +13369,7 @@
   <message><source>This is unknown</source>
     <translation>此项未知</translation></message>
   <message><source>at least %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>至少 %1</translation></message>
   <message><source>at most %1</source>
     <translation>最多 %1</translation></message>
   <message><source>unknown</source>
@@ -13472,7 +13490,7 @@
   <message><source>Reading messages changes nothing, so there is nothing to undo.</source>
     <translation>读取消息不会更改任何内容，因此无需撤销。</translation></message>
   <message><source>Show originals</source>
-    <translation>显示原文</translation></message>
+    <translation>显示原始值</translation></message>
   <message><source>The state after this change was not recorded, so Samsa cannot tell whether it is safe to undo.</source>
     <translation>未记录此更改之后的状态，因此 Samsa 无法判断撤销是否安全。</translation></message>
   <message><source>This change has already been undone.</source>
@@ -13879,7 +13897,7 @@
   <message><source>its process is frozen, its connections stay open</source>
     <translation>其进程已冻结，连接保持打开</translation></message>
   <message><source>read the masking rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取脱敏规则</translation></message>
   <message><source>the rules of other connections may apply, and the cluster has not identified itself yet</source>
     <translation>其他连接的规则可能适用，而集群尚未表明其身份</translation></message>
 </context>
@@ -14169,3566 +14187,3568 @@
 <context>
   <name>ui::access::UsersPage</name>
   <message numerus="yes"><source>%Ln SCRAM user(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个 SCRAM 用户</numerusform></translation></message>
   <message numerus="yes"><source>%Ln user(s) at %1</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 时有 %Ln 个用户</numerusform></translation></message>
   <message><source>Access</source>
-    <translation type="unfinished"></translation></message>
+    <translation>访问控制</translation></message>
   <message><source>Add user</source>
     <translation>添加用户</translation></message>
   <message><source>Change password</source>
     <translation>更改密码</translation></message>
   <message><source>Change the selected user's password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改所选用户的密码</translation></message>
   <message><source>Check this user's access</source>
-    <translation type="unfinished"></translation></message>
+    <translation>检查此用户的权限</translation></message>
   <message><source>Client settings…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端配置…</translation></message>
   <message><source>Create a SCRAM user</source>
     <translation>创建 SCRAM 用户</translation></message>
   <message><source>Delete user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除用户</translation></message>
   <message><source>Export</source>
-    <translation type="unfinished"></translation></message>
+    <translation>导出</translation></message>
   <message><source>Filter users</source>
     <translation>筛选用户</translation></message>
   <message><source>Kafka lists only SCRAM users, not users from certificates, files or other services.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 只列出 SCRAM 用户，不包括来自证书、文件或其他服务的用户。</translation></message>
   <message><source>Loading the users of %1</source>
     <translation>正在加载 %1 的用户</translation></message>
   <message><source>No SCRAM users</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有 SCRAM 用户</translation></message>
   <message><source>No user matches.</source>
     <translation>没有匹配的用户。</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Reload the users</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新加载用户</translation></message>
   <message><source>Remove the selected user's SCRAM credentials</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除所选用户的 SCRAM 凭据</translation></message>
   <message><source>Save the listed users to a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将列出的用户保存到文件</translation></message>
   <message><source>Select a single user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请只选择一个用户</translation></message>
   <message><source>Select a user first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择用户</translation></message>
   <message><source>Show the settings with which this user's clients log in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示此用户的客户端登录所用的配置</translation></message>
   <message><source>Show this user's ACLs, and check what it may do</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示此用户的 ACL，并检查其可执行的操作</translation></message>
   <message><source>The cluster's users are not known</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群的用户未知</translation></message>
   <message><source>There is nothing to export</source>
     <translation>没有可导出的内容</translation></message>
   <message><source>Users</source>
     <translation>用户</translation></message>
   <message><source>out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已过时</translation></message>
 </context>
 <context>
   <name>ui::access::VerdictStrip</name>
   <message><source>%1: %2</source><comment>operation, answer</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：%2</translation></message>
   <message><source>Operations</source>
-    <translation type="unfinished"></translation></message>
+    <translation>操作</translation></message>
   <message><source>allowed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>允许</translation></message>
   <message><source>denied</source>
-    <translation type="unfinished"></translation></message>
+    <translation>拒绝</translation></message>
   <message><source>no ACL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无 ACL</translation></message>
 </context>
 <context>
   <name>ui::alerts::AlertsPage</name>
   <message><source>%1 firing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个触发中</translation></message>
   <message><source>%1 pending</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个待触发</translation></message>
   <message><source>%1 unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个未知</translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 条规则</numerusform></translation></message>
   <message><source>Activity</source>
-    <translation type="unfinished"></translation></message>
+    <translation>活动</translation></message>
   <message><source>Add recommended rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加推荐规则</translation></message>
   <message><source>Add rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加规则</translation></message>
   <message><source>Alert history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>告警历史</translation></message>
   <message><source>Alert rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>告警规则</translation></message>
   <message><source>Alerts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>告警</translation></message>
   <message><source>Alerts are also posted in %1 format, with a heartbeat every %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>告警还会以 %1 格式推送，每 %2 发送一次心跳。</translation></message>
   <message><source>Alerts are also posted in %1 format.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>告警还会以 %1 格式推送。</translation></message>
   <message><source>Edit rule…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑规则…</translation></message>
   <message><source>Edit webhook…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑 Webhook…</translation></message>
   <message><source>Get notified when a broker goes down, partitions lose replicas, a disk fills up, a certificate is about to expire or a group falls behind.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在 Broker 宕机、分区丢失副本、磁盘将满、证书即将过期或消费者组落后时收到通知。</translation></message>
   <message><source>History</source>
-    <translation type="unfinished"></translation></message>
+    <translation>历史</translation></message>
   <message><source>No alert has fired yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚未触发任何告警。</translation></message>
   <message><source>No alert rules yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有告警规则</translation></message>
   <message><source>None. Alerts appear only on this desktop.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无。告警只显示在此桌面上。</translation></message>
   <message><source>Pause notifications, for example during maintenance</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停通知，例如在维护期间</translation></message>
   <message><source>Post alerts to Slack, Microsoft Teams or a service of your own</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将告警推送到 Slack、Microsoft Teams 或自有服务</translation></message>
   <message><source>Reading the alert rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取告警规则</translation></message>
   <message><source>Remove rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除规则</translation></message>
   <message><source>Removed the rule “%1”</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已移除规则“%1”</translation></message>
   <message><source>Select a rule first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择规则</translation></message>
   <message><source>Set up webhook…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设置 Webhook…</translation></message>
   <message><source>Silence…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>静默…</translation></message>
   <message><source>The webhook's URL is kept in the vault.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Webhook 的 URL 保存在保险库中。</translation></message>
   <message><source>There are no rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有规则</translation></message>
   <message><source>They have all been added</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已全部添加</translation></message>
   <message><source>Undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销</translation></message>
   <message><source>Unlock the vault…</source>
     <translation>解锁保险库…</translation></message>
   <message><source>Watch brokers, the quorum, partitions, disks and certificates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监控 Broker、仲裁、分区、磁盘和证书</translation></message>
   <message><source>Webhook</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Webhook</translation></message>
   <message><source>all OK</source>
-    <translation type="unfinished"></translation></message>
+    <translation>全部正常</translation></message>
   <message><source>checked while Samsa is open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在 Samsa 运行期间检查</translation></message>
 </context>
 <context>
   <name>ui::alerts::HistoryTable</name>
   <message><source>Alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>告警</translation></message>
   <message><source>Delivery</source>
-    <translation type="unfinished"></translation></message>
+    <translation>投递</translation></message>
   <message><source>Detail</source>
-    <translation type="unfinished"></translation></message>
+    <translation>详情</translation></message>
   <message><source>Status</source>
-    <translation type="unfinished"></translation></message>
+    <translation>状态</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间</translation></message>
   <message><source>desktop only</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅桌面</translation></message>
   <message><source>failed: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败：%1</translation></message>
   <message><source>retrying: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在重试：%1</translation></message>
   <message><source>sent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已发送</translation></message>
   <message><source>silenced</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已静默</translation></message>
   <message><source>waiting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>等待中</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleEditor</name>
   <message><source>Add alert rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加告警规则</translation></message>
   <message><source>Alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>告警</translation></message>
   <message><source>Applies to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>适用于</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个组都有各自的告警，新建的组也包括在内。当前匹配的组：%1 个，共 %2 个。</translation></message>
   <message><source>Edit alert rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑告警规则</translation></message>
   <message><source>Enter a pattern. * matches any text.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入模式。* 匹配任意文本。</translation></message>
   <message><source>Fires when a broker's certificate, or your client certificate, has fewer than this many days left.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 证书或客户端证书的剩余有效期少于此天数时触发。</translation></message>
   <message><source>Fires when a group has more than this many unread messages. With a duration such as 5 min, it fires when the first unread message is older than that.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组的未读消息超过此数量时触发。若填写 5 min 这样的时长，则在第一条未读消息早于该时长时触发。</translation></message>
   <message><source>Fires when a group has unread messages in a partition that no member reads.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组在没有成员读取的分区中有未读消息时触发。</translation></message>
   <message><source>Fires when a member holds a partition with unread messages but commits nothing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>成员持有含未读消息的分区却没有任何提交时触发。</translation></message>
   <message><source>Fires when more than this many brokers are down or do not answer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>宕机或无响应的 Broker 超过此数量时触发。</translation></message>
   <message><source>Fires when more than this many partitions have a replica that is not in sync. Replicas that a reassignment is adding do not count.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>含未同步副本的分区超过此数量时触发。重分配正在添加的副本不计入。</translation></message>
   <message><source>Fires when more than this many partitions have fewer in-sync replicas than min.insync.replicas. They refuse writes with acks=all.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>同步副本数少于 min.insync.replicas 的分区超过此数量时触发。这些分区会拒绝 acks=all 的写入。</translation></message>
   <message><source>Fires when more than this many partitions have no leader.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有 Leader 的分区超过此数量时触发。</translation></message>
   <message><source>Fires when more than this many tasks have failed in the connection's Connect clusters.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此连接的 Connect 集群中失败的任务超过此数量时触发。</translation></message>
   <message><source>Fires when no broker responds, or when the login fails.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有 Broker 响应或登录失败时触发。</translation></message>
   <message><source>Fires when the controllers have no leader, so that the cluster cannot recover from a failure or accept changes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>控制器没有 Leader，导致集群无法从故障中恢复或接受变更时触发。</translation></message>
   <message><source>Fires when the disk of any log directory is fuller than this percentage.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任一日志目录所在磁盘的使用率超过此百分比时触发。</translation></message>
   <message><source>For at least</source>
-    <translation type="unfinished"></translation></message>
+    <translation>至少持续</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组</translation></message>
   <message><source>Limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>阈值</translation></message>
   <message><source>Pattern</source>
-    <translation type="unfinished"></translation></message>
+    <translation>模式</translation></message>
   <message><source>Remove</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除</translation></message>
   <message><source>Replace rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>替换规则</translation></message>
   <message><source>Samsa has not seen any consumer group on this cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 在此集群上尚未发现任何消费者组。</translation></message>
   <message><source>Samsa notifies you when the alert fires, and again when it resolves.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 会在告警触发时通知您，恢复时再次通知。</translation></message>
   <message><source>Save rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存规则</translation></message>
   <message><source>all groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有组</translation></message>
   <message><source>groups that match a pattern</source>
-    <translation type="unfinished"></translation></message>
+    <translation>匹配模式的组</translation></message>
   <message><source>one group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>一个组</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleTable</name>
   <message><source>Alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>告警</translation></message>
   <message><source>Condition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>条件</translation></message>
   <message><source>Now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>当前</translation></message>
   <message><source>Silenced until %1 · %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>静默至 %1 · %2</translation></message>
   <message><source>Status</source>
-    <translation type="unfinished"></translation></message>
+    <translation>状态</translation></message>
 </context>
 <context>
   <name>ui::alerts::SilenceDialog</name>
   <message numerus="yes"><source>%n selected rule(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>所选的 %n 条规则</numerusform></translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>End silence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结束静默</translation></message>
   <message><source>Enter a duration such as 2 h.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入时长，例如 2 h。</translation></message>
   <message><source>For</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时长</translation></message>
   <message><source>Rules</source>
-    <translation type="unfinished"></translation></message>
+    <translation>规则</translation></message>
   <message><source>Silence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>静默</translation></message>
   <message><source>Silence alerts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>静默告警</translation></message>
   <message><source>Silenced alerts appear only in the history. You are notified of any that are still firing when the silence ends.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>被静默的告警只出现在历史中。静默结束时仍在触发的告警会通知您。</translation></message>
   <message><source>all rules of this cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群的所有规则</translation></message>
 </context>
 <context>
   <name>ui::alerts::WebhookDialog</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Could not save the webhook: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法保存 Webhook：%1</translation></message>
   <message><source>Format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>格式</translation></message>
   <message><source>Headers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请求头</translation></message>
   <message><source>Heartbeat every</source>
-    <translation type="unfinished"></translation></message>
+    <translation>心跳间隔</translation></message>
   <message><source>Keep the secrets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存机密</translation></message>
   <message><source>Remove</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除</translation></message>
   <message><source>Samsa posts this cluster's alerts to Slack, Microsoft Teams or a service of your own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 将此集群的告警推送到 Slack、Microsoft Teams 或自有服务。</translation></message>
   <message><source>Samsa treats the URL and the values of headers like passwords.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 将 URL 和请求头的值视同密码。</translation></message>
   <message><source>Save</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存</translation></message>
   <message><source>Send test</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送测试</translation></message>
   <message><source>Sending a test message…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在发送测试消息…</translation></message>
   <message><source>The saved headers belong to another server. Enter their values again, or remove them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已保存的请求头属于另一台服务器。请重新输入其值，或将其移除。</translation></message>
   <message><source>The test failed: %1. Check the URL, format and headers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>测试失败：%1。请检查 URL、格式和请求头。</translation></message>
   <message><source>The webhook accepted the test message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Webhook 已接受测试消息。</translation></message>
   <message><source>URL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>URL</translation></message>
   <message><source>Webhook</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Webhook</translation></message>
   <message><source>in a new vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在新建的保险库中</translation></message>
   <message><source>in the keychain</source>
     <translation>在密钥环中</translation></message>
   <message><source>in the vault</source>
     <translation>在保险库中</translation></message>
   <message><source>never</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从不</translation></message>
   <message><source>unchanged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未更改</translation></message>
   <message><source>until Samsa closes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>直到 Samsa 关闭</translation></message>
 </context>
 <context>
   <name>ui::applications::ApplicationsPage</name>
   <message numerus="yes"><source>%Ln application(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个应用</numerusform></translation></message>
   <message><source>A Flink job keeps its position in checkpoints</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Flink 作业将位置保存在检查点中</translation></message>
   <message><source>Applications</source>
-    <translation type="unfinished"></translation></message>
+    <translation>应用</translation></message>
   <message><source>Filter applications</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选应用</translation></message>
   <message><source>Groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组</translation></message>
   <message><source>It uses no transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它不使用事务</translation></message>
   <message><source>No Kafka Streams or Flink application was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到 Kafka Streams 或 Flink 应用。</translation></message>
   <message><source>No application matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有符合筛选条件的应用。</translation></message>
   <message><source>No group is visible</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有可见的组</translation></message>
   <message><source>No topic of this application is known.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此应用没有已知的主题。</translation></message>
   <message><source>None found, but the list is incomplete.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到，但列表不完整。</translation></message>
   <message><source>Open group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开组</translation></message>
   <message><source>Reset application</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重置应用</translation></message>
   <message><source>Rewind its inputs and delete its internal topics, so that it starts over</source>
-    <translation type="unfinished"></translation></message>
+    <translation>回退其输入并删除其内部主题，使其从头开始</translation></message>
   <message><source>Select an application first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择应用</translation></message>
   <message><source>Show its members, offsets and lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示其成员、偏移量和积压</translation></message>
   <message><source>Show its transactional IDs and open transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示其事务 ID 和未结束的事务</translation></message>
   <message><source>Show producers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示生产者</translation></message>
   <message><source>These topics may not belong to %1. Select those that do. The others are left alone.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些主题可能不属于 %1。请选择属于它的主题，其余的不会改动。</translation></message>
   <message><source>Topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Topics of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的主题</translation></message>
   <message><source>Topics of the application</source>
-    <translation type="unfinished"></translation></message>
+    <translation>应用的主题</translation></message>
   <message><source>Uncertain because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不确定。原因：%1。</translation></message>
   <message><source>incomplete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不完整</translation></message>
   <message><source>its outputs are not known</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其输出未知</translation></message>
   <message><source>limited access: applications may be hidden</source>
-    <translation type="unfinished"></translation></message>
+    <translation>权限受限：部分应用可能不可见</translation></message>
 </context>
 <context>
   <name>ui::audit::AuditPage</name>
   <message><source>%1 is not among your clusters. Undo it with: samsa undo %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 不在您的集群之列。请用以下命令撤销：samsa undo %2</translation></message>
   <message><source>%1 on %2</source><comment>topic, cluster</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 上的 %1</translation></message>
   <message numerus="yes"><source>%n change(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 项变更</numerusform></translation></message>
   <message><source>Activity</source>
-    <translation type="unfinished"></translation></message>
+    <translation>活动</translation></message>
   <message><source>All changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有变更</translation></message>
   <message><source>All clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有集群</translation></message>
   <message><source>Any time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任何时间</translation></message>
   <message><source>Audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>审计日志</translation></message>
   <message><source>CSV</source>
-    <translation type="unfinished"></translation></message>
+    <translation>CSV</translation></message>
   <message><source>Change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更</translation></message>
   <message><source>Changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群</translation></message>
   <message><source>Connecting to %1. Choose Undo again once connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在连接 %1。连接后请再次选择“撤销”。</translation></message>
   <message><source>Copy command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制命令</translation></message>
   <message><source>Each change that Samsa makes is listed here, with the values before and after.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 所做的每项变更都会列在这里，并附有变更前后的值。</translation></message>
   <message><source>Export the audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>导出审计日志</translation></message>
   <message numerus="yes"><source>Exported %n change(s) to %1</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>已将 %n 项变更导出到 %1</numerusform></translation></message>
   <message><source>Export…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>导出…</translation></message>
   <message><source>Filter changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选变更</translation></message>
   <message><source>JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON</translation></message>
   <message><source>Kind of change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更类型</translation></message>
   <message><source>Last 24 hours</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最近 24 小时</translation></message>
   <message><source>Last 30 days</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最近 30 天</translation></message>
   <message><source>Last 7 days</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最近 7 天</translation></message>
   <message><source>Last hour</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最近 1 小时</translation></message>
   <message><source>No change matches these filters.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有符合筛选条件的变更。</translation></message>
   <message><source>No changes yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有变更</translation></message>
   <message><source>No results</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无结果</translation></message>
   <message><source>Read the audit log again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新读取审计日志</translation></message>
   <message><source>Reading the audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取审计日志</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Samsa's database cannot be used, so nothing can be recorded or changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 的数据库不可用，因此无法记录或更改任何内容。</translation></message>
   <message><source>Save the changes in the list as CSV or JSON, with all values and commands</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将列表中的变更连同所有值和命令保存为 CSV 或 JSON</translation></message>
   <message><source>Select a change first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择变更</translation></message>
   <message><source>Shows what would be restored, if nobody has changed it since</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示将恢复的内容（前提是此后无人更改）</translation></message>
   <message><source>The audit log cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取审计日志</translation></message>
   <message><source>The audit log could not be written to %1: %2. Choose another folder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法将审计日志写入 %1：%2。请选择其他文件夹。</translation></message>
   <message><source>The command line that makes the same change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>执行相同变更的命令行</translation></message>
   <message><source>There is no audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有审计日志</translation></message>
   <message><source>There is nothing to export</source>
     <translation>没有可导出的内容</translation></message>
   <message><source>This change has no command-line equivalent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此变更没有等效命令</translation></message>
   <message><source>This cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间</translation></message>
   <message><source>Undo…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销…</translation></message>
   <message><source>the command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命令</translation></message>
   <message numerus="yes"><source>the newest %n change(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>最新的 %n 项变更</numerusform></translation></message>
 </context>
 <context>
   <name>ui::audit::EntryView</name>
   <message><source>%1 by %2</source><comment>time, user</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，操作者 %2</translation></message>
   <message><source>After</source>
-    <translation type="unfinished"></translation></message>
+    <translation>之后</translation></message>
   <message><source>Attempted %1, but failed: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已尝试（%1），但失败：%2</translation></message>
   <message><source>Attempted %1, but refused: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已尝试（%1），但被拒绝：%2</translation></message>
   <message><source>Before</source>
-    <translation type="unfinished"></translation></message>
+    <translation>之前</translation></message>
   <message><source>Can be undone unless it has been changed since.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只要此后未被更改，就可以撤销。</translation></message>
   <message><source>Command-line equivalent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>等效命令</translation></message>
   <message><source>Done %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已完成（%1）。</translation></message>
   <message><source>Done %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已完成（%1）：%2</translation></message>
   <message><source>Entry %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>条目 %1</translation></message>
   <message><source>Kafka principal: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 主体：%1</translation></message>
   <message><source>Planned</source>
-    <translation type="unfinished"></translation></message>
+    <translation>计划值</translation></message>
   <message><source>Show the message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示消息</translation></message>
   <message><source>Show the original</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示原消息</translation></message>
   <message><source>Started %1. It is unknown whether the cluster applied it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已开始（%1）。集群是否已应用该变更未知。</translation></message>
   <message><source>Started %1. Not finished.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已开始（%1）。未完成。</translation></message>
   <message><source>Started %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已开始（%1）：%2</translation></message>
   <message><source>What</source>
-    <translation type="unfinished"></translation></message>
+    <translation>项目</translation></message>
   <message><source>With Kafka's tools</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用 Kafka 的工具</translation></message>
   <message><source>With kubectl</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用 kubectl</translation></message>
   <message><source>With the samsa command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用 samsa 命令</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
   <message><source>made from: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>来源：%1</translation></message>
   <message><source>removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已移除</translation></message>
   <message><source>undo of entry %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销条目 %1</translation></message>
 </context>
 <context>
   <name>ui::changes::ChangeFlow</name>
   <message><source>%1 This is the new plan.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 以下是新的计划。</translation></message>
   <message><source>Applying…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在应用…</translation></message>
   <message><source>It may have been partly applied.</source>
     <translation>可能已部分应用。</translation></message>
   <message><source>Not undone: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未撤销：%1。</translation></message>
   <message><source>Nothing was changed, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未做任何更改。原因：%1。</translation></message>
   <message><source>Planning again…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在重新生成计划…</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
   <message><source>The form changed after you asked for the plan, so nothing was done. Try again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请求计划后表单发生了变化，因此未执行任何操作。请重试。</translation></message>
   <message><source>The plan “%1” is ready. Nothing has been changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>计划“%1”已就绪。尚未做任何更改。</translation></message>
   <message><source>Undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销</translation></message>
 </context>
 <context>
   <name>ui::changes::ChangeForm</name>
   <message><source>%1 cannot be read: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %1：%2</translation></message>
   <message><source>%1 is larger than %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 大于 %2</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Choose…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择…</translation></message>
   <message><source>Enter the addresses of the servers that you run beside this cluster. To remove one, empty its field.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入与此集群配套运行的服务器的地址。要移除某个服务器，请清空其字段。</translation></message>
   <message><source>Kafka Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka Connect</translation></message>
   <message><source>Kafka Connect %1</source>
     <translation>Kafka Connect %1</translation></message>
   <message><source>Label selector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>标签选择器</translation></message>
   <message><source>One on each line</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每行一个</translation></message>
   <message><source>Planning…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在生成计划…</translation></message>
   <message><source>Prometheus</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prometheus</translation></message>
   <message><source>Services for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的服务</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
   <message><source>already loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已加载</translation></message>
   <message><source>ksqlDB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB</translation></message>
   <message><source>not set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未设置</translation></message>
   <message><source>optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可选</translation></message>
   <message><source>there is no file %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件 %1 不存在</translation></message>
 </context>
 <context>
   <name>ui::changes::MoveForm</name>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Change the replication factor</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改副本因子</translation></message>
   <message><source>For %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>针对 %1。</translation></message>
   <message numerus="yes"><source>For %Ln topic(s).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>针对 %Ln 个主题。</numerusform></translation></message>
   <message><source>For all topics. To move only some, select them on the Topics page.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>针对所有主题。若只迁移部分主题，请在“主题”页面中选择。</translation></message>
   <message><source>Give a broker its share</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为 Broker 分配应有的份额</translation></message>
   <message><source>Goal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目标</translation></message>
   <message><source>Move everything off a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁出 Broker 上的全部内容</translation></message>
   <message><source>Move partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移分区</translation></message>
   <message><source>Replace a lower throttle that is already set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>替换已设置的更低限流值</translation></message>
   <message><source>Replication factor</source>
-    <translation type="unfinished"></translation></message>
+    <translation>副本因子</translation></message>
   <message><source>Throttle per broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个 Broker 的限流</translation></message>
   <message><source>no throttle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不限流</translation></message>
 </context>
 <context>
   <name>ui::changes::PlanProgress</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Planning the change…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在生成变更计划…</translation></message>
 </context>
 <context>
   <name>ui::changes::PolledPage</name>
   <message><source>Loading from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在从 %1 加载</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Reload this page</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新加载此页面</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未连接</translation></message>
   <message><source>The page has not loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>页面尚未加载</translation></message>
   <message><source>not updated since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自 %1 起未更新</translation></message>
 </context>
 <context>
   <name>ui::changes::SettingsEditor</name>
   <message numerus="yes"><source>%n change(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 项变更</numerusform></translation></message>
   <message><source>Add to plan</source>
-    <translation type="unfinished"></translation></message>
+    <translation>加入计划</translation></message>
   <message><source>Audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>审计日志</translation></message>
   <message><source>Change…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改…</translation></message>
   <message><source>Double-click a setting to edit it. Nothing changes until you apply.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>双击配置即可编辑。应用之前不会有任何更改。</translation></message>
   <message><source>Filter settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选配置</translation></message>
   <message><source>Loading the settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载配置</translation></message>
   <message><source>No setting matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有符合筛选条件的配置。</translation></message>
   <message><source>No settings were edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未编辑任何配置</translation></message>
   <message><source>Plan</source>
-    <translation type="unfinished"></translation></message>
+    <translation>计划</translation></message>
   <message><source>Preparing the plan…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在准备计划…</translation></message>
   <message><source>Reset to default</source>
     <translation>恢复默认值</translation></message>
   <message><source>Settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配置</translation></message>
   <message><source>The settings could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取配置</translation></message>
   <message><source>Undo edit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销编辑</translation></message>
   <message><source>Will be recorded in the audit log with the previous values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将连同原值一起记入审计日志。</translation></message>
 </context>
 <context>
   <name>ui::charts::ChartLegend</name>
   <message><source>Lines: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>曲线：%1</translation></message>
   <message><source>and %1 more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>另有 %1 个</translation></message>
 </context>
 <context>
   <name>ui::charts::TimeChart</name>
   <message><source>%1 in %2: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1（%2）：%3。</translation></message>
   <message><source>%1 now %2, highest %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 当前 %2，最高 %3</translation></message>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 至 %2</translation></message>
   <message><source>%1: no data for the last %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：最近 %2 没有数据。</translation></message>
   <message><source>Back to live</source>
-    <translation type="unfinished"></translation></message>
+    <translation>返回实时</translation></message>
   <message><source>CSV</source>
-    <translation type="unfinished"></translation></message>
+    <translation>CSV</translation></message>
   <message><source>Chart options</source>
-    <translation type="unfinished"></translation></message>
+    <translation>图表选项</translation></message>
   <message><source>Could not write %1: %2. Choose another folder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法写入 %1：%2。请选择其他文件夹。</translation></message>
   <message><source>Image</source>
-    <translation type="unfinished"></translation></message>
+    <translation>图片</translation></message>
   <message><source>No data yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂无数据</translation></message>
   <message><source>Pause or resume live view</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停或恢复实时视图</translation></message>
   <message><source>Save as CSV…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存为 CSV…</translation></message>
   <message><source>Save as image…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存为图片…</translation></message>
   <message><source>Save chart as CSV</source>
     <translation>将图表保存为 CSV</translation></message>
   <message><source>Save chart as image</source>
     <translation>将图表保存为图片</translation></message>
   <message><source>Show as table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以表格显示</translation></message>
   <message><source>Zoom in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>放大</translation></message>
   <message><source>Zoom out</source>
-    <translation type="unfinished"></translation></message>
+    <translation>缩小</translation></message>
   <message><source>loading history…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载历史…</translation></message>
   <message><source>paused at %1; press Home for live view</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已于 %1 暂停；按 Home 返回实时视图</translation></message>
   <message><source>the last %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最近 %1</translation></message>
 </context>
 <context>
   <name>ui::compose::ComposePage</name>
   <message><source>%1 is not connected. Your draft is kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 未连接。草稿会保留。</translation></message>
   <message><source>%1 is stopped. Your draft is kept, and you can send it once the cluster runs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已停止。草稿会保留，集群运行后即可发送。</translation></message>
   <message><source>%1 on %2, partition %3, offset %4</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 上的 %1，分区 %3，偏移量 %4</translation></message>
   <message><source>%1, partition %2, offset %3</source>
     <translation>%1，分区 %2，偏移量 %3</translation></message>
   <message><source>Begin again with the seed's first message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从该种子的第一条消息重新开始</translation></message>
   <message><source>Choose a subject first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择 Subject。</translation></message>
   <message><source>Choose another seed for the random values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为随机值换一个种子</translation></message>
   <message><source>Clear</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清空</translation></message>
   <message><source>Clear the history…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清空历史…</translation></message>
   <message><source>Cleared the draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已清空草稿</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关闭</translation></message>
   <message><source>Compose</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编写</translation></message>
   <message><source>Copy command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制命令</translation></message>
   <message><source>Create a topic first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先创建主题。</translation></message>
   <message><source>Delete template…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除模板…</translation></message>
   <message><source>Discard the draft and start again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>丢弃草稿并重新开始</translation></message>
   <message><source>Draft saved at %1. It stays when you quit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>草稿已于 %1 保存，退出后仍会保留。</translation></message>
   <message><source>Fill from the schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按 Schema 填充</translation></message>
   <message><source>Fix header %1 to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修正消息头 %1 后才能发送。</translation></message>
   <message><source>Fix line %1 to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修正第 %1 行后才能发送。</translation></message>
   <message><source>Fix the key to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修正键后才能发送。</translation></message>
   <message><source>Fix the timestamp first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先修正时间戳。</translation></message>
   <message><source>Fix the timestamp to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修正时间戳后才能发送。</translation></message>
   <message><source>Fix the value to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修正值后才能发送。</translation></message>
   <message><source>Format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>格式化</translation></message>
   <message><source>From %1. It goes back without its error headers; the dead letter stays.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>来自 %1。发回时不带错误消息头；死信仍会保留。</translation></message>
   <message><source>From %1. Sending creates a new message; the original stays.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>来自 %1。发送会创建一条新消息；原消息仍会保留。</translation></message>
   <message><source>Go to Topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>转到主题</translation></message>
   <message><source>Go to the problem</source>
-    <translation type="unfinished"></translation></message>
+    <translation>转到问题</translation></message>
   <message><source>Indent the JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>缩进 JSON</translation></message>
   <message><source>Keep this draft under a name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为此草稿命名并保存</translation></message>
   <message><source>Loading the topics of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载 %1 的主题</translation></message>
   <message><source>Messages that have arrived stay in the topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已送达的消息会保留在主题中</translation></message>
   <message><source>Move it here</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移到这里</translation></message>
   <message><source>New draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新建草稿</translation></message>
   <message><source>No problem was found in the draft.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>草稿中未发现问题。</translation></message>
   <message><source>No topics yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有主题</translation></message>
   <message><source>Not undone, because the topic has a new draft.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未撤销，因为该主题已有新草稿。</translation></message>
   <message><source>Only JSON can be formatted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有 JSON 可以格式化。</translation></message>
   <message><source>Open a file…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开文件…</translation></message>
   <message><source>Open a key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开键</translation></message>
   <message><source>Open a template first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先打开模板。</translation></message>
   <message><source>Open a value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开值</translation></message>
   <message><source>Reading the message…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取消息…</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Reload the topics and the schemas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新加载主题和 Schema</translation></message>
   <message><source>Rename template…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重命名模板…</translation></message>
   <message><source>Replace the text with a sample that has every field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用包含所有字段的示例替换文本</translation></message>
   <message><source>Samsa's database could not be opened.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法打开 Samsa 的数据库。</translation></message>
   <message><source>Save as a new template…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>另存为新模板…</translation></message>
   <message><source>Save template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存模板</translation></message>
   <message><source>Select a topic first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择主题。</translation></message>
   <message><source>Send</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送</translation></message>
   <message><source>Send %1 to %2</source>
     <translation>发送 %1 到 %2</translation></message>
   <message><source>Send all</source>
-    <translation type="unfinished"></translation></message>
+    <translation>全部发送</translation></message>
   <message><source>Send as many messages as Count says</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按“数量”发送相应条数的消息</translation></message>
   <message><source>Send from the command line</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从命令行发送</translation></message>
   <message><source>Send message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送消息</translation></message>
   <message><source>Send the next message to the topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>向主题发送下一条消息</translation></message>
   <message><source>Send to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送到 %1</translation></message>
   <message><source>Sent %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已发送 %1</translation></message>
   <message><source>Sent back at %1. Sending it again creates a duplicate.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已于 %1 发回。再次发送会产生重复消息。</translation></message>
   <message><source>Show as a command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示为命令</translation></message>
   <message><source>Shuffle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>换一批</translation></message>
   <message><source>Start another message for this topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为此主题另写一条消息</translation></message>
   <message><source>Start over</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新开始</translation></message>
   <message><source>Stop sending</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止发送</translation></message>
   <message><source>Take the value or key from a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从文件读取值或键</translation></message>
   <message><source>The command is known once the topic and its schema are loaded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题及其 Schema 加载后才能确定命令。</translation></message>
   <message><source>The command is too long to show here, but you can copy it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命令过长，无法在此显示，但可以复制。</translation></message>
   <message><source>The draft is still loading.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>草稿仍在加载。</translation></message>
   <message><source>The draft stays when you quit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>退出后草稿仍会保留。</translation></message>
   <message><source>The samsa command that sends these messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送这些消息的 samsa 命令</translation></message>
   <message><source>The schema could not be loaded. Your draft is kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法加载 Schema。草稿会保留。</translation></message>
   <message><source>The schema registry could not be read, so the topic's schema is unknown: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 Schema Registry，因此主题的 Schema 未知：%1</translation></message>
   <message><source>The schema registry or the brokers are slow to answer. You can keep writing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema Registry 或 Broker 响应缓慢。可以继续编写。</translation></message>
   <message><source>The text is not valid JSON, so it cannot be formatted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文本不是有效的 JSON，因此无法格式化。</translation></message>
   <message><source>The topic %1 does not exist. Your draft is kept: create the topic, or choose another one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1 不存在。草稿会保留：请创建该主题或选择其他主题。</translation></message>
   <message><source>The topic does not exist.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题不存在。</translation></message>
   <message><source>The value cannot be edited field by field. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法逐字段编辑该值。%1</translation></message>
   <message><source>This draft cannot be opened, because it was deleted or was too large to keep.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法打开此草稿，因为它已被删除或因过大而未保留。</translation></message>
   <message><source>This draft holds masked fields, so it cannot be saved.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此草稿含有脱敏字段，因此无法保存。</translation></message>
   <message><source>This draft holds masked fields, so it is not saved when you quit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此草稿含有脱敏字段，因此退出时不会保存。</translation></message>
   <message><source>This sends the same messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此命令发送相同的消息。</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重试</translation></message>
   <message><source>Undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销</translation></message>
   <message><source>Your changes cannot be listed. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法列出所做的更改。%1</translation></message>
   <message><source>Your draft for %1 is kept in this tab.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的草稿保留在此标签页中。</translation></message>
   <message><source>draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>草稿</translation></message>
   <message><source>the command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命令</translation></message>
 </context>
 <context>
   <name>ui::compose::Composer</name>
   <message><source>Enter the timestamp again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请重新输入时间戳。</translation></message>
 </context>
 <context>
   <name>ui::compose::DraftCard</name>
   <message><source>As it was</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保持原样</translation></message>
   <message><source>Base64</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Base64</translation></message>
   <message><source>Changes to the message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对消息的更改</translation></message>
   <message><source>Draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>草稿</translation></message>
   <message><source>Headers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息头</translation></message>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键</translation></message>
   <message><source>Key format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键格式</translation></message>
   <message><source>No changes yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有变更</translation></message>
   <message><source>Null</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Null</translation></message>
   <message><source>Options</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选项</translation></message>
   <message><source>Parts of the message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息的组成部分</translation></message>
   <message><source>Placeholders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>占位符</translation></message>
   <message><source>Schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema</translation></message>
   <message><source>Source of the key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键的来源</translation></message>
   <message><source>Take from</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取自</translation></message>
   <message><source>Templates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>模板</translation></message>
   <message><source>Text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文本</translation></message>
   <message><source>The text below</source>
-    <translation type="unfinished"></translation></message>
+    <translation>下方的文本</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
   <message><source>Value format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值格式</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
   <message><source>null</source>
-    <translation type="unfinished"></translation></message>
+    <translation>null</translation></message>
   <message><source>timestamp</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间戳</translation></message>
   <message><source>type {{ to insert one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入 {{ 即可插入</translation></message>
 </context>
 <context>
   <name>ui::compose::HeadersForm</name>
   <message><source>4-byte integer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>4 字节整数</translation></message>
   <message><source>8-byte integer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>8 字节整数</translation></message>
   <message><source>Add header</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加消息头</translation></message>
   <message><source>Base64</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Base64</translation></message>
   <message><source>Enter a whole number that fits this size.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入在此长度范围内的整数。</translation></message>
   <message><source>Header name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息头名称</translation></message>
   <message><source>Header value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息头的值</translation></message>
   <message><source>Header value format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息头值的格式</translation></message>
   <message><source>Null</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Null</translation></message>
   <message><source>Remove</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除</translation></message>
   <message><source>Text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文本</translation></message>
   <message><source>Too long to edit here. It is sent unchanged.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>过长，无法在此编辑。将原样发送。</translation></message>
   <message><source>name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
 </context>
 <context>
   <name>ui::compose::LibraryPanel</name>
   <message><source>%1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 至 %2</translation></message>
   <message><source>Another template has this name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已有同名模板。</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Clear history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清空历史</translation></message>
   <message><source>Clear the history of this cluster?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清空此集群的历史？</translation></message>
   <message><source>Clear the history…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清空历史…</translation></message>
   <message><source>Delete template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除模板</translation></message>
   <message><source>Delete the template “%1”?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除模板“%1”？</translation></message>
   <message><source>Delete…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除…</translation></message>
   <message><source>Failed after %1 of %2: %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送 %1 条（共 %2 条）后失败：%3</translation></message>
   <message><source>History</source>
-    <translation type="unfinished"></translation></message>
+    <translation>历史</translation></message>
   <message><source>New</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新建</translation></message>
   <message><source>Paid order</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已支付订单</translation></message>
   <message><source>Rename template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重命名模板</translation></message>
   <message><source>Rename…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重命名…</translation></message>
   <message><source>Samsa's database could not be opened, so nothing is saved.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法打开 Samsa 的数据库，因此不会保存任何内容。</translation></message>
   <message><source>Save</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存</translation></message>
   <message><source>Save a draft to use it again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存草稿以便再次使用。</translation></message>
   <message><source>Save template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存模板</translation></message>
   <message><source>Saved the template “%1”</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已保存模板“%1”</translation></message>
   <message><source>Stopped after %1 of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送 %1 条（共 %2 条）后停止</translation></message>
   <message><source>Template name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>模板名称</translation></message>
   <message><source>Templates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>模板</translation></message>
   <message><source>This cannot be undone. Messages that were sent stay.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此操作无法撤销。已发送的消息仍会保留。</translation></message>
   <message><source>Today</source>
-    <translation type="unfinished"></translation></message>
+    <translation>今天</translation></message>
   <message><source>Tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>墓碑消息</translation></message>
   <message><source>What you send is listed here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送过的内容会列在这里。</translation></message>
   <message><source>Yesterday</source>
-    <translation type="unfinished"></translation></message>
+    <translation>昨天</translation></message>
   <message><source>click to reopen</source>
-    <translation type="unfinished"></translation></message>
+    <translation>点击重新打开</translation></message>
   <message><source>edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已编辑</translation></message>
 </context>
 <context>
   <name>ui::compose::OptionsForm</name>
   <message><source>A time such as 2026-01-31 14:05:00.000 or yesterday 14:00</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间，例如 2026-01-31 14:05:00.000 或 昨天 14:00</translation></message>
   <message><source>As in the topic's messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>与主题中的消息一致</translation></message>
   <message><source>As the topic's keys show</source>
-    <translation type="unfinished"></translation></message>
+    <translation>根据主题中的键推断</translation></message>
   <message><source>Partitioner</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区器</translation></message>
   <message><source>Schema ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema ID</translation></message>
   <message><source>Timestamp</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间戳</translation></message>
   <message><source>now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>现在</translation></message>
 </context>
 <context>
   <name>ui::compose::PartEditor</name>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键</translation></message>
   <message><source>The key is %1 of each message. Type to write it yourself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键取自每条消息的 %1。输入内容即可自行填写。</translation></message>
   <message><source>The key is null. Type to give the message a key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键为 null。输入内容即可为消息指定键。</translation></message>
   <message><source>The value is null, so the message is a tombstone. Type to give it a value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值为 null，因此这是一条墓碑消息。输入内容即可指定值。</translation></message>
   <message><source>Use the schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用 Schema</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
   <message><source>Write text or JSON. Type {{ for a placeholder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编写文本或 JSON。输入 {{ 可插入占位符。</translation></message>
 </context>
 <context>
   <name>ui::compose::PreviewCard</name>
   <message><source>Count</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数量</translation></message>
   <message><source>Next messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>接下来的消息</translation></message>
   <message><source>Rate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>速率</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>种子</translation></message>
   <message><source>Send 1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送 1 条</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止</translation></message>
   <message><source>Takes %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>需要 %1</translation></message>
   <message><source>The messages appear here once the draft can be read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>草稿可以解析后，消息会显示在这里。</translation></message>
   <message><source>The same seed gives the same messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>相同的种子生成相同的消息。</translation></message>
   <message><source>continuing after %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从第 %1 条之后继续</translation></message>
   <message><source>no limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不限</translation></message>
   <message><source>out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已过时</translation></message>
   <message><source>per second</source>
-    <translation type="unfinished"></translation></message>
+    <translation>条/秒</translation></message>
   <message><source>the first %1 of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>前 %1 条，共 %2 条</translation></message>
 </context>
 <context>
   <name>ui::compose::TargetBar</name>
   <message><source>%1, latest</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，最新</translation></message>
   <message><source>As the original</source>
-    <translation type="unfinished"></translation></message>
+    <translation>与原消息相同</translation></message>
   <message><source>By key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按键</translation></message>
   <message><source>JSON, %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON，%1</translation></message>
   <message><source>Key subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键的 Subject</translation></message>
   <message><source>Latest</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最新</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载…</translation></message>
   <message><source>Message type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息类型</translation></message>
   <message><source>None</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Subject</translation></message>
   <message><source>The topic's</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题默认</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>类型</translation></message>
   <message><source>Value check</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值校验</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本</translation></message>
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
   <message><source>Enter this value again. It may be secret, so it was not saved with the draft.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请重新输入此值。它可能是机密，因此未随草稿保存。</translation></message>
   <message><source>No setting matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有匹配的配置。</translation></message>
   <message><source>Not known to this plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此插件不识别</translation></message>
   <message><source>Other settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其他配置</translation></message>
   <message><source>Required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>必填</translation></message>
   <message><source>Settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配置</translation></message>
   <message><source>The plugin does not define this setting, so it may have no effect.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>插件未定义此配置，因此它可能不起作用。</translation></message>
   <message><source>The plugin does not define this setting. Did you mean %1?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>插件未定义此配置。是否要输入 %1？</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorActions</name>
   <message><source>A stopped connector has no tasks; resume it instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已停止的连接器没有任务；请改为恢复它</translation></message>
   <message><source>Change the connector's settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改连接器的配置</translation></message>
   <message><source>Confluent Cloud cannot stop a connector; pause it instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Confluent Cloud 无法停止连接器；请改为暂停它</translation></message>
   <message><source>Delete connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除连接器</translation></message>
   <message><source>Edit…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑…</translation></message>
   <message><source>It is already stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它已停止</translation></message>
   <message><source>It is neither paused nor stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它既未暂停也未停止</translation></message>
   <message><source>It is not running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它未在运行</translation></message>
   <message><source>Let a paused or stopped connector continue</source>
-    <translation type="unfinished"></translation></message>
+    <translation>让已暂停或已停止的连接器继续运行</translation></message>
   <message><source>Nothing has failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有失败项</translation></message>
   <message><source>Pause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停</translation></message>
   <message><source>Remove the connector and its settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除连接器及其配置</translation></message>
   <message><source>Restart failed tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启失败的任务</translation></message>
   <message><source>Restart the connector and each of its tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启连接器及其每个任务</translation></message>
   <message><source>Restart what has failed, and leave the running tasks alone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启已失败的部分，不影响运行中的任务</translation></message>
   <message><source>Restart with all tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连同所有任务重启</translation></message>
   <message><source>Resume</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复</translation></message>
   <message><source>See the sink's lag in each partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查看 Sink 在各分区的积压</translation></message>
   <message><source>Select a connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择连接器</translation></message>
   <message><source>Select one connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请只选择一个连接器</translation></message>
   <message><source>Select one sink</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请只选择一个 Sink</translation></message>
   <message><source>Show consumer group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示消费者组</translation></message>
   <message><source>Shut down the connector's tasks, and keep its settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关闭连接器的任务，但保留其配置</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止</translation></message>
   <message><source>Stop moving data, and keep the connector's tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止传输数据，但保留连接器的任务</translation></message>
   <message><source>Take back the last change that you made here</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销在此处所做的上一项变更</translation></message>
   <message><source>There is no change to undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有可撤销的变更</translation></message>
   <message><source>Undo last change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销上次变更</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorEditor</name>
   <message numerus="yes"><source>%n error(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个错误</numerusform></translation></message>
   <message numerus="yes"><source>%n unknown setting(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 项未知配置</numerusform></translation></message>
   <message><source>A mask keeps its secret</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保留掩码即保留其机密值</translation></message>
   <message><source>All settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有配置</translation></message>
   <message><source>Checking…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在检查…</translation></message>
   <message><source>Choose a plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择插件</translation></message>
   <message><source>Choose a plugin first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择插件</translation></message>
   <message><source>Confluent Cloud starts every new connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Confluent Cloud 会启动每个新建的连接器</translation></message>
   <message><source>Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect 集群</translation></message>
   <message><source>Correct the JSON first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先修正 JSON</translation></message>
   <message><source>Find a setting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查找配置</translation></message>
   <message><source>Initial state</source>
-    <translation type="unfinished"></translation></message>
+    <translation>初始状态</translation></message>
   <message><source>JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON</translation></message>
   <message><source>Loading the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载连接器</translation></message>
   <message><source>No errors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有错误</translation></message>
   <message><source>Not checked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未检查</translation></message>
   <message><source>Plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>插件</translation></message>
   <message><source>Settings as JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON 格式的配置</translation></message>
   <message><source>The connector could not be loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法加载连接器</translation></message>
   <message><source>The connector has not loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器尚未加载</translation></message>
   <message><source>The form waits until the JSON is valid: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON 有效后表单才会更新：%1</translation></message>
   <message><source>The plugins could not be listed: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法列出插件：%1</translation></message>
   <message><source>The settings could not be checked: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法检查配置：%1</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重试</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorFeed</name>
   <message><source>%1 could not be read</source>
     <translation>无法读取 %1</translation></message>
   <message><source>%1 is rebalancing or busy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 正在再均衡或繁忙</translation></message>
   <message><source>%1 is slow to answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 响应缓慢</translation></message>
   <message><source>%1 is unreachable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 无法访问</translation></message>
   <message><source>%1 refused the login</source>
     <translation>%1 拒绝了登录</translation></message>
   <message><source>Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect</translation></message>
   <message><source>Connect %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect %1</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorsPage</name>
   <message><source>%1 failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个失败</translation></message>
   <message><source>%1 is not connected</source>
     <translation>%1 未连接</translation></message>
   <message><source>%1 not working</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个未工作</translation></message>
   <message numerus="yes"><source>%1 of %n connector(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 个连接器，共 %n 个</numerusform></translation></message>
   <message><source>%1, so its connectors are missing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，因此缺少其连接器。</translation></message>
   <message><source>%1. Its connectors are shown as they were %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1。显示的是其连接器此前的状态（%2）。</translation></message>
   <message numerus="yes"><source>%n connector(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个连接器</numerusform></translation></message>
   <message><source>A source copies data from another system into Kafka, and a sink copies it out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Source 将数据从其他系统复制到 Kafka，Sink 则将数据复制出去。</translation></message>
   <message><source>Asking Kafka Connect for its connectors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在向 Kafka Connect 查询连接器</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Check</source>
-    <translation type="unfinished"></translation></message>
+    <translation>检查</translation></message>
   <message><source>Confluent Cloud does not offer log levels</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Confluent Cloud 不提供日志级别</translation></message>
   <message><source>Connect %1 has not answered yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect %1 尚未响应。</translation></message>
   <message><source>Connect log levels…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect 日志级别…</translation></message>
   <message><source>Connect plugins…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect 插件…</translation></message>
   <message><source>Connect to see its connectors. Its brokers do not have to answer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接后即可查看其连接器，无需 Broker 响应。</translation></message>
   <message><source>Connectors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器</translation></message>
   <message><source>Create a source or a sink from one of the worker's plugins</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用 Worker 的插件创建 Source 或 Sink</translation></message>
   <message><source>Discard</source>
-    <translation type="unfinished"></translation></message>
+    <translation>丢弃</translation></message>
   <message><source>Discard the draft?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>丢弃草稿？</translation></message>
   <message><source>Enter the address of a Connect worker to see, create and repair its connectors here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入 Connect Worker 的地址，即可在此查看、创建和修复其连接器。</translation></message>
   <message><source>Enter the addresses of this cluster's Connect workers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入此集群的 Connect Worker 地址</translation></message>
   <message><source>Filter connectors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选连接器</translation></message>
   <message><source>Keep editing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>继续编辑</translation></message>
   <message><source>Leave the editor and discard the draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>退出编辑器并丢弃草稿</translation></message>
   <message><source>Let the worker validate the settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>让 Worker 校验配置</translation></message>
   <message><source>List the connectors, transforms and converters that are installed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列出已安装的连接器、转换和转换器</translation></message>
   <message><source>New connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新建连接器</translation></message>
   <message><source>No Kafka Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有 Kafka Connect 集群</translation></message>
   <message><source>No connector is being edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有正在编辑的连接器</translation></message>
   <message><source>No connector is known to have failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有已知失败的连接器</translation></message>
   <message><source>No connector matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有符合筛选条件的连接器。</translation></message>
   <message><source>No connectors yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有连接器</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Reload this page</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新加载此页面</translation></message>
   <message><source>Restart all failed connectors</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启所有失败的连接器</translation></message>
   <message><source>Restart the failed tasks of every connector, selected or not</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启所有连接器的失败任务，无论是否选中</translation></message>
   <message><source>Samsa keeps trying %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 会继续尝试 %1。</translation></message>
   <message><source>See and change how much the workers log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查看和更改 Worker 日志的详细程度</translation></message>
   <message><source>Set up Kafka Connect…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设置 Kafka Connect…</translation></message>
   <message><source>Show only the connectors that match</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只显示匹配的连接器</translation></message>
   <message><source>Show the first one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示第一个</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
   <message><source>The cluster has no Kafka Connect address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群没有 Kafka Connect 地址</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未连接</translation></message>
   <message><source>Unassigned, or without tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未分配，或没有任务</translation></message>
   <message><source>Validate the settings, and see what would change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>校验配置，并查看将发生的变更</translation></message>
   <message><source>Waiting for Connect %1. Its connectors are shown as they were %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在等待 Connect %1。显示的是其连接器此前的状态（%2）。</translation></message>
   <message><source>What you entered has not been applied.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入的内容尚未应用。</translation></message>
   <message><source>draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>草稿</translation></message>
   <message><source>≥ %1 failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>≥ %1 个失败</translation></message>
 </context>
 <context>
   <name>ui::connect::DetailsPanel</name>
   <message numerus="yes"><source>%n connector(s) selected</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>已选择 %n 个连接器</numerusform></translation></message>
   <message><source>Actions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>操作</translation></message>
   <message><source>Actions on the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对连接器的操作</translation></message>
   <message><source>An action applies to each one for which it makes sense.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>操作会应用于每个适用的连接器。</translation></message>
   <message><source>As of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>截至 %1</translation></message>
   <message><source>Configuration</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配置</translation></message>
   <message><source>Copy as JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制为 JSON</translation></message>
   <message><source>Details of the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器详情</translation></message>
   <message><source>Loading the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载连接器</translation></message>
   <message><source>Loading the settings…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载配置…</translation></message>
   <message><source>No connector is selected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未选择连接器</translation></message>
   <message><source>Offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>Samsa keeps trying.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 会继续尝试。</translation></message>
   <message><source>Secrets are masked, and an edit keeps them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>机密已用掩码隐藏，编辑时会保留。</translation></message>
   <message><source>Status</source>
-    <translation type="unfinished"></translation></message>
+    <translation>状态</translation></message>
   <message><source>The connector does not exist</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器不存在</translation></message>
   <message><source>the settings, without their secrets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配置（不含机密）</translation></message>
 </context>
 <context>
   <name>ui::connect::OffsetsView</name>
   <message><source>Committed offsets as of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>截至 %1 的已提交偏移量</translation></message>
   <message><source>Edit an offset of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑 %1 的一个偏移量</translation></message>
   <message><source>Edit offsets…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑偏移量…</translation></message>
   <message><source>Edit the offsets of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑 %1 的偏移量</translation></message>
   <message><source>Enter the partition and the offset as whole numbers, from 0 up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入分区和偏移量，均为不小于 0 的整数。</translation></message>
   <message><source>Enter the topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入主题。</translation></message>
   <message><source>Loading offsets…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载偏移量…</translation></message>
   <message><source>No offset was changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未更改任何偏移量。</translation></message>
   <message><source>Not updated since %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自 %1 起未更新：%2</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>Offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>Offsets as JSON</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON 格式的偏移量</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Reset all…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>全部重置…</translation></message>
   <message><source>Reset selected…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重置所选…</translation></message>
   <message><source>The connector has not committed any offsets.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器尚未提交任何偏移量。</translation></message>
   <message><source>The plugin decides what its partitions and offsets mean. Only the entries that you change are sent, and an offset of null resets its partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区和偏移量的含义由插件决定。只会发送更改过的条目，偏移量为 null 会重置其分区。</translation></message>
   <message><source>The sink continues with the message at this offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sink 将从此偏移量处的消息继续。</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
 </context>
 <context>
   <name>ui::connect::SettingField</name>
   <message><source>Unchanged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未更改</translation></message>
 </context>
 <context>
   <name>ui::connect::StatusView</name>
   <message><source>%1, partition %2, offset %3: %4</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，分区 %2，偏移量 %3：%4</translation></message>
   <message><source>About the selected message: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关于所选消息：%1</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关闭</translation></message>
   <message><source>Confluent Cloud cannot restart one task</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Confluent Cloud 无法重启单个任务</translation></message>
   <message><source>Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect 集群</translation></message>
   <message><source>Connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器</translation></message>
   <message><source>Copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制</translation></message>
   <message><source>Dead letter queue</source>
-    <translation type="unfinished"></translation></message>
+    <translation>死信队列</translation></message>
   <message><source>Dead letters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>死信</translation></message>
   <message><source>Deliver them first…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>先投递它们…</translation></message>
   <message><source>Earlier messages are not committed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更早的消息尚未提交</translation></message>
   <message><source>Error tolerance</source>
-    <translation type="unfinished"></translation></message>
+    <translation>容错</translation></message>
   <message><source>Examining the failure…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在分析故障…</translation></message>
   <message><source>It has no tasks, and moves no data until you resume it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它没有任务，恢复之前不会传输数据。</translation></message>
   <message><source>It moves no data until you resume it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复之前，它不会传输数据。</translation></message>
   <message><source>Its tasks are not all running yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其任务尚未全部运行。</translation></message>
   <message><source>Lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压</translation></message>
   <message><source>Main settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主要配置</translation></message>
   <message><source>Maximum tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最大任务数</translation></message>
   <message><source>Messages that may be the cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可能导致问题的消息</translation></message>
   <message><source>No lag has been measured yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚未测得积压</translation></message>
   <message><source>No worker runs the connector or one of its tasks. A rebalance causes this for a moment. If it lasts, a worker may have left.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器或其某个任务没有 Worker 运行。再均衡会短暂导致这种情况。如果持续存在，可能有 Worker 已离开。</translation></message>
   <message><source>Not set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未设置</translation></message>
   <message><source>Plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>插件</translation></message>
   <message><source>Restart task %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启任务 %1</translation></message>
   <message><source>Samsa examines only the first failure of a connector.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 只分析连接器的第一个故障。</translation></message>
   <message><source>Set a dead letter queue…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设置死信队列…</translation></message>
   <message><source>Show the message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示消息</translation></message>
   <message><source>Skip it…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>跳过它…</translation></message>
   <message><source>Skip them all…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>全部跳过…</translation></message>
   <message><source>Stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>堆栈跟踪</translation></message>
   <message><source>Stack trace of task %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任务 %1 的堆栈跟踪</translation></message>
   <message><source>Stack trace of the connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器的堆栈跟踪</translation></message>
   <message><source>Task %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任务 %1</translation></message>
   <message><source>Tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任务</translation></message>
   <message><source>The connector and all of its tasks are running.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器及其所有任务都在运行。</translation></message>
   <message><source>The connector has started no task, so it moves no data. Its settings may match nothing; the worker's log has the details.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器未启动任何任务，因此不传输数据。其配置可能没有匹配到任何内容；详情见 Worker 的日志。</translation></message>
   <message><source>The failure could not be examined: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法分析此故障：%1</translation></message>
   <message numerus="yes"><source>The sink has not committed %n message(s) before this one. A skip would pass over them too, and they may not have been delivered.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>Sink 尚未提交此消息之前的 %n 条消息。跳过时它们也会被略过，而它们可能尚未投递。</numerusform></translation></message>
   <message><source>The worker reports a state that Samsa does not know.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Worker 报告了 Samsa 不认识的状态。</translation></message>
   <message><source>To lose nothing else, let the sink take one message at a time. It delivers the earlier ones and fails again, exactly on this message. Then skip it, and undo the edit under Activity, because it slows the sink.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为避免丢失其他消息，请让 Sink 每次只处理一条消息。它会投递更早的消息，并恰好在此消息处再次失败。随后跳过此消息，并在“活动”中撤销该编辑，因为它会拖慢 Sink。</translation></message>
   <message><source>Topic pattern</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题模式</translation></message>
   <message><source>Topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Transforms</source>
-    <translation type="unfinished"></translation></message>
+    <translation>转换</translation></message>
   <message><source>Value converter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值转换器</translation></message>
   <message><source>Why task %1 failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任务 %1 失败的原因</translation></message>
   <message><source>Why the connector failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器失败的原因</translation></message>
   <message><source>Worker's default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Worker 的默认值</translation></message>
   <message><source>the stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>堆栈跟踪</translation></message>
 </context>
 <context>
   <name>ui::connect::WorkerTable</name>
   <message><source>Asking Connect %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在查询 Connect %1</translation></message>
   <message><source>Changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改时间</translation></message>
   <message><source>Class</source>
-    <translation type="unfinished"></translation></message>
+    <translation>类</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关闭</translation></message>
   <message><source>Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect 集群</translation></message>
   <message><source>Filter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选</translation></message>
   <message><source>Level</source>
-    <translation type="unfinished"></translation></message>
+    <translation>级别</translation></message>
   <message><source>Log levels</source>
-    <translation type="unfinished"></translation></message>
+    <translation>日志级别</translation></message>
   <message><source>Logger</source>
-    <translation type="unfinished"></translation></message>
+    <translation>日志记录器</translation></message>
   <message><source>Loggers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>日志记录器</translation></message>
   <message><source>New connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新建连接器</translation></message>
   <message><source>New level</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新级别</translation></message>
   <message><source>Nothing matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有匹配项。</translation></message>
   <message><source>Plugin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>插件</translation></message>
   <message><source>Plugins</source>
-    <translation type="unfinished"></translation></message>
+    <translation>插件</translation></message>
   <message><source>Select a logger, or enter any package or class. A level lasts until the workers restart.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择一个日志记录器，或输入任意包或类。级别在 Worker 重启前有效。</translation></message>
   <message><source>Select or enter a logger.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择或输入日志记录器。</translation></message>
   <message><source>These are installed on the worker that answered.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些插件安装在作出响应的 Worker 上。</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重试</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>类型</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本</translation></message>
 </context>
 <context>
   <name>ui::connections::ConnectionDialog</name>
   <message><source>Add a connection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加连接</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Complete the form first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先填完表单</translation></message>
   <message><source>Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接</translation></message>
   <message><source>Connection %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接 %1</translation></message>
   <message><source>Enter the password, or unlock the vault or keychain</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入密码，或解锁保险库或密钥环</translation></message>
   <message><source>Fill in the form from the clipboard</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用剪贴板内容填写表单</translation></message>
   <message><source>Find clusters…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查找集群…</translation></message>
   <message><source>Needed for the passwords for %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的密码需要用到它。</translation></message>
   <message><source>Needed for this connection's passwords.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此连接的密码需要用到它。</translation></message>
   <message><source>Passwords are not saved. They are forgotten when Samsa closes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>密码不会保存，Samsa 关闭后即被清除。</translation></message>
   <message><source>Passwords are saved in the keychain.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>密码保存在密钥环中。</translation></message>
   <message><source>Passwords are saved in the vault.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>密码保存在保险库中。</translation></message>
   <message><source>Paste</source>
-    <translation type="unfinished"></translation></message>
+    <translation>粘贴</translation></message>
   <message><source>Paste anything: servers, a client.properties, a kcat or librdkafka configuration, a connection string. Or fill in the form.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可粘贴任意内容：服务器、client.properties、kcat 或 librdkafka 配置、连接字符串。也可以直接填写表单。</translation></message>
   <message><source>Remove…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除…</translation></message>
   <message><source>Samsa has filled in the settings. Check the name and the access, and then connect.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 已填好配置。请检查名称和访问权限，然后连接。</translation></message>
   <message><source>Save</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存</translation></message>
   <message><source>Unlock the vault…</source>
     <translation>解锁保险库…</translation></message>
 </context>
 <context>
   <name>ui::connections::ConnectionFields</name>
   <message><source>A context of your kubectl. Samsa starts a port-forward to each broker that it needs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl 的一个上下文。Samsa 会为所需的每个 Broker 启动端口转发。</translation></message>
   <message><source>AWS IAM (Amazon MSK)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>AWS IAM (Amazon MSK)</translation></message>
   <message><source>AWS profile</source>
-    <translation type="unfinished"></translation></message>
+    <translation>AWS 配置文件</translation></message>
   <message><source>Access</source>
-    <translation type="unfinished"></translation></message>
+    <translation>访问权限</translation></message>
   <message><source>Access key ID</source>
     <translation>访问密钥 ID</translation></message>
   <message><source>Allow an unencrypted password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>允许不加密的密码</translation></message>
   <message><source>Certificate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>证书</translation></message>
   <message><source>Changes still go through %1. Detach the provider if these servers are another cluster's.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更仍会通过 %1 执行。如果这些服务器属于另一个集群，请解除与服务商的关联。</translation></message>
   <message><source>Client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端 ID</translation></message>
   <message><source>Client secret</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端密钥</translation></message>
   <message><source>Context</source>
-    <translation type="unfinished"></translation></message>
+    <translation>上下文</translation></message>
   <message><source>Direct</source>
-    <translation type="unfinished"></translation></message>
+    <translation>直连</translation></message>
   <message><source>Empty: %1, from the servers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：%1，取自服务器名</translation></message>
   <message><source>Empty: environment, or default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：环境变量或 default</translation></message>
   <message><source>Empty: from profile</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：取自配置文件</translation></message>
   <message><source>Empty: no login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：不登录</translation></message>
   <message><source>Empty: system CAs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：系统 CA</translation></message>
   <message><source>Empty: the login of gcloud</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：使用 gcloud 的登录身份</translation></message>
   <message><source>Empty: these keys need none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：这些密钥不需要</translation></message>
   <message><source>Enter a name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入名称。</translation></message>
   <message><source>Extensions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>扩展</translation></message>
   <message><source>Google Cloud IAM</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Google Cloud IAM</translation></message>
   <message><source>Kerberos (GSSAPI)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kerberos (GSSAPI)</translation></message>
   <message><source>Key file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>密钥文件</translation></message>
   <message><source>Key password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>私钥密码</translation></message>
   <message><source>Keytab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keytab</translation></message>
   <message><source>Kubernetes (kubectl)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kubernetes (kubectl)</translation></message>
   <message><source>Login over TLS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>通过 TLS 登录</translation></message>
   <message><source>Login, not encrypted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>登录，不加密</translation></message>
   <message><source>Mechanism</source>
-    <translation type="unfinished"></translation></message>
+    <translation>机制</translation></message>
   <message><source>More properties</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更多属性</translation></message>
   <message><source>More settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更多配置</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>Namespace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命名空间</translation></message>
   <message><source>Network</source>
-    <translation type="unfinished"></translation></message>
+    <translation>网络</translation></message>
   <message><source>Not encrypted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不加密</translation></message>
   <message><source>Optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可选</translation></message>
   <message><source>Password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>密码</translation></message>
   <message><source>Path. Empty: the kinit ticket</source>
-    <translation type="unfinished"></translation></message>
+    <translation>路径。留空：kinit 票据</translation></message>
   <message><source>Principal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主体</translation></message>
   <message><source>Private key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>私钥</translation></message>
   <message><source>Provider</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务商</translation></message>
   <message><source>Proxy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>代理</translation></message>
   <message><source>Proxy password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>代理密码</translation></message>
   <message><source>Proxy user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>代理用户</translation></message>
   <message><source>Region</source>
-    <translation type="unfinished"></translation></message>
+    <translation>区域</translation></message>
   <message><source>SOCKS5 proxy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>SOCKS5 代理</translation></message>
   <message><source>SSH host</source>
-    <translation type="unfinished"></translation></message>
+    <translation>SSH 主机</translation></message>
   <message><source>SSH tunnel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>SSH 隧道</translation></message>
   <message><source>Save passwords</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存密码</translation></message>
   <message><source>Scope</source>
-    <translation type="unfinished"></translation></message>
+    <translation>作用域</translation></message>
   <message><source>Secret access key</source>
     <translation>秘密访问密钥</translation></message>
   <message><source>Security</source>
-    <translation type="unfinished"></translation></message>
+    <translation>安全</translation></message>
   <message><source>Servers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器</translation></message>
   <message><source>Service</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务</translation></message>
   <message><source>Service name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务名称</translation></message>
   <message><source>Session token</source>
-    <translation type="unfinished"></translation></message>
+    <translation>会话令牌</translation></message>
   <message><source>Strimzi cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Strimzi 集群</translation></message>
   <message><source>TLS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>TLS</translation></message>
   <message><source>The host as you would pass it to ssh. Your ~/.ssh/config, keys and agent are used.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>与传给 ssh 的主机写法相同。会使用您的 ~/.ssh/config、密钥和代理程序。</translation></message>
   <message><source>The name of the Kafka resource. It is needed only if two clusters advertise the same hosts.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 资源的名称。仅当两个集群公布相同的主机时才需要。</translation></message>
   <message><source>The path of a service account's key. Without one, application default credentials are used.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务账号密钥的路径。未填写时使用应用默认凭据。</translation></message>
   <message><source>The proxy, the SSH host or Kubernetes resolves the brokers' names and connects to all of them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>由代理、SSH 主机或 Kubernetes 解析 Broker 的名称并连接所有 Broker</translation></message>
   <message><source>Token URL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>令牌 URL</translation></message>
   <message><source>Trust any certificate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>信任任何证书</translation></message>
   <message><source>Trusted CA</source>
-    <translation type="unfinished"></translation></message>
+    <translation>受信任的 CA</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户</translation></message>
   <message><source>Verify the host name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>验证主机名</translation></message>
   <message><source>enter again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请重新输入</translation></message>
   <message><source>in a new vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在新建的保险库中</translation></message>
   <message><source>in the keychain</source>
     <translation>在密钥环中</translation></message>
   <message><source>in the vault</source>
     <translation>在保险库中</translation></message>
   <message><source>payments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>payments</translation></message>
   <message><source>production (starts locked)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生产环境（初始为锁定）</translation></message>
   <message><source>read and write</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读写</translation></message>
   <message><source>read-only</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只读</translation></message>
   <message><source>saved in the keychain</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已保存在密钥环中</translation></message>
   <message><source>saved in the vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已保存在保险库中</translation></message>
   <message><source>until Samsa closes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>直到 Samsa 关闭</translation></message>
 </context>
 <context>
   <name>ui::connections::FieldRows</name>
   <message><source>Cannot read the file %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取文件 %1。</translation></message>
   <message><source>More settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更多配置</translation></message>
   <message><source>Optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可选</translation></message>
 </context>
 <context>
   <name>ui::connections::FindClustersDialog</name>
   <message numerus="yes"><source>%n more could not be read.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>另有 %n 项无法读取。</numerusform></translation></message>
   <message><source>Back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>返回</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Choose where your cluster runs. Samsa fills in its connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择集群运行的位置，Samsa 会填好其连接。</translation></message>
   <message><source>Clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群</translation></message>
   <message><source>Clusters in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中的集群</translation></message>
   <message><source>Continue</source>
-    <translation type="unfinished"></translation></message>
+    <translation>继续</translation></message>
   <message><source>Could not list the clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法列出集群</translation></message>
   <message><source>Filter clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选集群</translation></message>
   <message><source>Find clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查找集群</translation></message>
   <message><source>Looking for clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在查找集群</translation></message>
   <message><source>Next, you can test the connection and save it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>下一步可以测试并保存连接。</translation></message>
   <message><source>No Kafka clusters found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到 Kafka 集群</translation></message>
   <message><source>No cluster matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有符合筛选条件的集群。</translation></message>
   <message><source>No clusters in the part that could be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可读取的部分中没有集群</translation></message>
   <message><source>Reading the cluster's addresses, certificates and login…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取集群的地址、证书和登录身份…</translation></message>
   <message><source>Search again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新查找</translation></message>
   <message><source>Select a cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择集群。</translation></message>
   <message><source>Sign in again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新登录</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止</translation></message>
   <message><source>The sign-in was refused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>登录被拒绝</translation></message>
   <message><source>This list may be incomplete. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此列表可能不完整。%1</translation></message>
   <message><source>Where the cluster runs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群运行的位置</translation></message>
 </context>
 <context>
   <name>ui::connections::KubernetesSource</name>
   <message><source>%1 (%2), external address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1（%2），外部地址</translation></message>
   <message><source>%1 (%2), port-forward</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1（%2），端口转发</translation></message>
   <message><source>Add one with your platform's tool. If your kubeconfig is not ~/.kube/config, set KUBECONFIG before you start Samsa.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请用所在平台的工具添加一个。如果 kubeconfig 不是 ~/.kube/config，请在启动 Samsa 前设置 KUBECONFIG。</translation></message>
   <message><source>Also use</source>
-    <translation type="unfinished"></translation></message>
+    <translation>同时使用</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群</translation></message>
   <message><source>Context</source>
-    <translation type="unfinished"></translation></message>
+    <translation>上下文</translation></message>
   <message><source>Could not read the contexts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取上下文</translation></message>
   <message><source>Empty: all namespaces</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：所有命名空间</translation></message>
   <message><source>Empty: enter the login yourself</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：自行输入登录身份</translation></message>
   <message><source>Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka</translation></message>
   <message><source>Kubernetes has no user for this listener. You enter the login in the next step.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kubernetes 中没有适用于此监听器的用户。请在下一步输入登录身份。</translation></message>
   <message><source>Listener</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器</translation></message>
   <message><source>Namespace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命名空间</translation></message>
   <message><source>None: I will enter the login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无：自行输入登录身份</translation></message>
   <message><source>Platform</source>
-    <translation type="unfinished"></translation></message>
+    <translation>平台</translation></message>
   <message><source>Reading the contexts of kubectl</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取 kubectl 的上下文</translation></message>
   <message><source>Samsa needs kubectl for this</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此功能需要 kubectl</translation></message>
   <message><source>Samsa uses your own kubectl and its login. It finds the clusters of Strimzi and of other charts, and reaches their brokers through port-forwards. It changes nothing in Kubernetes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 使用您自己的 kubectl 及其登录身份，查找 Strimzi 和其他 Chart 部署的集群，并通过端口转发访问其 Broker。它不会更改 Kubernetes 中的任何内容。</translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>状态</translation></message>
   <message><source>The cluster is not ready: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未就绪：%1</translation></message>
   <message><source>The name of a namespace has only lower-case letters, digits and “-”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命名空间的名称只能包含小写字母、数字和“-”。</translation></message>
   <message><source>This cluster has no listener for clients yet. Search again when it is ready.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群还没有供客户端使用的监听器。请在其就绪后重新查找。</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重试</translation></message>
   <message><source>Try another context or namespace. For brokers that Samsa does not recognize, add a connection and choose Kubernetes under Network.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请尝试其他上下文或命名空间。对于 Samsa 无法识别的 Broker，请添加连接，并在“网络”中选择 Kubernetes。</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户</translation></message>
   <message><source>Your role cannot list the users. Samsa reads the secret of the user that you name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>您的角色无法列出用户。Samsa 会读取所填用户的 Secret。</translation></message>
   <message><source>kubectl has no contexts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kubectl 没有上下文</translation></message>
   <message><source>not ready</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未就绪</translation></message>
   <message><source>ready</source>
-    <translation type="unfinished"></translation></message>
+    <translation>就绪</translation></message>
   <message><source>unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知</translation></message>
 </context>
 <context>
   <name>ui::connections::NewKeyDialog</name>
   <message><source>Add a connection with a new API key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用新的 API 密钥添加连接</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>Needed for the API key of %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的 API 密钥需要用到它。</translation></message>
   <message><source>Review…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查看计划…</translation></message>
   <message><source>The provider shows a key's secret only once, so Samsa saves it with the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务商只显示一次密钥的机密部分，因此 Samsa 会将其随连接保存。</translation></message>
   <message><source>There is no keychain, and the vault cannot be read, so the key could not be saved.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有密钥环，保险库也无法读取，因此无法保存密钥。</translation></message>
 </context>
 <context>
   <name>ui::connections::PemField</name>
   <message><source>Certificates and keys (*.pem *.crt *.cer *.key);;All files (*)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>证书和密钥 (*.pem *.crt *.cer *.key);;所有文件 (*)</translation></message>
   <message><source>Choose a file: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择文件：%1</translation></message>
   <message><source>Clear</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清除</translation></message>
   <message><source>File…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件…</translation></message>
   <message><source>Path, or paste PEM</source>
-    <translation type="unfinished"></translation></message>
+    <translation>路径，或粘贴 PEM</translation></message>
   <message><source>the pasted text is not a usable certificate or key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>粘贴的文本不是可用的证书或密钥</translation></message>
 </context>
 <context>
   <name>ui::connections::ProviderRow</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Detach</source>
-    <translation type="unfinished"></translation></message>
+    <translation>解除关联</translation></message>
   <message><source>Forget the provider and its sign-in, and use only Kafka's protocol</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清除服务商及其登录身份，只使用 Kafka 协议</translation></message>
   <message><source>Sign in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>登录</translation></message>
   <message><source>Sign in again…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新登录…</translation></message>
   <message><source>Sign in to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>登录 %1</translation></message>
   <message><source>Signing in…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在登录…</translation></message>
   <message><source>This sign-in works, but it cannot see the cluster %1. Use one of the account that has it. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份有效，但看不到集群 %1。请使用该集群所属账号的登录身份。%2</translation></message>
 </context>
 <context>
   <name>ui::connections::ProviderSource</name>
   <message><source>App</source>
-    <translation type="unfinished"></translation></message>
+    <translation>应用</translation></message>
   <message><source>Asking %1 how to log in to %2…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在向 %1 查询 %2 的登录方式…</translation></message>
   <message><source>Check that this sign-in belongs to the right account, and that it may see the cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请确认此登录身份属于正确的账号，并且有权查看该集群。</translation></message>
   <message><source>Check the region and the account: Amazon lists the clusters of one region at a time.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请检查区域和账号：Amazon 每次只列出一个区域的集群。</translation></message>
   <message><source>Cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群</translation></message>
   <message><source>Environment</source>
-    <translation type="unfinished"></translation></message>
+    <translation>环境</translation></message>
   <message><source>Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka</translation></message>
   <message><source>Log in with</source>
-    <translation type="unfinished"></translation></message>
+    <translation>登录方式</translation></message>
   <message><source>Nothing is created until you have seen the plan.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查看计划之前不会创建任何内容。</translation></message>
   <message><source>Plan</source>
-    <translation type="unfinished"></translation></message>
+    <translation>套餐</translation></message>
   <message><source>Project</source>
-    <translation type="unfinished"></translation></message>
+    <translation>项目</translation></message>
   <message><source>Region</source>
-    <translation type="unfinished"></translation></message>
+    <translation>区域</translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>状态</translation></message>
   <message><source>Try again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重试</translation></message>
 </context>
 <context>
   <name>ui::connections::ServiceFields</name>
   <message><source>%1 CA</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 CA</translation></message>
   <message><source>%1 name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 名称</translation></message>
   <message><source>%1 password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 密码</translation></message>
   <message><source>%1 user</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 用户</translation></message>
   <message><source>Add a Connect cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加 Connect 集群</translation></message>
   <message><source>Adds the brokers' own metrics, and their history, to the charts.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在图表中加入 Broker 自身的指标及其历史。</translation></message>
   <message><source>Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect</translation></message>
   <message><source>Connect %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connect %1</translation></message>
   <message><source>Decodes Avro and Protobuf messages. Empty: none, or schema files for each topic.</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>Empty: as for the brokers</source>
+    <translation>用于解码 Avro 和 Protobuf 消息。留空：不使用，或为各主题指定 Schema 文件。</translation></message>
+  <message><source>Empty: brokers' CA</source>
     <translation type="unfinished"></translation></message>
   <message><source>Empty: no login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：不登录</translation></message>
   <message><source>Kafka Connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka Connect</translation></message>
   <message><source>Kafka Connect %1</source>
     <translation>Kafka Connect %1</translation></message>
   <message><source>Label selector</source>
+    <translation>标签选择器</translation></message>
+  <message><source>Metrics</source>
     <translation type="unfinished"></translation></message>
   <message><source>Picks this cluster where Prometheus holds several.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prometheus 中有多个集群时，用于选出此集群。</translation></message>
   <message><source>Prometheus</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prometheus</translation></message>
   <message><source>Registry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Registry</translation></message>
   <message><source>Schema registry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema Registry</translation></message>
   <message><source>The REST address of a worker, or several with commas. For Confluent Cloud, enter https://api.confluent.cloud/connect/v1/environments/ENVIRONMENT/clusters/CLUSTER and a Cloud API key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Worker 的 REST 地址，多个地址用逗号分隔。对于 Confluent Cloud，请输入 https://api.confluent.cloud/connect/v1/environments/ENVIRONMENT/clusters/CLUSTER 和 Cloud API 密钥。</translation></message>
   <message><source>ksqlDB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB</translation></message>
 </context>
 <context>
   <name>ui::connections::SignInForm</name>
   <message><source>Could not forget the sign-in. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法清除登录身份。%1</translation></message>
   <message><source>Could not look for a remembered sign-in. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法查找已记住的登录身份。%1</translation></message>
   <message><source>Could not remember the sign-in. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法记住登录身份。%1</translation></message>
   <message><source>Forget sign-in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清除登录身份</translation></message>
   <message><source>Remember this sign-in in the keychain</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在密钥环中记住此登录身份</translation></message>
   <message><source>Remember this sign-in in the vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在保险库中记住此登录身份</translation></message>
   <message><source>Samsa filled in values from your environment variables.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 已填入环境变量中的值。</translation></message>
   <message><source>Samsa has forgotten the sign-in. Saved connections keep their own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 已清除该登录身份。已保存的连接仍保留各自的登录身份。</translation></message>
   <message><source>Sign in with</source>
-    <translation type="unfinished"></translation></message>
+    <translation>登录方式</translation></message>
   <message><source>This is the sign-in that Samsa remembers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这是 Samsa 记住的登录身份。</translation></message>
 </context>
 <context>
   <name>ui::connections::TestPanel</name>
   <message><source>As sent by the server, not verified.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器发送的原样内容，未经验证。</translation></message>
   <message><source>Certificate of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的证书</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关闭</translation></message>
   <message numerus="yes"><source>Connected: %n broker(s).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>已连接：%n 个 Broker。</numerusform></translation></message>
   <message><source>Copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制</translation></message>
   <message><source>Copy report</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制报告</translation></message>
   <message><source>Show certificate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示证书</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止</translation></message>
   <message><source>Stopped.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已停止。</translation></message>
   <message><source>Test</source>
-    <translation type="unfinished"></translation></message>
+    <translation>测试</translation></message>
   <message><source>Test again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新测试</translation></message>
   <message><source>Test the connection without saving it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>测试连接，但不保存</translation></message>
   <message><source>The settings have changed since the test.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>测试之后配置已更改。</translation></message>
 </context>
 <context>
   <name>ui::connections::UnlockDialog</name>
   <message><source>1 hour</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 小时</translation></message>
   <message><source>15 minutes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>15 分钟</translation></message>
   <message><source>5 minutes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>5 分钟</translation></message>
   <message><source>Audit log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>审计日志</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>This connection is read-only. Until it locks again, you can make changes. Each change shows a plan first and is recorded in the audit log.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此连接为只读。重新锁定之前可以进行变更。每项变更都会先显示计划，并记入审计日志。</translation></message>
   <message><source>This is a production cluster. Until it locks again, you can make changes. Each change shows a plan first and is recorded in the audit log.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这是生产环境集群。重新锁定之前可以进行变更。每项变更都会先显示计划，并记入审计日志。</translation></message>
   <message><source>Type “%1” to unlock it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入“%1”以解锁。</translation></message>
   <message><source>Unlock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>解锁</translation></message>
   <message><source>Unlock %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>解锁 %1</translation></message>
   <message><source>Unlock for</source>
-    <translation type="unfinished"></translation></message>
+    <translation>解锁时长</translation></message>
 </context>
 <context>
   <name>ui::connections::VaultDialog</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Cannot open the vault: %1. Its file %2 was not changed. Restore a backup, or move the file away to create a new vault.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法打开保险库：%1。其文件 %2 未被更改。请恢复备份，或移走该文件以创建新的保险库。</translation></message>
   <message><source>Cannot open the vault: %1. Its file is %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法打开保险库：%1。其文件为 %2。</translation></message>
   <message><source>Change password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改密码</translation></message>
   <message><source>Change the master password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改主密码</translation></message>
   <message><source>Changing…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在更改…</translation></message>
   <message><source>Create a password vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建密码保险库</translation></message>
   <message><source>Create vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建保险库</translation></message>
   <message><source>Creating…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在创建…</translation></message>
   <message><source>Master password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主密码</translation></message>
   <message><source>New password</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新密码</translation></message>
   <message><source>Older copies of the vault file still open with the old password.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保险库文件的旧副本仍可用旧密码打开。</translation></message>
   <message><source>Repeat</source>
-    <translation type="unfinished"></translation></message>
+    <translation>再次输入</translation></message>
   <message><source>Samsa stores passwords and keys in a file encrypted with this master password. If you forget it, you must enter them again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 将密码和密钥存放在用此主密码加密的文件中。如果忘记主密码，就必须重新输入它们。</translation></message>
   <message><source>The master password is not stored.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主密码不会被保存。</translation></message>
   <message><source>The passwords do not match.</source>
     <translation>两次输入的密码不一致。</translation></message>
   <message><source>Unlock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>解锁</translation></message>
   <message><source>Unlock the vault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>解锁保险库</translation></message>
   <message><source>Unlocking…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在解锁…</translation></message>
   <message><source>Use at least %1 characters. A few words are better.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请至少使用 %1 个字符。使用几个单词更好。</translation></message>
   <message><source>Wrong master password.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主密码错误。</translation></message>
 </context>
 <context>
   <name>ui::deadletters::DeadLettersPage</name>
   <message numerus="yes"><source>%1 dead letter(s)</source>
     <translation><numerusform>%1 条死信</numerusform></translation></message>
   <message numerus="yes"><source>%1 other message(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 条其他消息</numerusform></translation></message>
   <message><source>%1 sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条已发回</translation></message>
   <message><source>%1 withheld</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条已隐藏</translation></message>
   <message><source>All of these have been sent back. Select any you want to send again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些消息均已发回。请选择要再次发送的消息。</translation></message>
   <message><source>Connecting to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在连接 %1</translation></message>
   <message><source>Copy stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制堆栈跟踪</translation></message>
   <message><source>Copy the exception, its message and the stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制异常、异常信息和堆栈跟踪</translation></message>
   <message><source>Could not read the dead letters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取死信</translation></message>
   <message><source>Dead letters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>死信</translation></message>
   <message><source>Edit as a draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>作为草稿编辑</translation></message>
   <message><source>Edit this message and send it back to its original topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑此消息并发回其原主题</translation></message>
   <message><source>Failed messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败的消息</translation></message>
   <message><source>Its error, payload and stack trace appear here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其错误、内容和堆栈跟踪会显示在这里。</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从名称判断，其失败的消息会进入 %1。</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在此主题的所有消息中查找死信</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在其他主题中查找 %1 的死信</translation></message>
   <message><source>No dead letters in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中没有死信</translation></message>
   <message><source>No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中没有消息带有 Spring、Quarkus、Kafka Connect、Kafka Streams 或共享组的错误消息头。</translation></message>
   <message><source>No recent dead letters in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中最近没有死信</translation></message>
   <message><source>No topic is named as this topic's dead-letter topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有从名称看属于此主题的死信主题</translation></message>
   <message><source>None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最新的 %1 条消息都没有死信的错误消息头。更早的消息未读取。</translation></message>
   <message><source>Open %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开 %1</translation></message>
   <message><source>Open a dead-letter topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开死信主题</translation></message>
   <message><source>Open a topic that is named as this topic's dead-letter or retry topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开从名称看属于此主题的死信主题或重试主题</translation></message>
   <message><source>Read the dead letters in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取 %1 中的死信</translation></message>
   <message><source>Read the topic again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新读取主题</translation></message>
   <message><source>Read the whole topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取整个主题</translation></message>
   <message><source>Reading %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取 %1</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Select a single message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请只选择一条消息</translation></message>
   <message><source>Select a single message first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择一条消息</translation></message>
   <message><source>Send %1 back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发回 %1</translation></message>
   <message><source>Send back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发回</translation></message>
   <message><source>Send the selected messages back to their original topic and partition, unchanged or edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将所选消息原样或编辑后发回其原主题和分区</translation></message>
   <message><source>Show message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示消息</translation></message>
   <message><source>Show the message with all its fields, and compare it with others</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示消息的所有字段，并与其他消息比较</translation></message>
   <message><source>The dead letters are withheld</source>
-    <translation type="unfinished"></translation></message>
+    <translation>死信已被隐藏</translation></message>
   <message><source>The first %1 are listed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅列出前 %1 条。</translation></message>
   <message><source>The message at this offset cannot be shown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法显示此偏移量处的消息。</translation></message>
   <message><source>The message could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取消息</translation></message>
   <message><source>The whole topic is already covered</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已覆盖整个主题</translation></message>
   <message><source>There are no messages to send back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有可发回的消息</translation></message>
   <message><source>There is no stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有堆栈跟踪</translation></message>
   <message><source>These dead letters could not be masked, so they are not listed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些死信无法脱敏，因此未列出。</translation></message>
   <message><source>They could not be masked, or the masking rules cover their error headers. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它们无法脱敏，或脱敏规则覆盖了其错误消息头。%1</translation></message>
   <message><source>What went wrong</source>
-    <translation type="unfinished"></translation></message>
+    <translation>出错原因</translation></message>
   <message><source>reading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取…</translation></message>
   <message><source>the stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>堆栈跟踪</translation></message>
 </context>
 <context>
   <name>ui::deadletters::GroupTable</name>
   <message><source>Failed in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败于</translation></message>
   <message><source>First</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最早</translation></message>
   <message><source>Last</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最近</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息</translation></message>
   <message><source>Original topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原主题</translation></message>
   <message><source>Sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已发回</translation></message>
   <message><source>The consumer group or connector that could not process the messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未能处理这些消息的消费者组或连接器</translation></message>
   <message><source>What went wrong</source>
-    <translation type="unfinished"></translation></message>
+    <translation>出错原因</translation></message>
   <message><source>unknown error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知错误</translation></message>
 </context>
 <context>
   <name>ui::deadletters::LetterDetails</name>
   <message numerus="yes"><source>%n attempt(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 次尝试</numerusform></translation></message>
   <message><source>Copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制</translation></message>
   <message><source>Error message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>错误信息</translation></message>
   <message><source>Exception</source>
-    <translation type="unfinished"></translation></message>
+    <translation>异常</translation></message>
   <message><source>From %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>来自 %1</translation></message>
   <message><source>Part of the dead letter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>死信的组成部分</translation></message>
   <message><source>Payload</source>
-    <translation type="unfinished"></translation></message>
+    <translation>内容</translation></message>
   <message><source>Reading the message…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取消息…</translation></message>
   <message><source>Stack trace</source>
-    <translation type="unfinished"></translation></message>
+    <translation>堆栈跟踪</translation></message>
   <message><source>There is no stack trace to show.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有可显示的堆栈跟踪。</translation></message>
   <message><source>Why it failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败原因</translation></message>
   <message><source>connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器 %1</translation></message>
   <message><source>consumer group %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消费者组 %1</translation></message>
   <message><source>offset %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量 %1</translation></message>
   <message><source>partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1</translation></message>
   <message><source>written by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>由 %1 写入</translation></message>
 </context>
 <context>
   <name>ui::deadletters::LetterTable</name>
   <message><source>%1 · %2</source><comment>partition, offset</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 · %2</translation></message>
   <message><source>Came from</source>
-    <translation type="unfinished"></translation></message>
+    <translation>来源</translation></message>
   <message><source>Error message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>错误信息</translation></message>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键</translation></message>
   <message><source>Message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息</translation></message>
   <message><source>Partition and offset in the original topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在原主题中的分区和偏移量</translation></message>
   <message><source>Sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已发回</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间</translation></message>
 </context>
 <context>
   <name>ui::flow::FlowPage</name>
   <message numerus="yes"><source>%n more problem(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>另有 %n 个问题</numerusform></translation></message>
   <message><source>Actual size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>实际大小</translation></message>
   <message><source>All</source>
-    <translation type="unfinished"></translation></message>
+    <translation>全部</translation></message>
   <message><source>An unknown producer has no page.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知的生产者没有页面。</translation></message>
   <message><source>Copy name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制名称</translation></message>
   <message><source>Could not save %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法保存 %1：%2</translation></message>
   <message><source>Export picture</source>
-    <translation type="unfinished"></translation></message>
+    <translation>导出图片</translation></message>
   <message><source>Failed connectors, groups that fall behind and dead letters would appear here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败的连接器、落后的组和死信会显示在这里。</translation></message>
   <message><source>Filter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选</translation></message>
   <message><source>Find a topic, group or connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查找主题、组或连接器</translation></message>
   <message><source>Find in the flow</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在数据流中查找</translation></message>
   <message><source>Fit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>适应</translation></message>
   <message><source>Fit the whole map</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示完整关系图</translation></message>
   <message><source>Fit the width</source>
-    <translation type="unfinished"></translation></message>
+    <translation>适应宽度</translation></message>
   <message><source>Flow</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据流</translation></message>
   <message><source>Flow of %1 at %2. Rates are messages per second.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 在 %2 的数据流。速率单位为条/秒。</translation></message>
   <message><source>Go to the consumer group of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>转到所选项的消费者组</translation></message>
   <message><source>Go to the page of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>转到所选项的页面</translation></message>
   <message><source>Internal topics are hidden</source>
-    <translation type="unfinished"></translation></message>
+    <translation>内部主题已隐藏</translation></message>
   <message><source>List</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列表</translation></message>
   <message><source>Loading the flow of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载 %1 的数据流</translation></message>
   <message><source>Map</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关系图</translation></message>
   <message><source>New connector</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新建连接器</translation></message>
   <message><source>No filter is set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未设置筛选条件。</translation></message>
   <message><source>No problems found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未发现问题</translation></message>
   <message><source>No problems found so far</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目前未发现问题</translation></message>
   <message><source>No topic, group, application or connector matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有符合筛选条件的主题、组、应用或连接器。</translation></message>
   <message><source>Nothing flows yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有数据流动</translation></message>
   <message><source>Nothing matches</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有匹配项</translation></message>
   <message><source>Once this cluster has topics, you see here who writes and reads them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群有主题后，可在这里看到谁在写入和读取它们。</translation></message>
   <message><source>Only that is shown already.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>当前已只显示这些内容。</translation></message>
   <message><source>Open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开</translation></message>
   <message><source>Open in a new tab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在新标签页中打开</translation></message>
   <message><source>Open its group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开其消费者组</translation></message>
   <message><source>Problems</source>
-    <translation type="unfinished"></translation></message>
+    <translation>问题</translation></message>
   <message><source>Rates are messages per second</source>
-    <translation type="unfinished"></translation></message>
+    <translation>速率单位为条/秒</translation></message>
   <message><source>Read the cluster and its services again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新读取集群及其服务</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Remove all filters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除所有筛选条件</translation></message>
   <message><source>Save the map as a PNG file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将关系图保存为 PNG 文件</translation></message>
   <message><source>Saved the map as %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已将关系图保存为 %1</translation></message>
   <message><source>Select something first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择一项。</translation></message>
   <message><source>Show everything</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示全部</translation></message>
   <message><source>Show internal topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示内部主题</translation></message>
   <message><source>Show only what is connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只显示相连的内容</translation></message>
   <message><source>Show what is upstream and downstream of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示所选项的上游和下游</translation></message>
   <message><source>Some parts of the flow have not been read, so there may be problems in them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据流的某些部分尚未读取，其中可能存在问题。</translation></message>
   <message><source>Still reading: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仍在读取：%1</translation></message>
   <message><source>The map is empty.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关系图为空。</translation></message>
   <message><source>The map is filtered.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关系图已筛选。</translation></message>
   <message><source>The selection has no consumer group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所选项没有消费者组。</translation></message>
   <message numerus="yes"><source>There are %n more note(s).</source>
     <translation><numerusform>还有 %n 条说明。</numerusform></translation></message>
   <message><source>Topics, readers and writers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题、读取方和写入方</translation></message>
   <message><source>What to show</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示内容</translation></message>
   <message><source>Zoom in</source>
-    <translation type="unfinished"></translation></message>
+    <translation>放大</translation></message>
   <message><source>Zoom out</source>
-    <translation type="unfinished"></translation></message>
+    <translation>缩小</translation></message>
   <message><source>the name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>there is not enough memory</source>
-    <translation type="unfinished"></translation></message>
+    <translation>内存不足</translation></message>
 </context>
 <context>
   <name>ui::flow::MapView</name>
   <message numerus="yes"><source>%n node(s). The arrow keys select one, and Enter opens it.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个节点。用方向键选择，按 Enter 打开。</numerusform></translation></message>
   <message><source>Map of the flow</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据流关系图</translation></message>
 </context>
 <context>
   <name>ui::flow::NodePanel</name>
   <message><source>Edges of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所选项的连线</translation></message>
   <message><source>Internal topics: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>内部主题：%1</translation></message>
   <message><source>No reader or writer is known.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有已知的读取方或写入方。</translation></message>
 </context>
 <context>
   <name>ui::groups::AlertDialog</name>
   <message numerus="yes"><source>%1 message(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 条消息</numerusform></translation></message>
   <message><source>5 min, 30 s, 0</source>
-    <translation type="unfinished"></translation></message>
+    <translation>5 min, 30 s, 0</translation></message>
   <message><source>Based on</source>
-    <translation type="unfinished"></translation></message>
+    <translation>依据</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Enter a number of messages, 0 or more.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入消息数，不小于 0。</translation></message>
   <message><source>For at least</source>
-    <translation type="unfinished"></translation></message>
+    <translation>至少持续</translation></message>
   <message><source>Lag alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压告警</translation></message>
   <message><source>More than</source>
-    <translation type="unfinished"></translation></message>
+    <translation>超过</translation></message>
   <message><source>Notifies you as soon as the lag is more than %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压一旦超过 %1 就通知您。</translation></message>
   <message><source>Notifies you when the lag has been more than %1 for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压超过 %1 并持续 %2 时通知您。</translation></message>
   <message><source>Remove</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除</translation></message>
   <message><source>Samsa notifies you when %1 falls behind, and again when it has caught up. Samsa must be running and connected to the cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 会在 %1 落后时通知您，追上后再次通知。Samsa 必须正在运行并已连接到集群。</translation></message>
   <message><source>Set alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设置告警</translation></message>
   <message><source>The group has caught up when the lag stays at or below %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压保持在 %1 或以下时，视为该组已追上。</translation></message>
   <message><source>age of the oldest unread message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最早未读消息的存在时长</translation></message>
   <message><source>unread messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未读消息数</translation></message>
 </context>
 <context>
   <name>ui::groups::GroupsPage</name>
   <message><source>%1 group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 组</translation></message>
   <message numerus="yes"><source>%1 message(s) behind</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>落后 %1 条消息</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>所有组共落后 %1 条消息</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) behind, the oldest %2 old</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>落后 %1 条消息，最早的已有 %2</numerusform></translation></message>
   <message numerus="yes"><source>%Ln behind</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个落后</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个组</numerusform></translation></message>
   <message numerus="yes"><source>%Ln member(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个成员</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第一个消费者加入或提交偏移量后，组就会出现。</translation></message>
   <message><source>Change where this group continues reading. You see the plan first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改此组继续读取的位置。会先显示计划。</translation></message>
   <message><source>Consumer groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消费者组</translation></message>
   <message><source>Could not save the lag alert: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法保存积压告警：%1</translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>
     <translation><numerusform>删除 %n 个组</numerusform></translation></message>
   <message><source>Delete group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除组</translation></message>
   <message><source>Delete the group and its committed offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除组及其已提交的偏移量</translation></message>
   <message><source>Deliveries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>投递</translation></message>
   <message><source>Filter groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选组</translation></message>
   <message><source>Get a desktop notification when this group falls behind</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此组落后时接收桌面通知</translation></message>
   <message><source>Groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组</translation></message>
   <message><source>Hand its partitions to the other members without waiting for its session to time out</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将其分区交给其他成员，不等待其会话超时</translation></message>
   <message><source>In use without members</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用中，但没有成员</translation></message>
   <message><source>It may have been deleted, or has no members yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它可能已被删除，或还没有成员。</translation></message>
   <message><source>It may still exist, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它可能仍然存在。原因：%1。</translation></message>
   <message><source>Its consumers commit without joining, as those of Flink do.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其消费者只提交而不加入组，Flink 的消费者就是如此。</translation></message>
   <message><source>Kafka cannot remove members of a %1 group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 无法移除 %1 组的成员</translation></message>
   <message><source>Lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压</translation></message>
   <message><source>Lag alert</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压告警</translation></message>
   <message><source>Lag by partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>各分区的积压</translation></message>
   <message><source>Lag of %1</source>
     <translation>%1 的积压</translation></message>
   <message><source>Loading the group from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在从 %1 加载组</translation></message>
   <message><source>Loading the groups of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载 %1 的组</translation></message>
   <message><source>Members</source>
-    <translation type="unfinished"></translation></message>
+    <translation>成员</translation></message>
   <message><source>No active members</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有活跃成员</translation></message>
   <message><source>No consumer groups found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到消费者组</translation></message>
   <message><source>No consumer groups yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有消费者组</translation></message>
   <message><source>No data for this period.</source>
     <translation>此时段没有数据。</translation></message>
   <message><source>No group matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有符合筛选条件的组。</translation></message>
   <message><source>No offsets committed yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚未提交偏移量</translation></message>
   <message><source>No partitions to show</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有可显示的分区</translation></message>
   <message><source>Notifies you as soon as the lag is more than %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压一旦超过 %1 就通知您。</translation></message>
   <message><source>Notifies you when the lag has been more than %1 for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压超过 %1 并持续 %2 时通知您。</translation></message>
   <message numerus="yes"><source>Now %1 message(s) behind.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>当前落后 %1 条消息。</numerusform></translation></message>
   <message><source>Open a group and select a partition first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先打开组并选择分区</translation></message>
   <message><source>Open a share or streams group first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先打开共享组或 Streams 组</translation></message>
   <message><source>Open the topic of the selected partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开所选分区的主题</translation></message>
   <message><source>Open topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开主题</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Reload the groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新加载组</translation></message>
   <message><source>Remove member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除成员</translation></message>
   <message><source>Reset offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重置偏移量</translation></message>
   <message><source>Restore the offsets from before the last change made here. You see the plan first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复在此处上次变更之前的偏移量。会先显示计划。</translation></message>
   <message><source>Select a group first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择组</translation></message>
   <message><source>Select a single group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请只选择一个组</translation></message>
   <message><source>Select a single member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请只选择一个成员</translation></message>
   <message><source>Show ACLs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示 ACL</translation></message>
   <message><source>Show all groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示所有组</translation></message>
   <message><source>Show the ACLs for this group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示此组的 ACL</translation></message>
   <message><source>Show the details of a share or streams group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示共享组或 Streams 组的详情</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未连接</translation></message>
   <message><source>The group %1 was not found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到组 %1</translation></message>
   <message><source>The group's offsets are kept until they expire.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组的偏移量会保留到过期为止。</translation></message>
   <message><source>The members could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取成员</translation></message>
   <message><source>The offsets could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取偏移量</translation></message>
   <message><source>There is no group %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组 %1 不存在</translation></message>
   <message><source>There is nothing to undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有可撤销的内容</translation></message>
   <message><source>There may be some, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可能存在一些组。原因：%1。</translation></message>
   <message><source>They appear with the group's first commit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组第一次提交后就会出现。</translation></message>
   <message><source>Topology and tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>拓扑和任务</translation></message>
   <message><source>Undo the last change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销上次变更</translation></message>
   <message><source>alert at %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>告警阈值 %1</translation></message>
   <message><source>lag above alert of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压超过告警阈值 %1</translation></message>
   <message><source>limited access: groups may be hidden</source>
-    <translation type="unfinished"></translation></message>
+    <translation>权限受限：部分组可能不可见</translation></message>
   <message><source>the lag of the groups is unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>各组的积压未知</translation></message>
 </context>
 <context>
   <name>ui::groups::ProtocolDialog</name>
   <message><source>Active tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>活动任务</translation></message>
   <message><source>Client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端</translation></message>
   <message><source>Close</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关闭</translation></message>
   <message><source>Deliveries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>投递</translation></message>
   <message><source>Delivery settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>投递配置</translation></message>
   <message><source>For %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>针对 %1。</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载…</translation></message>
   <message><source>Messages in flight in %1. Kafka records a delivery only when it ends.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中正在投递的消息。Kafka 只在投递结束时才记录。</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有等待再次投递的消息。</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Setting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>配置</translation></message>
   <message><source>Standby tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>备用任务</translation></message>
   <message><source>Tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任务</translation></message>
   <message><source>The cluster is not connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未连接。</translation></message>
   <message><source>The cluster reports none.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未报告任何内容。</translation></message>
   <message><source>The group has no active members.</source>
     <translation>该组没有活动成员。</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>该组尚无拓扑。</translation></message>
   <message><source>Topology</source>
-    <translation type="unfinished"></translation></message>
+    <translation>拓扑</translation></message>
   <message><source>Topology and tasks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>拓扑和任务</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
 </context>
 <context>
   <name>ui::groups::ResetDialog</name>
   <message numerus="yes"><source>%1 message(s) ahead in each partition.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>各分区前进 %1 条消息。</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) back in each partition.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>各分区后退 %1 条消息。</numerusform></translation></message>
   <message><source>%1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 上的 %1</translation></message>
   <message numerus="yes"><source>%n selected partition(s): %1</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>所选的 %n 个分区：%1</numerusform></translation></message>
   <message><source>2026-11-26 14:00, 14:00 or 2 h ago</source>
-    <translation type="unfinished"></translation></message>
+    <translation>2026-11-26 14:00、14:00 或 2 小时前</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Choose where %1 continues reading. No messages are changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择 %1 继续读取的位置。不会更改任何消息。</translation></message>
   <message><source>Enter a number: -100 rereads the last 100 messages of each partition, 100 skips 100.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入数字：-100 表示重读各分区最后 100 条消息，100 表示跳过 100 条。</translation></message>
   <message><source>Enter an offset, 0 or more.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入偏移量，不小于 0。</translation></message>
   <message><source>Enter the name of a topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入主题名称。</translation></message>
   <message><source>From %1 on, %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从 %1 起，%2。</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息数</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>Part of its name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称的一部分</translation></message>
   <message><source>Partitions without that offset are set to their end.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有该偏移量的分区会被设到末尾。</translation></message>
   <message><source>Reset offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重置偏移量</translation></message>
   <message><source>Reset to</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重置到</translation></message>
   <message><source>Scope</source>
-    <translation type="unfinished"></translation></message>
+    <translation>范围</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
   <message numerus="yes"><source>This group has %n active member(s): %1. Stop them first: Kafka accepts new offsets only for an inactive group.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>此组有 %n 个活跃成员：%1。请先停止它们：Kafka 只接受非活跃组的新偏移量。</numerusform></translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间</translation></message>
   <message><source>To</source>
-    <translation type="unfinished"></translation></message>
+    <translation>到</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Which partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>哪些分区</translation></message>
   <message><source>You see the plan before anything is changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>做任何更改之前都会先显示计划。</translation></message>
   <message><source>a number of messages back or ahead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>后退或前进若干条消息</translation></message>
   <message><source>a point in time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>某个时间点</translation></message>
   <message numerus="yes"><source>all partitions with offsets (%n)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>所有有偏移量的分区（%n）</numerusform></translation></message>
   <message><source>an offset, the same for each partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>某个偏移量，各分区相同</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
   <message><source>another topic, by name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其他主题，按名称指定</translation></message>
   <message><source>the beginning (read everything again)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>开头（重新读取全部）</translation></message>
   <message><source>the end (skip unread messages)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>末尾（跳过未读消息）</translation></message>
   <message><source>the topic %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1</translation></message>
   <message><source>the topic %1 (no offsets yet)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1（还没有偏移量）</translation></message>
 </context>
 <context>
   <name>ui::ksql::CatalogCard</name>
   <message><source>Asking ksqlDB for its lists</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在向 ksqlDB 查询列表</translation></message>
   <message><source>Check the server's address and login in the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请在连接中检查服务器的地址和登录身份。</translation></message>
   <message><source>Filter</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选</translation></message>
   <message><source>List</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列表</translation></message>
   <message><source>Queries</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查询</translation></message>
   <message><source>Streams</source>
-    <translation type="unfinished"></translation></message>
+    <translation>流</translation></message>
   <message><source>Tables</source>
-    <translation type="unfinished"></translation></message>
+    <translation>表</translation></message>
   <message><source>The lists could not be loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法加载列表</translation></message>
 </context>
 <context>
   <name>ui::ksql::KsqlPage</name>
   <message><source>%1 queries failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个查询失败</translation></message>
   <message><source>1 query failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 个查询失败</translation></message>
   <message><source>Add its address to run statements and queries here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加其地址后，即可在此运行语句和查询。</translation></message>
   <message><source>Describe</source>
-    <translation type="unfinished"></translation></message>
+    <translation>描述</translation></message>
   <message><source>Drop…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除…</translation></message>
   <message><source>End the running query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结束正在运行的查询</translation></message>
   <message><source>End the selected query permanently</source>
-    <translation type="unfinished"></translation></message>
+    <translation>永久结束所选查询</translation></message>
   <message><source>From the beginning</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从头开始</translation></message>
   <message><source>Lists as of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>截至 %1 的列表</translation></message>
   <message><source>No query is running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有正在运行的查询</translation></message>
   <message><source>Only new messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅新消息</translation></message>
   <message><source>Open its group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开其消费者组</translation></message>
   <message><source>Open its topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开其主题</translation></message>
   <message><source>Pause query…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停查询…</translation></message>
   <message><source>Pause the selected query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停所选查询</translation></message>
   <message><source>Query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查询</translation></message>
   <message><source>Refresh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>刷新</translation></message>
   <message><source>Reload the lists</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新加载列表</translation></message>
   <message><source>Remove the selected stream or table, and keep its topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除所选的流或表，但保留其主题</translation></message>
   <message><source>Resume query…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复查询…</translation></message>
   <message><source>Resume the selected query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复所选查询</translation></message>
   <message><source>Run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行</translation></message>
   <message><source>Run a push query on the selected stream or table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对所选的流或表运行推送查询</translation></message>
   <message><source>Run the selected statements, or all of them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行所选语句，或全部语句</translation></message>
   <message><source>Say where the cluster's ksqlDB server is</source>
-    <translation type="unfinished"></translation></message>
+    <translation>指定集群的 ksqlDB 服务器地址</translation></message>
   <message><source>Select a paused query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择已暂停的查询</translation></message>
   <message><source>Select a query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择查询</translation></message>
   <message><source>Select a query that has a group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择有消费者组的查询</translation></message>
   <message><source>Select a running query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择运行中的查询</translation></message>
   <message><source>Select a stream or table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择流或表</translation></message>
   <message><source>Select a stream, table or query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择流、表或查询</translation></message>
   <message><source>Set the ksqlDB server…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设置 ksqlDB 服务器…</translation></message>
   <message><source>Show the columns and details of the selection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示所选项的列和详情</translation></message>
   <message><source>Show the lag of the selected query</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示所选查询的积压</translation></message>
   <message><source>Show the messages behind the selected stream or table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示所选流或表背后的消息</translation></message>
   <message><source>Show the originals</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示原始内容</translation></message>
   <message><source>Statements</source>
-    <translation type="unfinished"></translation></message>
+    <translation>语句</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止</translation></message>
   <message><source>Stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已停止</translation></message>
   <message><source>Terminate query…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>终止查询…</translation></message>
   <message><source>The cluster has masking rules, but a query can rename and combine fields. The audit log records that you saw the originals.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群有脱敏规则，但查询可以重命名和组合字段。审计日志会记录您查看过原始内容。</translation></message>
   <message><source>The cluster has no ksqlDB server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群没有 ksqlDB 服务器</translation></message>
   <message><source>The cluster's masking rules have changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群的脱敏规则已更改。</translation></message>
   <message><source>The rows were removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些行已被移除</translation></message>
   <message><source>The server had not answered yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器当时尚未响应。</translation></message>
   <message><source>These rows cannot be masked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些行无法脱敏</translation></message>
   <message><source>This cluster has no ksqlDB server</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群没有 ksqlDB 服务器</translation></message>
   <message><source>Where a push query starts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>推送查询的起点</translation></message>
   <message><source>Write a statement first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先编写语句</translation></message>
   <message><source>draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>草稿</translation></message>
   <message><source>ksqlDB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB</translation></message>
   <message><source>ksqlDB %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ksqlDB %1</translation></message>
   <message><source>lists not updated since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列表自 %1 起未更新</translation></message>
   <message><source>running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行中</translation></message>
   <message><source>statements that change something must come before those that read. Reorder them, or select the ones to run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>执行变更的语句必须位于读取语句之前。请调整顺序，或选中要运行的语句</translation></message>
   <message><source>the rows of a query on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对 %1 的查询所返回的行</translation></message>
 </context>
 <context>
   <name>ui::ksql::ResultsCard</name>
   <message><source>%1 rows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 行</translation></message>
   <message><source>%1 so far</source>
     <translation>目前为 %1</translation></message>
   <message><source>%1; the newest %2 are kept</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；保留最新的 %2 行</translation></message>
   <message><source>1 row</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 行</translation></message>
   <message><source>Done</source>
-    <translation type="unfinished"></translation></message>
+    <translation>完成</translation></message>
   <message><source>No row arrived before the query ended.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查询结束前未收到任何行。</translation></message>
   <message><source>No row has arrived yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚未收到任何行。</translation></message>
   <message><source>Nothing has run yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚未运行任何内容</translation></message>
   <message><source>Results</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结果</translation></message>
   <message><source>Rows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>行</translation></message>
   <message><source>Stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已停止</translation></message>
   <message><source>Table of results</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结果表</translation></message>
   <message><source>The query returned no rows.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查询未返回任何行。</translation></message>
   <message><source>The server had not answered yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器当时尚未响应。</translation></message>
   <message><source>The server's answer has nothing to show.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>服务器的响应中没有可显示的内容。</translation></message>
   <message><source>The statement failed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>语句执行失败</translation></message>
   <message><source>Waiting for ksqlDB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在等待 ksqlDB</translation></message>
   <message><source>Write a statement and press Ctrl+Enter, or double-click a stream to query it. A statement that changes something shows its plan first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编写语句后按 Ctrl+Enter，或双击某个流进行查询。执行变更的语句会先显示计划。</translation></message>
   <message><source>failed after %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 后失败</translation></message>
   <message><source>stopped after %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 后停止</translation></message>
 </context>
 <context>
   <name>ui::lab::CheckupPage</name>
   <message><source>%1: </source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：</translation></message>
   <message><source>Brokers see what was delivered, not what was processed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 只能看到投递了什么，看不到处理了什么</translation></message>
   <message><source>Check-up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>体检</translation></message>
   <message><source>Client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端</translation></message>
   <message><source>Evidence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>证据</translation></message>
   <message><source>Experiments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>实验</translation></message>
   <message><source>Finding</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发现</translation></message>
   <message><source>Findings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发现</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息</translation></message>
   <message><source>Nothing found since %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自 %1 起未发现问题。</translation></message>
   <message><source>Result</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结果</translation></message>
   <message><source>Rule</source>
-    <translation type="unfinished"></translation></message>
+    <translation>规则</translation></message>
   <message><source>Show the client's traffic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示客户端的流量</translation></message>
   <message><source>Show the messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示消息</translation></message>
   <message><source>The evidence of the selected finding appears here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所选发现的证据会显示在这里。</translation></message>
   <message><source>There is nothing more to show.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有更多可显示的内容。</translation></message>
   <message><source>This evidence names no messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此证据未涉及具体消息</translation></message>
   <message><source>This finding names no client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此发现未涉及具体客户端</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间</translation></message>
   <message><source>Watching clients since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自 %1 起观察客户端</translation></message>
   <message><source>What the brokers saw</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 观察到的情况</translation></message>
 </context>
 <context>
   <name>ui::lab::ClusterMap</name>
   <message><source>%1, process %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，进程 %2</translation></message>
   <message><source>%1. Enter adds a fault here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1。按 Enter 在此添加故障。</translation></message>
   <message><source>Add a fault here…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在此添加故障…</translation></message>
   <message><source>Map of brokers and clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 和客户端关系图</translation></message>
   <message><source>No client is connected to the brokers that answer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有响应的 Broker 上没有客户端连接。</translation></message>
   <message><source>No client is connected. Yours appear here when they connect.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有客户端连接。您的客户端连接后会显示在这里。</translation></message>
   <message><source>Show the traffic of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示 %1 的流量</translation></message>
   <message><source>The clients are not known yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端尚未知。</translation></message>
 </context>
 <context>
   <name>ui::lab::ConnectionsPage</name>
   <message><source>Add a fault here…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在此添加故障…</translation></message>
   <message><source>Address</source>
-    <translation type="unfinished"></translation></message>
+    <translation>地址</translation></message>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Client</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端</translation></message>
   <message><source>Connections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接</translation></message>
   <message><source>Groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组</translation></message>
   <message><source>No client is connected. Samsa's own are left out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有客户端连接。Samsa 自己的客户端不计在内。</translation></message>
   <message><source>None found, but the list is incomplete.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到，但列表不完整。</translation></message>
   <message><source>Requests</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请求</translation></message>
   <message><source>Show its requests</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示其请求</translation></message>
   <message><source>Since</source>
-    <translation type="unfinished"></translation></message>
+    <translation>开始于</translation></message>
   <message><source>Software</source>
-    <translation type="unfinished"></translation></message>
+    <translation>软件</translation></message>
   <message><source>This client is not connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此客户端未连接。</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户</translation></message>
 </context>
 <context>
   <name>ui::lab::ExperimentsPage</name>
   <message><source>%1 more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>另有 %1 个</translation></message>
   <message><source>%1 older ones are listed by samsa cluster snapshots.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>另有 %1 个较早的快照，可用 samsa cluster snapshots 列出。</translation></message>
   <message><source>%1, %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，%2</translation></message>
   <message numerus="yes"><source>%1, %Ln partition(s) without a leader</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1，%Ln 个分区没有 Leader</numerusform></translation></message>
   <message><source>%1, every partition has a leader</source>
     <translation>%1，每个分区都有 Leader</translation></message>
   <message><source>%1: </source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：</translation></message>
   <message numerus="yes"><source>%n fault(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个故障</numerusform></translation></message>
   <message><source>1 day</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 天</translation></message>
   <message><source>1 hour</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 小时</translation></message>
   <message><source>8 days</source>
-    <translation type="unfinished"></translation></message>
+    <translation>8 天</translation></message>
   <message><source>A script is already running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已有脚本在运行</translation></message>
   <message><source>Active faults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生效中的故障</translation></message>
   <message><source>Advance by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快进</translation></message>
   <message><source>Advance the clock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>拨快时钟</translation></message>
   <message><source>Advance the clock by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将时钟快进 %1</translation></message>
   <message><source>Advance the clock…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快进时钟…</translation></message>
   <message><source>Age the data, so that retention, compaction and expiry run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使数据老化，以触发保留、压实和过期处理</translation></message>
   <message><source>Ages the data; clients keep real time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使数据老化；客户端仍使用真实时间</translation></message>
   <message><source>Brokers and clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 和客户端</translation></message>
   <message><source>Brokers see what was delivered, not what was processed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 只能看到投递了什么，看不到处理了什么。</translation></message>
   <message><source>Check-up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>体检</translation></message>
   <message><source>Clear</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清除</translation></message>
   <message><source>Clear fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清除故障 %1</translation></message>
   <message><source>Clock</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时钟</translation></message>
   <message><source>Connect a producer first, or start the demo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先连接一个生产者，或启动演示</translation></message>
   <message><source>Data is aged by %1; clients keep real time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据已老化 %1；客户端仍使用真实时间</translation></message>
   <message><source>Delete…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除…</translation></message>
   <message><source>End every fault, and stop the script or the chaos</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结束所有故障，并停止脚本或混沌测试</translation></message>
   <message><source>Evidence</source>
-    <translation type="unfinished"></translation></message>
+    <translation>证据</translation></message>
   <message><source>Evidence: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>证据：%1</translation></message>
   <message><source>Experiments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>实验</translation></message>
   <message><source>Fork</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分叉</translation></message>
   <message><source>Fork %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分叉 %1</translation></message>
   <message><source>Fork or delete %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分叉或删除 %1</translation></message>
   <message><source>Fork…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分叉…</translation></message>
   <message><source>Go back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>回到之前</translation></message>
   <message><source>Heal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修复</translation></message>
   <message><source>Heal all</source>
-    <translation type="unfinished"></translation></message>
+    <translation>全部修复</translation></message>
   <message><source>Heal fault %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修复故障 %1</translation></message>
   <message><source>Hide</source>
-    <translation type="unfinished"></translation></message>
+    <translation>隐藏</translation></message>
   <message><source>Keep the cluster's data as it is now, to rewind to or to fork</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存集群当前的数据，以便回退或分叉</translation></message>
   <message><source>Keeps the messages, offsets, schemas and ACLs of %1 as they are now. Its brokers stand still for a moment.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存 %1 当前的消息、偏移量、Schema 和 ACL。其 Broker 会短暂停顿。</translation></message>
   <message><source>Live</source>
-    <translation type="unfinished"></translation></message>
+    <translation>实时</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载…</translation></message>
   <message><source>Lose a response</source>
-    <translation type="unfinished"></translation></message>
+    <translation>丢弃一个响应</translation></message>
   <message><source>Lose a response first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先丢弃一个响应</translation></message>
   <message><source>Lose it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>丢弃</translation></message>
   <message><source>More</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更多</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>No fault is active</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有生效中的故障</translation></message>
   <message><source>No problem found since %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自 %1 起未发现问题。</translation></message>
   <message><source>None so far. An idempotent producer leaves none.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目前没有。幂等生产者不会产生重复消息。</translation></message>
   <message><source>None. Click something on the map to add one there.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无。点击关系图中的对象即可在该处添加。</translation></message>
   <message><source>None. Take one to come back to this moment later.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无。创建一个快照，以便之后回到此刻。</translation></message>
   <message><source>Other…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其他…</translation></message>
   <message><source>Out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已过时</translation></message>
   <message><source>Play random faults that a correct application survives</source>
-    <translation type="unfinished"></translation></message>
+    <translation>注入正确的应用应能承受的随机故障</translation></message>
   <message><source>Rewind to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>回退到 %1</translation></message>
   <message><source>Rewind to before the fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>回退到故障之前</translation></message>
   <message><source>Rewinds to the snapshot. Clients stay connected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>回退到快照。客户端保持连接。</translation></message>
   <message><source>Rewind…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>回退…</translation></message>
   <message><source>Run chaos…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行混沌测试…</translation></message>
   <message><source>Save as a script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存为脚本</translation></message>
   <message><source>See the duplicate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查看重复消息</translation></message>
   <message><source>Show</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示</translation></message>
   <message><source>Show all</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示全部</translation></message>
   <message><source>Show all findings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示所有发现</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
   <message><source>Snapshots</source>
-    <translation type="unfinished"></translation></message>
+    <translation>快照</translation></message>
   <message><source>Starts a new local cluster from this snapshot, on ports of its own. %1 does not change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从此快照启动一个使用独立端口的新本地集群。%1 不会改变。</translation></message>
   <message><source>Tag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>标签</translation></message>
   <message><source>Take snapshot</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建快照</translation></message>
   <message><source>Takes a snapshot, then drops one answer to a producer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>先创建快照，再丢弃一个发给生产者的响应。</translation></message>
   <message><source>The data gets older by this much, and retention, compaction and expiry run.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据将老化这么久，并触发保留、压实和过期处理。</translation></message>
   <message><source>The producer tried again, and the check-up caught it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生产者进行了重试，体检发现了这一点。</translation></message>
   <message><source>Try the lab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>试用实验室</translation></message>
   <message><source>Waiting for a producer to write.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在等待生产者写入。</translation></message>
   <message><source>Without idempotence, its retry is stored twice.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未启用幂等时，重试的消息会被存储两次。</translation></message>
   <message><source>Write the active faults to a .faults file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将生效中的故障写入 .faults 文件</translation></message>
   <message><source>click a broker, client or link to add a fault there</source>
-    <translation type="unfinished"></translation></message>
+    <translation>点击 Broker、客户端或链路即可在该处添加故障</translation></message>
   <message><source>damaged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已损坏</translation></message>
   <message><source>hit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>次命中</translation></message>
   <message><source>hits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>次命中</translation></message>
   <message><source>like Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>模拟 Kafka</translation></message>
   <message><source>playing with seed %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正以种子 %1 运行</translation></message>
   <message><source>such as 30m, 12h or 8d</source>
-    <translation type="unfinished"></translation></message>
+    <translation>例如 30m、12h 或 8d</translation></message>
 </context>
 <context>
   <name>ui::lab::FaultDialog</name>
   <message><source>Add fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加故障</translation></message>
   <message><source>After the request took effect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在请求生效之后</translation></message>
   <message><source>And brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>另一侧 Broker</translation></message>
   <message><source>Answer with an error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以错误响应</translation></message>
   <message><source>Arguments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>参数</translation></message>
   <message><source>At brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所在 Broker</translation></message>
   <message><source>At request number</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在第几个请求</translation></message>
   <message><source>Between brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>一侧 Broker</translation></message>
   <message><source>Break a disk</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使磁盘故障</translation></message>
   <message><source>Broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker</translation></message>
   <message><source>Chance</source>
-    <translation type="unfinished"></translation></message>
+    <translation>概率</translation></message>
   <message><source>Client ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端 ID</translation></message>
   <message><source>Close connections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>关闭连接</translation></message>
   <message><source>Cut a link</source>
-    <translation type="unfinished"></translation></message>
+    <translation>切断链路</translation></message>
   <message><source>Delay a link</source>
-    <translation type="unfinished"></translation></message>
+    <translation>延迟链路</translation></message>
   <message><source>Duration</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时长</translation></message>
   <message><source>Ends after</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结束于</translation></message>
   <message><source>Error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>错误</translation></message>
   <message><source>Even if Kafka would not</source>
-    <translation type="unfinished"></translation></message>
+    <translation>即使 Kafka 不会如此</translation></message>
   <message><source>Evict a group's member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>驱逐组的成员</translation></message>
   <message><source>Expire a transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使事务过期</translation></message>
   <message><source>Fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障</translation></message>
   <message><source>Fence a producer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>隔离生产者</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组</translation></message>
   <message><source>Hold a request</source>
-    <translation type="unfinished"></translation></message>
+    <translation>挂起请求</translation></message>
   <message><source>Its disk</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其磁盘</translation></message>
   <message><source>Keep a coordinator loading</source>
-    <translation type="unfinished"></translation></message>
+    <translation>让协调器保持加载状态</translation></message>
   <message><source>Kill a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>强制终止 Broker</translation></message>
   <message><source>Like Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>模拟 Kafka</translation></message>
   <message><source>Limit a link's speed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>限制链路速度</translation></message>
   <message><source>Lose a response</source>
-    <translation type="unfinished"></translation></message>
+    <translation>丢弃一个响应</translation></message>
   <message><source>Lose unreplicated messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>丢失未复制的消息</translation></message>
   <message><source>Member</source>
-    <translation type="unfinished"></translation></message>
+    <translation>成员</translation></message>
   <message><source>Move a group's coordinator</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移组的协调器</translation></message>
   <message><source>Move a partition's leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>迁移分区的 Leader</translation></message>
   <message><source>Number of hits</source>
-    <translation type="unfinished"></translation></message>
+    <translation>命中次数</translation></message>
   <message><source>Of group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所属组</translation></message>
   <message><source>On %1. Samsa's own clients are never affected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>作用于 %1。Samsa 自己的客户端绝不受影响。</translation></message>
   <message><source>One way only</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅单向</translation></message>
   <message><source>Only for</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅针对</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Pause a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停 Broker</translation></message>
   <message><source>Process</source>
-    <translation type="unfinished"></translation></message>
+    <translation>进程</translation></message>
   <message><source>Rebalance a group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>触发组再均衡</translation></message>
   <message><source>Request</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请求</translation></message>
   <message><source>Restart a broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启 Broker</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>种子</translation></message>
   <message><source>Show the choices</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示选项</translation></message>
   <message><source>Speed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>速度</translation></message>
   <message><source>This loses data.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这会丢失数据。</translation></message>
   <message><source>To broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目标 Broker</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Topic and partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题和分区</translation></message>
   <message><source>Transactional ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>事务 ID</translation></message>
   <message><source>User</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用户</translation></message>
   <message><source>When</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时机</translation></message>
   <message><source>all others</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其余全部</translation></message>
   <message><source>always</source>
-    <translation type="unfinished"></translation></message>
+    <translation>总是</translation></message>
   <message><source>any</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任意</translation></message>
   <message><source>healing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>修复时</translation></message>
   <message><source>no limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不限</translation></message>
 </context>
 <context>
   <name>ui::lab::LabForm</name>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
 </context>
 <context>
   <name>ui::lab::LabPage</name>
   <message><source>%1 is stopped</source>
     <translation>%1 已停止</translation></message>
   <message><source>%1 runs Apache Kafka, whose brokers cannot be watched or given faults from the inside. You can still kill and pause them on the overview.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 运行的是 Apache Kafka，无法从内部观察其 Broker 或注入故障。仍可在概览中强制终止和暂停它们。</translation></message>
   <message><source>Add fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加故障</translation></message>
   <message><source>Break a link, a request, a disk, a broker or a group on purpose</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故意破坏链路、请求、磁盘、Broker 或组</translation></message>
   <message><source>Could not save %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法保存 %1：%2</translation></message>
   <message><source>Fault scripts (*.faults)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障脚本 (*.faults)</translation></message>
   <message><source>It breaks brokers on purpose and rewinds their data, so it never touches a cluster elsewhere. Start a local cluster and point your application at that.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它会故意破坏 Broker 并回退其数据，因此绝不触碰其他位置的集群。请启动本地集群，并让应用连接到它。</translation></message>
   <message><source>Its faults and its timeline ended with it. Its data and snapshots are kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其故障和时间线已随之结束。数据和快照仍会保留。</translation></message>
   <message><source>Loading from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在从 %1 加载</translation></message>
   <message><source>Plays faults that a correct application survives, with quiet periods between them, until you heal all. The same seed gives the same schedule.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>持续注入正确的应用应能承受的故障，其间留有平静期，直到全部修复为止。相同的种子产生相同的安排。</translation></message>
   <message><source>Run chaos</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行混沌测试</translation></message>
   <message><source>Samsa keeps trying.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 会继续尝试。</translation></message>
   <message><source>Samsa's engine</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 的引擎</translation></message>
   <message><source>Save the script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存脚本</translation></message>
   <message><source>Saved %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已保存 %1</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>种子</translation></message>
   <message><source>Show all clients</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示所有客户端</translation></message>
   <message><source>The cluster was deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群已被删除</translation></message>
   <message><source>The lab is for local clusters</source>
-    <translation type="unfinished"></translation></message>
+    <translation>实验室仅适用于本地集群</translation></message>
   <message><source>The lab needs Samsa's engine</source>
-    <translation type="unfinished"></translation></message>
+    <translation>实验室需要 Samsa 的引擎</translation></message>
   <message><source>The lab of %1 does not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的实验室没有响应</translation></message>
   <message><source>The page has not loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>页面尚未加载</translation></message>
   <message><source>Traffic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>流量</translation></message>
   <message><source>a new one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新种子</translation></message>
   <message><source>not updated since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自 %1 起未更新</translation></message>
   <message><source>partly unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分未知</translation></message>
 </context>
 <context>
   <name>ui::lab::MapLayout</name>
   <message><source>%1 more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>另有 %1 个</translation></message>
   <message numerus="yes"><source>%n client(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个客户端</numerusform></translation></message>
   <message><source>Broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>Choose one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择一个</translation></message>
   <message><source>Crashed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已崩溃</translation></message>
   <message><source>Cut off for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已断开 %1</translation></message>
   <message><source>Does not answer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无响应</translation></message>
   <message><source>Killed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已强制终止</translation></message>
   <message><source>Leadership unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader 情况未知</translation></message>
   <message><source>Leads %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的 Leader</translation></message>
   <message numerus="yes"><source>Leads %Ln partition(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个分区的 Leader</numerusform></translation></message>
   <message><source>Leads no partitions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不是任何分区的 Leader</translation></message>
   <message><source>Link between %1 and broker %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 与 Broker %2 之间的链路</translation></message>
   <message><source>Link between brokers %1 and %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 与 %2 之间的链路</translation></message>
   <message><source>No client ID</source>
     <translation>无客户端 ID</translation></message>
   <message><source>Paused</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已暂停</translation></message>
   <message><source>Quorum follower</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仲裁 Follower</translation></message>
   <message><source>Quorum leader</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仲裁 Leader</translation></message>
   <message><source>Running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行中</translation></message>
   <message><source>Starting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>启动中</translation></message>
   <message><source>Stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已停止</translation></message>
   <message><source>idle</source>
-    <translation type="unfinished"></translation></message>
+    <translation>空闲</translation></message>
   <message><source>in sync</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已同步</translation></message>
   <message><source>reads %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取 %1</translation></message>
   <message><source>writes %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>写入 %1</translation></message>
 </context>
 <context>
   <name>ui::lab::MetadataLogPage</name>
   <message><source>Any broker's</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任一 Broker</translation></message>
   <message><source>Copy of the log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>日志的副本</translation></message>
   <message><source>Filter by type, topic or broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按类型、主题或 Broker 筛选</translation></message>
   <message><source>Filter records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选记录</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载…</translation></message>
   <message><source>Metadata log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>元数据日志</translation></message>
   <message><source>No record matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有匹配的记录。</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>Record</source>
-    <translation type="unfinished"></translation></message>
+    <translation>记录</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间</translation></message>
   <message><source>Traffic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>流量</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>类型</translation></message>
   <message><source>incomplete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不完整</translation></message>
   <message><source>newest first; the newest may not be committed yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最新的在前；最新记录可能尚未提交</translation></message>
   <message><source>not updated</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未更新</translation></message>
   <message><source>the newest %L1 records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最新的 %L1 条记录</translation></message>
 </context>
 <context>
   <name>ui::lab::ScriptsPage</name>
   <message><source># One fault per line, after "at", "every" or "when".</source>
-    <translation type="unfinished"></translation></message>
+    <translation># 每行一个故障，写在 "at"、"every" 或 "when" 之后。</translation></message>
   <message><source>%1 more</source>
     <translation>另有 %1 个</translation></message>
   <message numerus="yes"><source>%Ln fault(s) fired so far.</source>
     <translation><numerusform>目前已触发 %Ln 个故障。</numerusform></translation></message>
   <message><source>A script is already running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已有脚本在运行</translation></message>
   <message><source>Could not open %1: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法打开 %1：%2。</translation></message>
   <message><source>Edit what fired</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑已触发的内容</translation></message>
   <message><source>Experiments</source>
     <translation>实验</translation></message>
   <message><source>Fails over as slowly as Kafka, stops on a full disk, and hides nothing from clients. Run chaos turns it on while it plays.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障转移与 Kafka 一样慢，磁盘写满时停止，且不对客户端隐藏任何情况。“运行混沌测试”期间会自动开启。</translation></message>
   <message><source>Fault scripts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障脚本</translation></message>
   <message><source>Fault scripts (*.faults);;All files (*)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>故障脚本 (*.faults);;所有文件 (*)</translation></message>
   <message><source>Like Kafka</source>
-    <translation type="unfinished"></translation></message>
+    <translation>模拟 Kafka</translation></message>
   <message><source>Loading…</source>
     <translation>正在加载…</translation></message>
   <message><source>No fault has fired yet.</source>
@@ -17738,39 +17758,39 @@
   <message><source>No script is running.</source>
     <translation>没有正在运行的脚本。</translation></message>
   <message><source>Open a .faults file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开 .faults 文件</translation></message>
   <message><source>Open a script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开脚本</translation></message>
   <message><source>Opened %1. Ctrl+Z in the editor brings your draft back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已打开 %1。在编辑器中按 Ctrl+Z 可找回草稿。</translation></message>
   <message><source>Open…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开…</translation></message>
   <message><source>Play random faults that a correct application survives</source>
-    <translation type="unfinished"></translation></message>
+    <translation>注入正确的应用应能承受的随机故障</translation></message>
   <message><source>Replace the text with a script that repeats the last run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用重现上次运行的脚本替换文本</translation></message>
   <message><source>Run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行</translation></message>
   <message><source>Run chaos…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行混沌测试…</translation></message>
   <message><source>Run script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>运行脚本</translation></message>
   <message><source>Running with seed %1. </source>
     <translation>正在以随机种子 %1 运行。</translation></message>
   <message><source>Save the script as a .faults file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将脚本保存为 .faults 文件</translation></message>
   <message><source>Save…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存…</translation></message>
   <message><source>Script</source>
-    <translation type="unfinished"></translation></message>
+    <translation>脚本</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>种子</translation></message>
   <message><source>Start the cluster to check the script.</source>
     <translation>请启动集群以检查脚本。</translation></message>
   <message><source>Stop and heal</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止并修复</translation></message>
   <message><source>Stop the script and end every fault</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止脚本并结束所有故障</translation></message>
   <message><source>The script has an error</source>
     <translation>脚本有错误</translation></message>
   <message><source>The script is empty</source>
@@ -17780,13 +17800,13 @@
   <message><source>What it does</source>
     <translation>作用</translation></message>
   <message><source>a new one for each run</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每次运行使用新种子</translation></message>
   <message><source>draft</source>
     <translation>草稿</translation></message>
   <message><source>it is not a file that can be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它不是可读取的文件</translation></message>
   <message><source>it is not a text of at most 1 MB</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它不是 1 MB 以内的文本</translation></message>
 </context>
 <context>
   <name>ui::lab::SegmentsPage</name>
@@ -17939,7 +17959,7 @@
   <message><source>API, topic or error</source>
     <translation>API、主题或错误</translation></message>
   <message><source>Add a fault here…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在此添加故障…</translation></message>
   <message><source>All</source>
     <translation>全部</translation></message>
   <message><source>Broker</source>
@@ -17989,7 +18009,7 @@
   <message><source>Not captured</source>
     <translation>未捕获</translation></message>
   <message><source>Out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已过时</translation></message>
   <message><source>Passwords and tokens are never captured</source>
     <translation>绝不捕获密码和令牌</translation></message>
   <message><source>Pause</source>
@@ -18277,9 +18297,9 @@
   <message><source>Details</source>
     <translation>详情</translation></message>
   <message><source>Elect preferred leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选举首选 Leader</translation></message>
   <message><source>Elect unclean leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选举未同步的 Leader</translation></message>
   <message><source>Even out the bytes that the brokers hold</source>
     <translation>均衡各 Broker 的数据量</translation></message>
   <message><source>Every preferred replica that is in sync already leads</source>
@@ -18313,7 +18333,7 @@
   <message><source>No partitions are moving between brokers</source>
     <translation>没有正在 Broker 之间迁移的分区</translation></message>
   <message><source>No partitions are moving.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有分区正在迁移。</translation></message>
   <message><source>No throttle is set</source>
     <translation>未设置限流</translation></message>
   <message><source>Place replicas by hand</source>
@@ -18339,7 +18359,7 @@
   <message><source>Set throttle</source>
     <translation>设置限流</translation></message>
   <message><source>The brokers report no feature levels.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 未报告特性级别。</translation></message>
   <message><source>The cluster has no quorum</source>
     <translation>集群没有形成仲裁</translation></message>
   <message><source>The quorum is unknown because %1.</source>
@@ -18384,7 +18404,7 @@
   <message><source>No quota matches the filter.</source>
     <translation>没有符合筛选条件的配额。</translation></message>
   <message><source>No quotas are set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未设置配额。</translation></message>
   <message><source>Quotas</source>
     <translation>配额</translation></message>
   <message><source>Remove all limits of the selected quotas</source>
@@ -18425,7 +18445,7 @@
   <message><source>No transaction is open.</source>
     <translation>没有未结束的事务。</translation></message>
   <message><source>None found, but the list is incomplete.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到，但列表不完整。</translation></message>
   <message><source>Nothing matches the filter.</source>
     <translation>没有符合筛选条件的内容。</translation></message>
   <message><source>Open the application</source>
@@ -18756,7 +18776,7 @@
   <message><source>Compose a new message for this topic</source>
     <translation>为此主题编写新消息</translation></message>
   <message><source>Connecting to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在连接 %1</translation></message>
   <message><source>Continue</source>
     <translation>继续</translation></message>
   <message><source>Continue the search</source>
@@ -18766,7 +18786,7 @@
   <message><source>Copied the value</source>
     <translation>已复制值</translation></message>
   <message><source>Copy %1 to a cluster…</source>
-    <translation>将 %1 复制到集群…</translation></message>
+    <translation>将 %1 条复制到集群…</translation></message>
   <message><source>Copy link</source>
     <translation>复制链接</translation></message>
   <message><source>Copy link to message</source>
@@ -18782,13 +18802,13 @@
   <message><source>Could not read the messages</source>
     <translation>无法读取消息</translation></message>
   <message><source>Create a topic first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先创建主题。</translation></message>
   <message><source>Dead letters</source>
     <translation>死信</translation></message>
   <message><source>Edit a copy of the selected message and send it</source>
     <translation>编辑所选消息的副本并发送</translation></message>
   <message><source>Edit as a draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>作为草稿编辑</translation></message>
   <message><source>Enter what to search for</source>
     <translation>请输入要搜索的内容</translation></message>
   <message><source>Export…</source>
@@ -18848,7 +18868,7 @@
   <message><source>No search is shown</source>
     <translation>当前未显示搜索</translation></message>
   <message><source>No topics yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有主题</translation></message>
   <message><source>One of the two is no longer loaded. Select it again.</source>
     <translation>其中一条消息已不在加载范围内。请重新选择。</translation></message>
   <message><source>Only after a case-sensitive text search</source>
@@ -18886,7 +18906,7 @@
   <message><source>Remove the text, the time range and other topics, and browse the topic</source>
     <translation>移除文本、时间范围和其他主题，然后浏览此主题</translation></message>
   <message><source>Replay %1…</source>
-    <translation>重放 %1…</translation></message>
+    <translation>重放 %1 条…</translation></message>
   <message><source>Replay all %1 results…</source>
     <translation>重放全部 %1 条结果…</translation></message>
   <message><source>Replay only the message that the inspector shows</source>
@@ -19266,7 +19286,7 @@
   <message><source>Kill</source>
     <translation>强制终止</translation></message>
   <message><source>Kill broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>强制终止 Broker %1</translation></message>
   <message><source>Last log lines</source>
     <translation>最近的日志</translation></message>
   <message><source>Last log lines of broker %1</source>
@@ -19282,21 +19302,21 @@
   <message><source>Pause</source>
     <translation>暂停</translation></message>
   <message><source>Pause broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停 Broker %1</translation></message>
   <message><source>Replicas</source>
     <translation>副本</translation></message>
   <message><source>Restart</source>
     <translation>重启</translation></message>
   <message><source>Restart broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启 Broker %1</translation></message>
   <message><source>Resume</source>
     <translation>恢复</translation></message>
   <message><source>Resume broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复 Broker %1</translation></message>
   <message><source>Start</source>
     <translation>启动</translation></message>
   <message><source>Start broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>启动 Broker %1</translation></message>
   <message><source>Up</source>
     <translation>运行时长</translation></message>
   <message><source>not known</source>
@@ -19385,7 +19405,7 @@
   <message><source>Partitions led by each broker</source>
     <translation>各 Broker 担任 Leader 的分区</translation></message>
   <message><source>Show as table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以表格显示</translation></message>
   <message><source>broker %1 %2 since %3</source>
     <translation>Broker %1 自 %3 起%2</translation></message>
   <message><source>leads %1</source>
@@ -19412,7 +19432,7 @@
   <message><source>Connect</source>
     <translation>连接</translation></message>
   <message><source>Connecting to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在连接 %1</translation></message>
   <message><source>Copy address</source>
     <translation>复制地址</translation></message>
   <message><source>Copy the bootstrap servers</source>
@@ -19426,13 +19446,13 @@
   <message><source>It %1. It restarts automatically. Log: %2</source>
     <translation>状态：%1。它会自动重启。日志：%2</translation></message>
   <message><source>It is already stopped</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它已停止</translation></message>
   <message><source>It is running</source>
     <translation>正在运行</translation></message>
   <message><source>Its data is kept in %1.</source>
     <translation>其数据保存在 %1。</translation></message>
   <message><source>Kill broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>强制终止 Broker %1</translation></message>
   <message><source>Kill the broker</source>
     <translation>强制终止 Broker</translation></message>
   <message><source>Let its process continue</source>
@@ -19440,7 +19460,7 @@
   <message><source>Overview</source>
     <translation>概览</translation></message>
   <message><source>Pause broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停 Broker %1</translation></message>
   <message><source>Pause the broker</source>
     <translation>暂停 Broker</translation></message>
   <message><source>Refresh</source>
@@ -19448,11 +19468,11 @@
   <message><source>Reload everything from the cluster</source>
     <translation>从集群重新加载全部内容</translation></message>
   <message><source>Restart broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重启 Broker %1</translation></message>
   <message><source>Restart the broker</source>
     <translation>重启 Broker</translation></message>
   <message><source>Resume broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复 Broker %1</translation></message>
   <message><source>Resume the broker</source>
     <translation>恢复 Broker</translation></message>
   <message><source>Samsa's engine</source>
@@ -19472,7 +19492,7 @@
   <message><source>Start a broker that is down</source>
     <translation>启动已停止的 Broker</translation></message>
   <message><source>Start broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>启动 Broker %1</translation></message>
   <message><source>Start cluster</source>
     <translation>启动集群</translation></message>
   <message><source>Start the broker</source>
@@ -19494,7 +19514,7 @@
   <message><source>This machine has no cluster with that name any more.</source>
     <translation>本机已没有该名称的集群。</translation></message>
   <message><source>and %1 more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>另有 %1 个</translation></message>
   <message><source>cluster id %1</source>
     <translation>集群 ID %1</translation></message>
   <message><source>connecting</source>
@@ -19543,7 +19563,7 @@
   <message><source>Limits of the plan</source>
     <translation>套餐限额</translation></message>
   <message><source>Select a group first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择组</translation></message>
   <message><source>shared plan</source>
     <translation>共享套餐</translation></message>
   <message><source>that consumers may join</source>
@@ -19820,7 +19840,7 @@
   <message><source>Field</source>
     <translation>字段</translation></message>
   <message><source>Kind of change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更类型</translation></message>
   <message><source>Message</source>
     <translation>消息</translation></message>
   <message><source>New value</source>
@@ -20027,7 +20047,7 @@
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 条消息</numerusform></translation></message>
   <message><source>%1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 上的 %1</translation></message>
   <message numerus="yes"><source>At most %1 message(s)</source>
     <translation><numerusform>最多 %1 条消息</numerusform></translation></message>
   <message><source>Before anything is written.</source>
@@ -20108,7 +20128,7 @@
   <message><source>Copy %1 to %2</source>
     <translation>将 %1 复制到 %2</translation></message>
   <message><source>Could not save %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法保存 %1：%2</translation></message>
   <message><source>Count</source>
     <translation>计数</translation></message>
   <message><source>Import</source>
@@ -20154,13 +20174,13 @@
   <message><source>Send</source>
     <translation>发送</translation></message>
   <message><source>Send %1 back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发回 %1</translation></message>
   <message><source>Send only the first messages of each topic. The rest can follow without them.</source>
     <translation>仅发送每个主题最前面的消息。之后发送其余消息时不会重复发送它们。</translation></message>
   <message><source>Send without transactions</source>
     <translation>不使用事务发送</translation></message>
   <message><source>Show as a command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示为命令</translation></message>
   <message><source>Stop</source>
     <translation>停止</translation></message>
   <message><source>Stop after the current batch. The same form continues from there.</source>
@@ -20176,7 +20196,7 @@
   <message><source>There are no more messages than that</source>
     <translation>消息总数不超过该数量</translation></message>
   <message><source>Try %1 first</source>
-    <translation>先试发 %1</translation></message>
+    <translation>先试发 %1 条</translation></message>
   <message><source>Updating the plan…</source>
     <translation>正在更新计划…</translation></message>
   <message><source>Without transactions</source>
@@ -20243,7 +20263,7 @@
 <context>
   <name>ui::schemas::SchemaDialog</name>
   <message><source>%1 cannot be read: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %1：%2</translation></message>
   <message><source>%1 is larger than 1 MB, too large for a registry.</source>
     <translation>%1 大于 1 MB，对 Registry 来说过大。</translation></message>
   <message><source>Cancel</source>
@@ -20267,7 +20287,7 @@
   <message><source>New version of %1</source>
     <translation>%1 的新版本</translation></message>
   <message><source>Open a file…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开文件…</translation></message>
   <message><source>Open a schema</source>
     <translation>打开 Schema</translation></message>
   <message><source>References</source>
@@ -20374,7 +20394,7 @@
   <message><source>Old messages can still be read, and the schema can be restored</source>
     <translation>旧消息仍可读取，Schema 也可以恢复</translation></message>
   <message><source>Open its topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开其主题</translation></message>
   <message><source>Producers register a schema with their first message. You can also register one here.</source>
     <translation>生产者会在发送第一条消息时注册 Schema。也可以在此处注册。</translation></message>
   <message><source>Refresh</source>
@@ -20476,7 +20496,7 @@
   <message><source>Hide settings that need a broker restart</source>
     <translation>隐藏需要重启 Broker 的配置</translation></message>
   <message><source>No settings were edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未编辑任何配置</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
   <message><source>Reload the settings</source>
@@ -20488,7 +20508,7 @@
   <message><source>Settings</source>
     <translation>配置</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未连接</translation></message>
   <message><source>These values apply to every broker that has none of its own.</source>
     <translation>这些值适用于所有没有单独设值的 Broker。</translation></message>
   <message><source>Undo all edits on this page</source>
@@ -20556,7 +20576,7 @@
   <message><source>No broker reachable</source>
     <translation>无法访问任何 Broker</translation></message>
   <message><source>No topics yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有主题</translation></message>
   <message><source>Off</source>
     <translation>关闭</translation></message>
   <message><source>Page title 17</source>
@@ -20720,7 +20740,7 @@
   <message><source>&amp;View</source>
     <translation>视图(&amp;V)</translation></message>
   <message><source>Add a connection</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加连接</translation></message>
   <message><source>All commands</source>
     <translation>所有命令</translation></message>
   <message><source>Back</source>
@@ -20976,7 +20996,7 @@
 <context>
   <name>ui::state::CompareView</name>
   <message><source>%1 cannot be read: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %1：%2</translation></message>
   <message><source>Choose a state file first.</source>
     <translation>请先选择状态文件。</translation></message>
   <message><source>Choose a state file or drop one here to see how the cluster differs from it. Nothing changes until you apply it.</source>
@@ -21079,7 +21099,7 @@
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Enter a name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入名称。</translation></message>
   <message><source>New number of partitions</source>
     <translation>新的分区数</translation></message>
   <message><source>New total</source>
@@ -21096,7 +21116,7 @@
   <message><source>%1 expired</source>
     <translation>%1 个已过期</translation></message>
   <message><source>%1 is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已清空</translation></message>
   <message numerus="yes"><source>%1 message(s) analyzed, %2 read</source>
     <translation><numerusform>已分析 %1 条消息，读取 %2</numerusform></translation></message>
   <message><source>%1 read, %2 of the offsets</source>
@@ -21158,7 +21178,7 @@
   <message><source>Stop the analysis</source>
     <translation>停止分析</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未连接</translation></message>
   <message><source>The topic's cleanup.policy does not include compact</source>
     <translation>主题的 cleanup.policy 不包含 compact</translation></message>
   <message><source>There are too many keys to hold in memory, so their number is estimated from a sample.</source>
@@ -21205,7 +21225,7 @@
   <message><source>Consumers</source>
     <translation>消费者</translation></message>
   <message><source>Loading the groups of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载 %1 的组</translation></message>
   <message><source>No group reads %1</source>
     <translation>没有组读取 %1</translation></message>
   <message><source>No known group reads %1</source>
@@ -21213,11 +21233,11 @@
   <message><source>Open group</source>
     <translation>打开组</translation></message>
   <message><source>Select a group first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先选择组</translation></message>
   <message><source>Show the group's partitions and members, or reset its offsets</source>
     <translation>显示该组的分区和成员，或重置其偏移量</translation></message>
   <message><source>There may be some, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可能存在一些组。原因：%1。</translation></message>
   <message><source>groups may be missing</source>
     <translation>可能有组未列出</translation></message>
 </context>
@@ -21369,7 +21389,7 @@
   <message><source>Reload this topic</source>
     <translation>重新加载此主题</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未连接</translation></message>
   <message><source>There is no topic %1</source>
     <translation>主题 %1 不存在</translation></message>
 </context>
@@ -21384,7 +21404,7 @@
   <message><source>Discard</source>
     <translation>放弃</translation></message>
   <message><source>No settings were edited</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未编辑任何配置</translation></message>
   <message><source>Review the plan and apply the new values</source>
     <translation>查看计划并应用新值</translation></message>
   <message><source>Show or hide what the log cleaner removes</source>
@@ -21457,7 +21477,7 @@
   <message><source>Internal topics</source>
     <translation>内部主题</translation></message>
   <message><source>Loading the topics of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载 %1 的主题</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
   <message><source>No topic is known to be under min.insync.replicas.</source>
@@ -21465,11 +21485,11 @@
   <message><source>No topic matches the filter.</source>
     <translation>没有符合筛选条件的主题。</translation></message>
   <message><source>No topics yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>还没有主题</translation></message>
   <message><source>No visible topic has problems any more.</source>
     <translation>可见的主题都已没有问题。</translation></message>
   <message><source>Open in a new tab</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在新标签页中打开</translation></message>
   <message><source>Open the application</source>
     <translation>打开应用</translation></message>
   <message><source>Partitions</source>
@@ -21505,7 +21525,7 @@
   <message><source>Show this topic's leaders, replicas and offsets</source>
     <translation>显示此主题的 Leader、副本和偏移量</translation></message>
   <message><source>The cluster is not connected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未连接</translation></message>
   <message><source>This login may not describe them, so they are not listed or counted.</source>
     <translation>此登录身份对它们没有 Describe 权限，因此不会列出或计入。</translation></message>
   <message><source>Topics</source>
@@ -21578,11 +21598,11 @@
   <message><source>Will be recorded in the audit log.</source>
     <translation>将记入审计日志。</translation></message>
   <message><source>With Kafka's tools</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用 Kafka 的工具</translation></message>
   <message><source>With curl</source>
     <translation>使用 curl</translation></message>
   <message><source>With the samsa command</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用 samsa 命令</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
   <message><source>removed</source>
