@@ -20,7 +20,8 @@ using broker::cluster::kLogDirectoriesMax;
 namespace {
 
 void addName(CLI::App* command, Options& options, bool required = false) {
-    command->add_option("NAME", options.name, required ? "the cluster" : "the cluster (default: local)")->required(required);
+    command->add_option("NAME", options.name, required ? "the cluster" : "the cluster (default: local)")
+        ->required(required);
 }
 
 void addShape(CLI::App* command, Options& options) {
@@ -61,7 +62,8 @@ void addShape(CLI::App* command, Options& options) {
         ->add_option("--registry-port", options.registryPort,
                      "the schema registry's port (default: chosen once per cluster and kept)")
         ->check(CLI::Range(1, 65535));
-    command->add_option("--engine", options.engine, "samsa (default) or apache")->check(CLI::IsMember({"samsa", "apache"}));
+    command->add_option("--engine", options.engine, "samsa (default) or apache")
+        ->check(CLI::IsMember({"samsa", "apache"}));
     command->add_option("--kafka-home", options.kafkaHome,
                         "the Apache Kafka installation: the directory that contains libs/");
     command->add_flag("--show-passwords", options.showPasswords,

@@ -24,7 +24,7 @@ struct Options {
     std::string headersFile;
     std::string heartbeat;
     std::string stateInterval = "10s";
-    std::string metrics;                   ///< [HOST:]PORT
+    std::string metrics;                    ///< [HOST:]PORT
     std::vector<std::string> metricsLabels; ///< NAME=VALUE
     bool noAlerts = false;
     bool state = false;

@@ -61,7 +61,8 @@ Result<operations::Plan> SetWebhook::plan(operations::Context& context) const {
     if (webhook)
         TRY(checkWebhookUrl(webhook->url));
     plan.action = webhook ? Text::tr("Set webhook") : Text::tr("Remove webhook");
-    plan.doneText = (webhook ? Text::tr("Set the webhook of %1", "done") : Text::tr("Removed the webhook of %1")).arg(cluster);
+    plan.doneText =
+        (webhook ? Text::tr("Set the webhook of %1", "done") : Text::tr("Removed the webhook of %1")).arg(cluster);
     plan.target = Text::tr("webhook");
     plan.lines = {{plan.target, before ? webhookText(before->format, before->heartbeatMs) : QString(),
                    webhook ? webhookText(webhook->format, webhook->heartbeatMs) : QString()}};

@@ -236,7 +236,8 @@ Result<Plan> AlterOffsets::plan(operations::Context& context) const {
     plan.change = decided;
     plan.title = (resetAll ? Text::tr("Reset the offsets of %1") : Text::tr("Change the offsets of %1")).arg(name);
     plan.action = resetAll ? Text::tr("Reset offsets") : Text::tr("Change offsets");
-    plan.doneText = (resetAll ? Text::tr("Reset the offsets of %1", "done") : Text::tr("Changed the offsets of %1")).arg(name);
+    plan.doneText =
+        (resetAll ? Text::tr("Reset the offsets of %1", "done") : Text::tr("Changed the offsets of %1")).arg(name);
     if (const auto more = static_cast<int>(undo.offsets.size() - plan.lines.size()); more > 0)
         plan.consequences.append(Text::tr("%n more partition(s) change as well.", nullptr, more));
     if (resetAll)

@@ -32,7 +32,7 @@ std::unexpected<Error> notPrometheus(int status) {
 }
 
 Result<QJsonValue> bodyOf(const http::Response& response) {
-    const QJsonObject body = QJsonDocument::fromJson(response.body).object();
+    QJsonObject body = QJsonDocument::fromJson(response.body).object();
     const QString message = body[u"error"].toString().left(kServerTextMax);
     if (response.status == 200 && body[u"status"] == u"success"_s)
         return body;

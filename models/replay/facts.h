@@ -48,7 +48,7 @@ struct TargetFacts {
     int transactionReplicas = -1;     ///< replicas that the topic of its transactions will have; -1 = it is there, or not known
     /// Its first transaction waits for brokers that are not there.
     [[nodiscard]] bool transactionsMustWait() const { return transactionReplicas > brokers; }
-    QString topicId = {}; ///< Empty if the brokers do not report it.
+    QString topicId = {};             ///< Empty if the brokers do not report it.
     providers::TopicRules rules = {}; ///< What the cluster's provider allows, if the topic is to be created.
 };
 

@@ -224,7 +224,9 @@ void ConnectionFields::showChoicesFirst() {
     refresh();
 }
 
-Mechanism ConnectionFields::mechanism() const { return static_cast<Mechanism>(std::max(0, m_mechanism->currentIndex())); }
+Mechanism ConnectionFields::mechanism() const {
+    return static_cast<Mechanism>(std::max(0, m_mechanism->currentIndex()));
+}
 
 /// Secrets that are kept and not in memory now (a locked vault): their fields may stay empty.
 QStringList ConnectionFields::keptNames() const { return m_profile.missingSecrets(); }

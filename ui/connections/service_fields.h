@@ -32,7 +32,7 @@ signals:
 private:
     struct Rows {
         QLineEdit* url = nullptr;
-        QLineEdit* name = nullptr; ///< Only a Connect cluster has one.
+        QLineEdit* name = nullptr;     ///< Only a Connect cluster has one.
         QLineEdit* selector = nullptr; ///< Only Prometheus has one.
         QLineEdit* user = nullptr;
         QLineEdit* password = nullptr;

@@ -1,9 +1,9 @@
 // Takes every registered operation through JSON, plan, lock, audit and undo. README.md describes the cluster.
 #include "app/commands/inputs.h"
 #include "models/workbench/all_operations.h"
+#include "tests/app/operations/other_language.h"
 #include "tests/app/operations/prepare_applications.h"
 #include "tests/app/operations/prepare_connect.h"
-#include "tests/app/operations/other_language.h"
 #include "tests/app/operations/prepare_kubernetes.h"
 #include "tests/app/operations/prepare_mirrors.h"
 #include "tests/app/operations/prepare_prometheus.h"

@@ -37,7 +37,7 @@ inline models::kubernetes::Discovery madeUpDiscovery() {
 inline ui::connections::KubernetesCalls madeUpKubectl(const models::Result<models::kubernetes::Discovery>& discovery) {
     using namespace models::kubernetes;
     using namespace Qt::StringLiterals;
-    const QList<KubeContext> contexts{{u"arn:aws:eks:eu-west-1:123456789012:cluster/"_s + u"staging-"_s.repeated(9),
+    QList<KubeContext> contexts{{u"arn:aws:eks:eu-west-1:123456789012:cluster/"_s + u"staging-"_s.repeated(9),
                                        u"https://staging.example.org"_s},
                                       {u"prod"_s, u"https://prod.example.org:6443"_s, u"kafka"_s, true}};
     return {[contexts](const KubectlLimits&) { return contexts; },
