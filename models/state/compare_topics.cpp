@@ -1,4 +1,5 @@
 #include "models/changes/cluster_reads.h"
+#include "models/providers/provider_admin.h"
 #include "models/state/comparison.h"
 #include "models/state/text.h"
 #include "models/topics/add_partitions.h"
@@ -34,6 +35,14 @@ QString metricNameOf(QString topic) {
     return topic.replace(u'.', u'_');
 }
 
+/// Whether one of the changes decides which messages are kept. A broker's names for these begin with "log.".
+bool changesWhatIsKept(const QList<client::ConfigChange>& settings) {
+    static const QStringList names{u"cleanup.policy"_s, u"retention.ms"_s, u"retention.bytes"_s};
+    return std::ranges::any_of(settings, [](const client::ConfigChange& setting) {
+        return names.contains(setting.name.startsWith(u"log.") ? setting.name.sliced(4) : setting.name);
+    });
+}
+
 class TopicComparer {
 public:
     explicit TopicComparer(Comparison& comparison)
@@ -43,6 +52,9 @@ public:
         , m_brokers(static_cast<int>(comparison.actual.metadata.brokers.size())) {
         for (const auto& topic : comparison.actual.metadata.topics)
             m_byMetricName.insert(metricNameOf(topic.name), topic.name);
+        for (const auto& change : comparison.stages.value(Stage::BrokerSettings))
+            if (const auto* alter = change.as<topics::AlterConfig>())
+                m_changesDefaultRetention = m_changesDefaultRetention || changesWhatIsKept(alter->changes);
     }
 
     Result<void> compare() {
@@ -105,6 +117,15 @@ private:
     }
 
     void create(const QString& name, const Topic& topic) {
+        // The provider would add its prefix, and the next comparison would offer to prune the topic that it created.
+        const auto rules = providers::providerOf(m_comparison.context).topicRules();
+        if (rules && !name.startsWith(rules->prefix)) {
+            m_comparison.impossible({.name = name, .line = topic.line},
+                                    Text::tr("On this %1 plan, the file must give the topic's whole name, %2.")
+                                        .arg(rules->provider, rules->prefix + name),
+                                    {}, name);
+            return;
+        }
         if (const QString other = m_byMetricName.value(metricNameOf(name)); !other.isEmpty()) {
             m_comparison.impossible(
                 {.name = name, .line = topic.line},
@@ -150,6 +171,13 @@ private:
         const client::ConfigResource resource{client::ResourceKind::Topic, name};
         const auto settings =
             compareOverrides(m_comparison, resource, *topic.config, &*present.config, present.replicas);
+        // Each step is planned against the cluster as it is now, so neither would count what the two delete together.
+        if (m_changesDefaultRetention && changesWhatIsKept(settings))
+            m_comparison.impossible(
+                {.name = name, .line = topic.line},
+                Text::tr("Its retention changes together with the brokers', so the plan cannot "
+                         "tell which messages would be lost. Apply topics and settings separately."),
+                {}, name);
         if (!settings.isEmpty())
             m_comparison.addChange(Stage::TopicSettings, topics::AlterConfig{resource, settings});
     }
@@ -158,6 +186,7 @@ private:
     const QMap<QString, Topic>& m_declared;
     const QMap<QString, Topic>& m_actual;
     int m_brokers;
+    bool m_changesDefaultRetention = false;
     QHash<QString, QString> m_byMetricName;
 };
 

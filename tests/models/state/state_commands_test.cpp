@@ -119,6 +119,17 @@ private slots:
         QCOMPARE(drift(file, u"-c dev --prefix fresh"_s), u"create fresh");
     }
 
+    void aTopicsRetentionDoesNotChangeTogetherWithTheDefault() {
+        const QByteArray before = "topics: {kept: {config: {retention.ms: 90d}}}\n";
+        VERIFY_EXIT(apply(before), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(drift(before, u"-c dev --prefix kept"_s), QString(), kPatienceMs);
+        const QByteArray file = "settings: {cluster: {log.retention.ms: 1h}}\ntopics: {kept: {config: {}}}\n";
+        const auto refused = samsa(u"state apply - -c dev --plan --prune"_s, file);
+        VERIFY_EXIT(refused, 3);
+        QVERIFY2(refused.err.contains("Apply topics and settings separately"), refused.err.constData());
+        VERIFY_EXIT(samsa(u"state apply - -c dev --plan --prune --kind settings"_s, file), 0);
+    }
+
     void theLoginIsWarnedBeforeItLosesAccess() {
         const auto plan = samsa(
             u"state apply - -c dev --plan"_s,
