@@ -33,7 +33,7 @@ Result<ClusterList> readEach(const QStringList& ids, const ReadPart& read) {
 
 QStringList textsOf(const QJsonArray& items, const QString& name) {
     QStringList texts;
-    for (const QJsonValue& item : items)
+    for (const QJsonValue item : items)
         texts.append((name.isEmpty() ? item : item[name]).toString());
     return texts;
 }
@@ -132,6 +132,7 @@ Result<FoundConnection> Finder::connection(const FoundCluster& cluster, const QS
     } else {
         config.properties.insert(m_signIn.properties);
         config.secrets.insert(m_signIn.secrets);
+        config.set(u"provider.servers"_s, config.bootstrapServers); // RestClient::open() compares them.
     }
     config.set(providers::setting::kProject, cluster.project);
     config.set(providers::setting::kCluster, cluster.id);
