@@ -31,11 +31,14 @@ struct Comparison {
     QMap<Stage, QList<operations::Change>> stages = {};
     /// What `fit` has adapted: sentences with a placeholder, each with the names that it applies to.
     QMap<QString, QStringList> adaptations = {};
+    mutable bool managesAnything = false; ///< Whether manages() has ever returned true.
 
     /// `item` is a name, an ACL or a quota's entity.
     template <class Item>
     [[nodiscard]] bool manages(const Item& item) const {
-        return options.scope.includes(item) && Scope{{}, declared.prefixes}.includes(item);
+        const bool isManaged = options.scope.includes(item) && Scope{{}, declared.prefixes}.includes(item);
+        managesAnything = managesAnything || isManaged;
+        return isManaged;
     }
     [[nodiscard]] bool managesWholeCluster() const { return manages(QString()); }
     [[nodiscard]] int lineOf(Kind kind, const QString& owner, const QString& property = {}) const {

@@ -130,6 +130,10 @@ Result<Drift> findDrift(operations::Context& context, const ClusterState& declar
         if (!comparison.isUnreadable(kind, {}))
             TRY(compareKind(comparison, kind));
 
+    if (!options.scope.prefixes.isEmpty() && !comparison.managesAnything)
+        notes.append(Text::tr("Nothing was compared, because no name starts with %1. Check the prefix.")
+                         .arg(options.scope.prefixes.join(u", ")));
+
     Drift drift = comparison.drift;
     for (const auto& changes : std::as_const(comparison.stages))
         drift.changes.append(changes);

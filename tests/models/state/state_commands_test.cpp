@@ -103,6 +103,8 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(drift(file, u"-c dev --prefix p."_s), u"unlisted p.app-store-changelog"_s,
                                   kPatienceMs);
         QCOMPARE(drift("topics: {q: {}}\n", u"-c dev --prefix q"_s), QString());
+        const auto mistyped = samsa(u"state plan - -c dev --prefix nowhere"_s, file);
+        QVERIFY2((mistyped.out + mistyped.err).contains("Nothing was compared"), mistyped.err.constData());
     }
 
     void whatIsImpossibleStopsEverything() {
