@@ -103,6 +103,8 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(drift(file, u"-c dev --prefix p."_s), u"unlisted p.app-store-changelog"_s,
                                   kPatienceMs);
         QCOMPARE(drift("topics: {q: {}}\n", u"-c dev --prefix q"_s), QString());
+        const auto mistyped = samsa(u"state plan - -c dev --prefix nowhere"_s, file);
+        QVERIFY2((mistyped.out + mistyped.err).contains("Nothing was compared"), mistyped.err.constData());
     }
 
     void whatIsImpossibleStopsEverything() {
@@ -117,6 +119,17 @@ private slots:
         VERIFY_EXIT(mistaken, 2);
         QVERIFY(mistaken.err.contains("line 3: "));
         QCOMPARE(drift(file, u"-c dev --prefix fresh"_s), u"create fresh");
+    }
+
+    void aTopicsRetentionDoesNotChangeTogetherWithTheDefault() {
+        const QByteArray before = "topics: {kept: {config: {retention.ms: 90d}}}\n";
+        VERIFY_EXIT(apply(before), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(drift(before, u"-c dev --prefix kept"_s), QString(), kPatienceMs);
+        const QByteArray file = "settings: {cluster: {log.retention.ms: 1h}}\ntopics: {kept: {config: {}}}\n";
+        const auto refused = samsa(u"state apply - -c dev --plan --prune"_s, file);
+        VERIFY_EXIT(refused, 3);
+        QVERIFY2(refused.err.contains("Apply topics and settings separately"), refused.err.constData());
+        VERIFY_EXIT(samsa(u"state apply - -c dev --plan --prune --kind settings"_s, file), 0);
     }
 
     void theLoginIsWarnedBeforeItLosesAccess() {
