@@ -213,7 +213,8 @@ private:
                 return fail(ErrorCode::TimedOut, what,
                             AdminText::tr("Aiven has not confirmed the topic, and may still create it: %1")
                                 .arg(sent.error().why));
-            if (!sent && sent.error().code == ErrorCode::AlreadyExists)
+            // Aiven also answers 409 when it refuses a setting, so only the message tells the two apart.
+            if (!sent && sent.error().code == ErrorCode::AlreadyExists && sent.error().why.contains(u"already exists"))
                 return {};
         }
         TRY(sent);
@@ -297,7 +298,7 @@ private:
     }
 
     Result<QJsonValue> createUser(const QString& user) {
-        const auto created =
+        auto created =
             TRY(write("POST", u"/user"_s, QJsonObject{{u"username"_s, user}}, AdminText::tr("add user %1").arg(user)));
         waitUntil([&]() -> Result<bool> { return TRY(userNames()).contains(user); });
         return created;
