@@ -1,5 +1,6 @@
 #include "models/base/moment.h"
 
+#include "models/base/language.h"
 #include "models/base/time_zone.h"
 #include "models/base/typed_words.h"
 
@@ -59,7 +60,7 @@ std::optional<qint64> unitMs(const QString& unit) {
 QString withoutGroups(QString text) {
     static const QRegularExpression grouped(u"(?<![\\d.,])[1-9]\\d{0,2}([.,])\\d{3}(?:\\1\\d{3})*(?!\\d)"_s);
     const QLocale locale;
-    if (locale.language() == QLocale::English || locale.language() == QLocale::C)
+    if (language::InEnglish::isActive() || locale.language() == QLocale::English || locale.language() == QLocale::C)
         return text;
     for (auto match = grouped.match(text); match.hasMatch(); match = grouped.match(text, match.capturedStart() + 1))
         if (match.captured(1) != locale.decimalPoint())

@@ -1,5 +1,6 @@
 #include "models/compose/placeholder.h"
 
+#include "models/base/language.h"
 #include "models/base/moment.h"
 #include "models/compose/editing.h"
 #include "models/compose/fake_text.h"
@@ -75,6 +76,7 @@ std::optional<std::int64_t> offsetOf(const QString& text) {
     const QString length = isNegative || text.startsWith(u'+') ? text.sliced(1) : text;
     bool isYears = false;
     const int years = length.endsWith(u'y') ? length.chopped(1).toUShort(&isYears) : 0;
+    const language::InEnglish english; // Commands run templates too, so "1.500s" must not depend on the locale.
     const std::int64_t ms = isYears ? years * kYearMs : parseDuration(length).value_or(-1);
     return ms < 0 || ms > 1000 * kYearMs ? std::nullopt : std::optional(isNegative ? -ms : ms);
 }

@@ -1,5 +1,6 @@
 #include "models/maintenance/quotas.h"
 
+#include "models/base/language.h"
 #include "models/maintenance/cells.h"
 #include "models/maintenance/text.h"
 #include "models/topics/setting_guide.h"
@@ -15,6 +16,10 @@ namespace {
 
 const QString kConnectionRate = u"connection_creation_rate"_s;
 const QString kAnySize = u"quota.bytes"_s; ///< the setting guide knows a size by this ending
+
+QLocale localeOfLimits() {
+    return language::InEnglish::isActive() ? QLocale(QLocale::English) : QLocale();
+}
 
 bool isByteRate(const QString& key) {
     return key.endsWith(u"_byte_rate");
@@ -85,7 +90,8 @@ Result<qint64> parseByteRate(const QString& typed) {
     bool isPlain = false;
     qint64 bytes = typed.toLongLong(&isPlain);
     if (!isPlain)
-        bytes = topics::settingValue(kAnySize, withoutRateUnit(typed)).value_or(QString()).toLongLong();
+        bytes =
+            topics::settingValue(kAnySize, withoutRateUnit(typed), localeOfLimits()).value_or(QString()).toLongLong();
     if (bytes <= 0 || typed.contains(u'%'))
         return fail(ErrorCode::Invalid, {}, Text::tr("Enter a rate above zero, such as 10 MB/s."));
     return bytes;
@@ -94,7 +100,7 @@ Result<qint64> parseByteRate(const QString& typed) {
 Result<double> parseLimit(const QString& key, const QString& typed) {
     if (isByteRate(key))
         return static_cast<double>(TRY(parseByteRate(typed)));
-    const auto number = topics::typedNumber(withoutRateUnit(typed), QLocale());
+    const auto number = topics::typedNumber(withoutRateUnit(typed), localeOfLimits());
     if (!number || number->digits <= 0)
         return fail(ErrorCode::Invalid, {}, Text::tr("Enter a number above zero."));
     if (key == kConnectionRate && !number->times(1))

@@ -1,6 +1,7 @@
 // fromYaml() of state_file.h.
 #include "embedded-broker/settings/setting.h"
 #include "models/access/names.h"
+#include "models/base/language.h"
 #include "models/maintenance/quotas.h"
 #include "models/operations/operation.h"
 #include "models/registry/add_schema.h"
@@ -257,7 +258,12 @@ private:
             const double plain = typed.toDouble();
             const bool takesFractions = entry.key == u"request_percentage" || entry.key == u"controller_mutation_rate";
             const bool isPlain = plain > 0 && std::isfinite(plain) && (takesFractions || plain == std::floor(plain));
+            // A file means the same in every language, and only a separator could be read in two ways.
+            std::optional<language::InEnglish> english;
+            if (typed.contains(u'.') || typed.contains(u','))
+                english.emplace();
             const auto value = isPlain ? plain : maintenance::parseLimit(entry.key, typed);
+            english.reset();
             if (!value)
                 m_check.report(entry.line, u"%1: %2"_s.arg(entry.key, value.error().why));
             limits.insert(entry.key, value.value_or(0));

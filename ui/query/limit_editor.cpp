@@ -26,9 +26,13 @@ namespace {
 
 constexpr int kEditorWidth = 360;
 
-/// A pinned moment in the form in which people write one.
+/// A pinned moment, or the day of a preset, in the form in which people write one.
 QString editableTime(const QString& text) {
     const auto moment = models::parseMoment(text);
+    if (moment && (text == u"today" || text == u"yesterday")) {
+        const QString word = text == u"today" ? Query::tr("today") : Query::tr("yesterday");
+        return models::parseMoment(word).value_or(-1) == *moment ? word : text;
+    }
     return moment && text == models::momentText(*moment) ? models::format::dateTime(*moment) : text;
 }
 

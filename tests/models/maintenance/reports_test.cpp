@@ -1,3 +1,4 @@
+#include "models/base/language.h"
 #include "models/maintenance/broker_tables.h"
 #include "models/maintenance/move_progress.h"
 #include "models/maintenance/quotas.h"
@@ -41,6 +42,9 @@ private slots:
             for (const double bytes : {1.0, 1000.0, 1234567.0, 10e6, 1048576.0, 1500e3})
                 QCOMPARE(parseLimit(m_produce, limitText(m_produce, bytes)).value_or(-1), bytes);
             QCOMPARE(parseLimit(u"request_percentage"_s, limitText(u"request_percentage"_s, 12.5)).value_or(-1), 12.5);
+            const models::language::InEnglish english; // as in a state file
+            QVERIFY(!parseByteRate(u"1.500 MB/s"_s));
+            QCOMPARE(parseByteRate(u"1,500 kB/s"_s).value_or(-1), 1'500'000);
         }
         for (const auto& typed : {u""_s, u"0"_s, u"-5"_s, u"fast"_s, u"50 %"_s, u"none"_s})
             QVERIFY2(!parseByteRate(typed), qPrintable(typed));

@@ -131,6 +131,10 @@ private slots:
         QLocale::setDefault(QLocale(QLocale::German));
         QCOMPARE(models::parseDuration(u"1.500 ms"_s).value_or(-1), 1500);
         QCOMPARE(models::parseDuration(u"1,500 s"_s).value_or(-1), 1500);
+        {
+            const models::language::InEnglish english;
+            QCOMPARE(models::parseDuration(u"1.500 s"_s).value_or(-1), 1500);
+        }
         QLocale::setDefault(QLocale(QLocale::English));
         QCOMPARE(models::parseDuration(u"1.500 s"_s).value_or(-1), 1500);
     }
