@@ -47,7 +47,7 @@
   <message><source>%1 deletes only whole users; leave out the mechanism</source>
     <translation>%1 löscht nur ganze Benutzer; lassen Sie den Mechanismus weg</translation></message>
   <message><source>%1 does not apply to a %2, which has %3</source>
-    <translation>%1 gilt nicht für den Typ %2; dieser hat %3</translation></message>
+    <translation>%1 gilt nicht für den Typ %2; dieser kennt %3</translation></message>
   <message><source>%1 from %2</source>
     <translation>%1 von %2</translation></message>
   <message><source>%1 gets %2 %3.</source><comment>principal, operations, on what</comment>
@@ -446,7 +446,7 @@
   <message><source>%1 has no authorizer</source>
     <translation>%1 hat keinen Authorizer</translation></message>
   <message><source>Anyone who can connect has full access. To use ACLs, set authorizer.class.name on the brokers, or start a local cluster with “Secure”.</source>
-    <translation>Wer sich verbinden kann, hat vollen Zugriff. Um ACLs zu verwenden, setzen Sie authorizer.class.name auf den Brokern, oder starten Sie einen lokalen Cluster mit „Sicher“.</translation></message>
+    <translation>Wer sich verbinden kann, hat vollen Zugriff. Um ACLs zu verwenden, setzen Sie authorizer.class.name auf den Brokern, oder starten Sie einen lokalen Cluster mit „Gesichert“.</translation></message>
   <message><source>As of %1. Could not refresh: %2</source>
     <translation>Stand: %1. Aktualisieren fehlgeschlagen: %2</translation></message>
   <message><source>Could not load the ACLs</source>
@@ -529,7 +529,7 @@
   <message><source>Brokers down</source>
     <translation>Broker ausgefallen</translation></message>
   <message><source>Cannot be undone, because the audit log keeps no secrets.</source>
-    <translation>Kann nicht rückgängig gemacht werden, weil das Audit-Log keine Geheimnisse speichert.</translation></message>
+    <translation>Kann nicht rückgängig gemacht werden, weil das Audit-Log keine Secrets speichert.</translation></message>
   <message><source>Cannot check broker %1: %2</source>
     <translation>Broker %1 kann nicht geprüft werden: %2</translation></message>
   <message><source>Cannot connect: %1</source>
@@ -679,7 +679,7 @@
   <message><source>Set the webhook of %1</source>
     <translation>Webhook von %1 festlegen</translation></message>
   <message><source>Set the webhook of %1</source><comment>done</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>Webhook von %1 festgelegt</translation></message>
   <message><source>Set webhook</source>
     <translation>Webhook festlegen</translation></message>
   <message><source>Silence</source>
@@ -785,11 +785,11 @@
   <message><source>Under-replicated partitions</source>
     <translation>Unterreplizierte Partitionen</translation></message>
   <message><source>Undo removes the webhook.</source>
-    <translation>Rückgängig entfernt den Webhook.</translation></message>
+    <translation>Rückgängigmachen entfernt den Webhook.</translation></message>
   <message><source>Undo restores the previous rules.</source>
-    <translation>Rückgängig stellt die vorherigen Regeln wieder her.</translation></message>
+    <translation>Rückgängigmachen stellt die vorherigen Regeln wieder her.</translation></message>
   <message><source>Undo restores the previous silences.</source>
-    <translation>Rückgängig stellt die vorherigen Stummschaltungen wieder her.</translation></message>
+    <translation>Rückgängigmachen stellt die vorherigen Stummschaltungen wieder her.</translation></message>
   <message><source>Unit</source>
     <translation>Einheit</translation></message>
   <message><source>Unknown</source>
@@ -982,7 +982,7 @@
   <message><source>The certificate files must exist on every worker.</source>
     <translation>Die Zertifikatsdateien müssen auf jedem Worker vorhanden sein.</translation></message>
   <message><source>The columns come from the topic's schema or from its newest messages. The source reads only committed messages, and has placeholders for secrets.</source>
-    <translation>Die Spalten stammen aus dem Schema des Topics oder aus seinen neuesten Nachrichten. Die Source liest nur committete Nachrichten und hat Platzhalter für Geheimnisse.</translation></message>
+    <translation>Die Spalten stammen aus dem Schema des Topics oder aus seinen neuesten Nachrichten. Die Source liest nur committete Nachrichten und hat Platzhalter für Secrets.</translation></message>
   <message numerus="yes"><source>The fields come from the newest %Ln message(s). Older ones may have others.</source>
     <translation><numerusform>Die Felder stammen aus %Ln Nachricht, der neuesten. Ältere können andere haben.</numerusform><numerusform>Die Felder stammen aus den neuesten %Ln Nachrichten. Ältere können andere haben.</numerusform></translation></message>
   <message><source>The format is that of the subject, because no message could be read: %1</source>
@@ -2138,7 +2138,7 @@
   <message><source>Check a connection's Connect clusters</source>
     <translation>Connect-Cluster einer Verbindung prüfen</translation></message>
   <message><source>Confidence</source>
-    <translation>Sicherheit</translation></message>
+    <translation>Gewissheit</translation></message>
   <message><source>Confluent Cloud cannot restart a single task. Restart the connector instead.</source>
     <translation>Confluent Cloud kann keinen einzelnen Task neu starten. Starten Sie stattdessen den Connector neu.</translation></message>
   <message><source>Confluent Cloud cannot stop a connector. Pause it instead.</source>
@@ -2278,7 +2278,7 @@
   <message><source>Kafka Connect refused the request (%1).</source>
     <translation>Kafka Connect hat die Anfrage abgelehnt (%1).</translation></message>
   <message><source>Kafka Connect stores secrets in clear, and shows them to whoever can reach it. A reference such as ${file:PATH:KEY} avoids that.</source>
-    <translation>Kafka Connect speichert Geheimnisse im Klartext und zeigt sie jedem, der es erreichen kann. Ein Verweis wie ${file:PATH:KEY} vermeidet das.</translation></message>
+    <translation>Kafka Connect speichert Secrets im Klartext und zeigt sie jedem, der es erreichen kann. Ein Verweis wie ${file:PATH:KEY} vermeidet das.</translation></message>
   <message><source>Kafka Connect's API cannot address a connector with this name. Only a tombstone in the workers' config topic can remove it.</source>
     <translation>Die API von Kafka Connect kann einen Connector mit diesem Namen nicht ansprechen. Nur ein Tombstone im Config-Topic der Worker kann ihn entfernen.</translation></message>
   <message><source>Kafka does not answer.</source>
@@ -2366,7 +2366,7 @@
   <message><source>Reset the offsets of %1</source>
     <translation>Offsets von %1 zurücksetzen</translation></message>
   <message><source>Reset the offsets of %1</source><comment>done</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets von %1 zurückgesetzt</translation></message>
   <message><source>Restart</source>
     <translation>Neu starten</translation></message>
   <message><source>Restart %1 and all its tasks</source>
@@ -2416,7 +2416,7 @@
   <message><source>Samsa has examined only a part of the uncommitted messages of %1.</source>
     <translation>Samsa hat nur einen Teil der nicht committeten Nachrichten von %1 untersucht.</translation></message>
   <message><source>Samsa keeps no copy of these secrets: %1.</source>
-    <translation>Samsa behält keine Kopie dieser Geheimnisse: %1.</translation></message>
+    <translation>Samsa behält keine Kopie dieser Secrets: %1.</translation></message>
   <message><source>Save settings</source>
     <translation>Einstellungen speichern</translation></message>
   <message><source>Saved the settings of %1</source>
@@ -2424,7 +2424,7 @@
   <message><source>Say what to change with --set, --unset or --file.</source>
     <translation>Geben Sie mit --set, --unset oder --file an, was geändert werden soll.</translation></message>
   <message><source>Secrets are masked. The JSON has the whole trace of each failed task.</source>
-    <translation>Geheimnisse sind maskiert. Das JSON enthält den ganzen Stacktrace jedes fehlgeschlagenen Tasks.</translation></message>
+    <translation>Secrets sind maskiert. Das JSON enthält den ganzen Stacktrace jedes fehlgeschlagenen Tasks.</translation></message>
   <message><source>Set a log level on the workers of Kafka Connect</source>
     <translation>Log-Level auf den Workern von Kafka Connect setzen</translation></message>
   <message><source>Set connector.class to one of the worker's plugins.</source>
@@ -2568,7 +2568,7 @@
   <message><source>The settings take effect when the connector is resumed.</source>
     <translation>Die Einstellungen werden wirksam, wenn der Connector fortgesetzt wird.</translation></message>
   <message><source>The settings, as JSON or as a .properties file. Put secrets here, because other users of this computer can see arguments.</source>
-    <translation>Die Einstellungen, als JSON oder .properties-Datei. Geheimnisse gehören hierher, weil andere Benutzer dieses Computers Argumente sehen können.</translation></message>
+    <translation>Die Einstellungen, als JSON oder .properties-Datei. Secrets gehören hierher, weil andere Benutzer dieses Computers Argumente sehen können.</translation></message>
   <message><source>The sink failed on offset %1 of %2-%3.</source>
     <translation>Die Sink ist bei Offset %1 von %2-%3 gescheitert.</translation></message>
   <message numerus="yes"><source>The sink has not committed the %Ln message(s) before it, so a skip would drop them too.</source>
@@ -2616,11 +2616,11 @@
   <message><source>This cannot be undone in one step.</source>
     <translation>Das lässt sich nicht in einem Schritt rückgängig machen.</translation></message>
   <message><source>This cannot be undone, because Samsa keeps no copy of the previous secret of %1.</source>
-    <translation>Dies kann nicht rückgängig gemacht werden, weil Samsa keine Kopie des vorherigen Geheimnisses von %1 behält.</translation></message>
+    <translation>Dies kann nicht rückgängig gemacht werden, weil Samsa keine Kopie des vorherigen Secrets von %1 behält.</translation></message>
   <message><source>This cannot be undone, because the connector's state is not known.</source>
     <translation>Dies kann nicht rückgängig gemacht werden, weil der Status des Connectors nicht bekannt ist.</translation></message>
   <message><source>This cannot be undone, because the secrets are gone. The audit log keeps the other settings.</source>
-    <translation>Dies kann nicht rückgängig gemacht werden, weil die Geheimnisse verloren sind. Das Audit-Log behält die übrigen Einstellungen.</translation></message>
+    <translation>Dies kann nicht rückgängig gemacht werden, weil die Secrets verloren sind. Das Audit-Log behält die übrigen Einstellungen.</translation></message>
   <message><source>This changes the Connect cluster %1.</source>
     <translation>Dies ändert den Connect-Cluster %1.</translation></message>
   <message><source>This connection has no Connect cluster %1. It has: %2</source>
@@ -2650,29 +2650,29 @@
   <message><source>Uncommitted before it</source>
     <translation>Davor nicht committet</translation></message>
   <message><source>Undo creates the connector again with the same settings.</source>
-    <translation>Rückgängig erstellt den Connector mit denselben Einstellungen wieder.</translation></message>
+    <translation>Rückgängigmachen erstellt den Connector mit denselben Einstellungen wieder.</translation></message>
   <message><source>Undo creates the connector again, and it then starts at once.</source>
-    <translation>Rückgängig erstellt den Connector wieder, und er startet dann sofort.</translation></message>
+    <translation>Rückgängigmachen erstellt den Connector wieder, und er startet dann sofort.</translation></message>
   <message><source>Undo deletes the connector. The data that it has moved stays where it is.</source>
-    <translation>Rückgängig löscht den Connector. Die von ihm übertragenen Daten bleiben, wo sie sind.</translation></message>
+    <translation>Rückgängigmachen löscht den Connector. Die von ihm übertragenen Daten bleiben, wo sie sind.</translation></message>
   <message><source>Undo moves the sink back, so that it reads this message and all later ones again.</source>
     <translation>Rückgängigmachen setzt die Sink zurück, sodass sie diese und alle späteren Nachrichten erneut liest.</translation></message>
   <message><source>Undo pauses the connector again.</source>
-    <translation>Rückgängig hält den Connector wieder an.</translation></message>
+    <translation>Rückgängigmachen hält den Connector wieder an.</translation></message>
   <message><source>Undo restores the offsets that this plan shows. It does not take back data that was moved meanwhile.</source>
-    <translation>Rückgängig stellt die Offsets wieder her, die dieser Plan zeigt. Inzwischen übertragene Daten werden nicht zurückgenommen.</translation></message>
+    <translation>Rückgängigmachen stellt die Offsets wieder her, die dieser Plan zeigt. Inzwischen übertragene Daten werden nicht zurückgenommen.</translation></message>
   <message><source>Undo restores the previous settings except %1, because Samsa keeps no copy of secrets.</source>
-    <translation>Rückgängig stellt die vorherigen Einstellungen außer %1 wieder her, weil Samsa keine Kopie von Geheimnissen behält.</translation></message>
+    <translation>Rückgängigmachen stellt die vorherigen Einstellungen außer %1 wieder her, weil Samsa keine Kopie von Secrets behält.</translation></message>
   <message><source>Undo restores the previous settings.</source>
-    <translation>Rückgängig stellt die vorherigen Einstellungen wieder her.</translation></message>
+    <translation>Rückgängigmachen stellt die vorherigen Einstellungen wieder her.</translation></message>
   <message><source>Undo resumes the connector.</source>
-    <translation>Rückgängig setzt den Connector fort.</translation></message>
+    <translation>Rückgängigmachen setzt den Connector fort.</translation></message>
   <message numerus="yes"><source>Undo sets %1 again, also for the %n logger(s) below it that had another level.</source>
     <translation><numerusform>Rückgängigmachen setzt wieder %1, auch für %n untergeordneten Logger, der ein anderes Level hatte.</numerusform><numerusform>Rückgängigmachen setzt wieder %1, auch für die %n untergeordneten Logger, die ein anderes Level hatten.</numerusform></translation></message>
   <message><source>Undo sets %1 again.</source>
     <translation>Rückgängigmachen setzt wieder %1.</translation></message>
   <message><source>Undo stops the connector again.</source>
-    <translation>Rückgängig stoppt den Connector wieder.</translation></message>
+    <translation>Rückgängigmachen stoppt den Connector wieder.</translation></message>
   <message><source>Unknown</source>
     <translation>Unbekannt</translation></message>
   <message numerus="yes"><source>Up to %Ln earlier message(s), from offset %1 on, would be skipped too.</source>
@@ -3501,7 +3501,7 @@
   <message><source>Unread messages in this topic</source>
     <translation>Ungelesene Nachrichten in diesem Topic</translation></message>
   <message><source>Verdict</source>
-    <translation>Bewertung</translation></message>
+    <translation>Befund</translation></message>
   <message><source>Why</source>
     <translation>Grund</translation></message>
 </context>
@@ -3907,7 +3907,7 @@
   <message><source>These brokers are reachable only from a VPC. Connect through a VPN, or add an SSH host to the connection.</source>
     <translation>Diese Broker sind nur aus einer VPC erreichbar. Verbinden Sie sich über ein VPN oder fügen Sie der Verbindung einen SSH-Host hinzu.</translation></message>
   <message><source>This is the cluster in %1. Another may have the same name. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dies ist der Cluster in %1. Ein anderer kann denselben Namen haben. %2</translation></message>
   <message><source>This is the region of your account, not that of the cluster.</source>
     <translation>Das ist die Region Ihres Kontos, nicht die des Clusters.</translation></message>
   <message><source>This login sees no Kafka cluster.</source>
@@ -4103,11 +4103,11 @@
   <message><source>Compaction stops. It would have removed %1.</source>
     <translation>Die Compaction endet. Sie hätte %1 entfernt.</translation></message>
   <message><source>Compaction will permanently remove %1, sooner than with the current settings.</source>
-    <translation>Die Compaction entfernt dauerhaft %1, früher als mit den aktuellen Einstellungen.</translation></message>
+    <translation>Die Compaction entfernt endgültig %1, früher als mit den aktuellen Einstellungen.</translation></message>
   <message><source>Compaction will permanently remove %1, which the current settings keep.</source>
-    <translation>Die Compaction entfernt dauerhaft %1. Mit den aktuellen Einstellungen geschieht das nicht.</translation></message>
+    <translation>Die Compaction entfernt endgültig %1. Mit den aktuellen Einstellungen geschieht das nicht.</translation></message>
   <message><source>Compaction will permanently remove all but the newest message of each key. Their number is unknown.</source>
-    <translation>Die Compaction entfernt dauerhaft alle Nachrichten außer der neuesten jedes Keys. Ihre Anzahl ist unbekannt.</translation></message>
+    <translation>Die Compaction entfernt endgültig alle Nachrichten außer der neuesten jedes Keys. Ihre Anzahl ist unbekannt.</translation></message>
   <message><source>Compaction will remove %1 with either settings, and no sooner with the new ones.</source>
     <translation>Die Compaction entfernt %1 mit beiden Einstellungen, und mit den neuen nicht früher.</translation></message>
   <message><source>The estimate covers only a part of the topic (%1). The Compaction page and samsa topic compaction read all of it.</source>
@@ -4702,7 +4702,7 @@
   <message><source>Partition</source>
     <translation>Partition</translation></message>
   <message><source>Purge messages</source>
-    <translation>Nachrichten bereinigen</translation></message>
+    <translation>Nachrichten löschen</translation></message>
   <message><source>Setting</source>
     <translation>Einstellung</translation></message>
   <message><source>Time</source>
@@ -5027,7 +5027,7 @@
   <message><source>Reset offsets of %1</source>
     <translation>Offsets von %1 zurücksetzen</translation></message>
   <message><source>Reset the offsets of %1</source><comment>done</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets von %1 zurückgesetzt</translation></message>
   <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it.</source>
     <translation>Den Offset einer Partition setzen: orders:0=42. Der Offset „none“ löscht ihn.</translation></message>
   <message><source>Show a group's offsets, lag and members</source>
@@ -5111,11 +5111,11 @@
   <message><source>Undo creates the group again, with its offsets.</source>
     <translation>Rückgängigmachen erstellt die Gruppe samt ihren Offsets neu.</translation></message>
   <message><source>Undo restores the current offsets if the group has not read since.</source>
-    <translation>Rückgängig stellt die aktuellen Offsets wieder her, sofern die Gruppe seitdem nicht gelesen hat.</translation></message>
+    <translation>Rückgängigmachen stellt die aktuellen Offsets wieder her, sofern die Gruppe seitdem nicht gelesen hat.</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them.</source>
-    <translation>Rückgängig stellt die Start-Offsets wieder her, aber nicht die Bestätigungen danach.</translation></message>
+    <translation>Rückgängigmachen stellt die Start-Offsets wieder her, aber nicht die Bestätigungen danach.</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them: up to %1 would be delivered again.</source>
-    <translation>Rückgängig stellt die Start-Offsets wieder her, aber nicht die Bestätigungen danach. Erneut zugestellt würden: bis zu %1.</translation></message>
+    <translation>Rückgängigmachen stellt die Start-Offsets wieder her, aber nicht die Bestätigungen danach. Erneut zugestellt würden: bis zu %1.</translation></message>
   <message><source>Undo restores these offsets.</source>
     <translation>Rückgängigmachen stellt diese Offsets wieder her.</translation></message>
   <message><source>Up to %1 message will be read again.</source>
@@ -5147,7 +5147,7 @@
   <message><source>choose exactly one of %1</source>
     <translation>wählen Sie genau eines davon: %1</translation></message>
   <message><source>committing</source>
-    <translation>committet</translation></message>
+    <translation>committet noch</translation></message>
   <message><source>create group %1</source>
     <translation>Gruppe %1 erstellen</translation></message>
   <message><source>delete group %1</source>
@@ -5391,7 +5391,7 @@
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Undo runs %1 Topics and their messages stay.</source>
-    <translation>Rückgängig führt aus: %1 Topics und ihre Nachrichten bleiben erhalten.</translation></message>
+    <translation>Rückgängigmachen führt aus: %1 Topics und ihre Nachrichten bleiben erhalten.</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
   <message><source>Value format</source>
@@ -5984,7 +5984,7 @@
   <message><source>Switch it back.</source>
     <translation>Schalten Sie es zurück.</translation></message>
   <message><source>Tag</source>
-    <translation>Tag</translation></message>
+    <translation>Name</translation></message>
   <message><source>Take a snapshot of a local cluster</source>
     <translation>Snapshot eines lokalen Clusters erstellen</translation></message>
   <message><source>Take snapshot</source>
@@ -6557,11 +6557,11 @@
   <message><source>Elect preferred leaders</source>
     <translation>Bevorzugte Leader wählen</translation></message>
   <message><source>Elect unclean leaders</source>
-    <translation>Leader unsauber wählen</translation></message>
+    <translation>Nicht synchrone Leader wählen</translation></message>
   <message><source>Elected preferred leaders</source>
     <translation>Bevorzugte Leader gewählt</translation></message>
   <message><source>Elected unclean leaders</source>
-    <translation>Leader unsauber gewählt</translation></message>
+    <translation>Nicht synchrone Leader gewählt</translation></message>
   <message><source>Endpoints</source>
     <translation>Endpunkte</translation></message>
   <message><source>Enter a number above zero.</source>
@@ -6645,7 +6645,7 @@
   <message><source>List open and hanging transactions</source>
     <translation>Offene und hängende Transaktionen auflisten</translation></message>
   <message><source>List partitions, and say why one is not healthy</source>
-    <translation>Partitionen auflisten und angeben, warum eine nicht gesund ist</translation></message>
+    <translation>Partitionen auflisten und angeben, warum eine nicht intakt ist</translation></message>
   <message><source>List the brokers</source>
     <translation>Broker auflisten</translation></message>
   <message><source>List the client quotas</source>
@@ -6979,17 +6979,17 @@
   <message><source>Under-replicated</source>
     <translation>Unterrepliziert</translation></message>
   <message><source>Undo moves the partitions back.</source>
-    <translation>Rückgängig verschiebt die Partitionen zurück.</translation></message>
+    <translation>Rückgängigmachen verschiebt die Partitionen zurück.</translation></message>
   <message><source>Undo moves the replicas back to their brokers and directories.</source>
-    <translation>Rückgängig verschiebt die Replikate zurück auf ihre Broker und in ihre Verzeichnisse.</translation></message>
+    <translation>Rückgängigmachen verschiebt die Replikate zurück auf ihre Broker und in ihre Verzeichnisse.</translation></message>
   <message><source>Undo moves the replicas back, or cancels a copy that is under way.</source>
-    <translation>Rückgängig verschiebt die Replikate zurück oder bricht eine laufende Kopie ab.</translation></message>
+    <translation>Rückgängigmachen verschiebt die Replikate zurück oder bricht eine laufende Kopie ab.</translation></message>
   <message><source>Undo restores the previous throttle while the partitions are moving.</source>
-    <translation>Rückgängig stellt die vorherige Drosselung wieder her, solange die Partitionen verschoben werden.</translation></message>
+    <translation>Rückgängigmachen stellt die vorherige Drosselung wieder her, solange die Partitionen verschoben werden.</translation></message>
   <message><source>Undo restores the previous values.</source>
-    <translation>Rückgängig stellt die vorherigen Werte wieder her.</translation></message>
+    <translation>Rückgängigmachen stellt die vorherigen Werte wieder her.</translation></message>
   <message><source>Undo starts the moves again.</source>
-    <translation>Rückgängig startet die Verschiebungen erneut.</translation></message>
+    <translation>Rückgängigmachen startet die Verschiebungen erneut.</translation></message>
   <message><source>Unregister %1</source>
     <translation>%1 abmelden</translation></message>
   <message><source>Unregister broker</source>
@@ -7107,7 +7107,7 @@
   <message><source>has a leader</source>
     <translation>hat einen Leader</translation></message>
   <message><source>healthy</source>
-    <translation>gesund</translation></message>
+    <translation>intakt</translation></message>
   <message><source>in sync</source>
     <translation>synchron</translation></message>
   <message><source>it already has these limits</source>
@@ -7416,7 +7416,7 @@
   <message><source>A field such as value.customer.email. Append =last4, =hide or =remove if it should not get a pseudonym.</source>
     <translation>Ein Feld wie value.customer.email. Hängen Sie =last4, =hide oder =remove an, wenn es kein Pseudonym erhalten soll.</translation></message>
   <message><source>A rule leads into a field whose content is encoded separately. Mask that field as a whole.</source>
-    <translation>Eine Regel führt in ein Feld, dessen Inhalt gesondert codiert ist. Maskieren Sie dieses Feld als Ganzes.</translation></message>
+    <translation>Eine Regel führt in ein Feld, dessen Inhalt gesondert kodiert ist. Maskieren Sie dieses Feld als Ganzes.</translation></message>
   <message><source>Add masking rules</source>
     <translation>Maskierungsregeln hinzufügen</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
@@ -7498,7 +7498,7 @@
   <message><source>The field of a rule, as `samsa mask list` shows it.</source>
     <translation>Das Feld einer Regel, wie `samsa mask list` es zeigt.</translation></message>
   <message><source>The key cannot be decoded. %1</source>
-    <translation>Der Key lässt sich nicht decodieren. %1</translation></message>
+    <translation>Der Key lässt sich nicht dekodieren. %1</translation></message>
   <message><source>The key has fields that its Protobuf schema does not describe.</source>
     <translation>Der Key hat Felder, die sein Protobuf-Schema nicht beschreibt.</translation></message>
   <message><source>The key is damaged, so its fields cannot be found.</source>
@@ -7518,7 +7518,7 @@
   <message><source>The topic. A * matches any text.</source>
     <translation>Das Topic. Ein * steht für beliebigen Text.</translation></message>
   <message><source>The value cannot be decoded. %1</source>
-    <translation>Der Wert lässt sich nicht decodieren. %1</translation></message>
+    <translation>Der Wert lässt sich nicht dekodieren. %1</translation></message>
   <message><source>The value has fields that its Protobuf schema does not describe.</source>
     <translation>Der Wert hat Felder, die sein Protobuf-Schema nicht beschreibt.</translation></message>
   <message><source>The value is damaged, so its fields cannot be found.</source>
@@ -7530,7 +7530,7 @@
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Undo restores the rules as they are now.</source>
-    <translation>Rückgängig stellt die jetzigen Regeln wieder her.</translation></message>
+    <translation>Rückgängigmachen stellt die jetzigen Regeln wieder her.</translation></message>
   <message><source>a bank account number</source>
     <translation>eine Kontonummer</translation></message>
   <message><source>a card number</source>
@@ -7544,7 +7544,7 @@
   <message><source>a postal address</source>
     <translation>eine Postanschrift</translation></message>
   <message><source>a secret</source>
-    <translation>ein Geheimnis</translation></message>
+    <translation>ein Secret</translation></message>
   <message><source>an IP address</source>
     <translation>eine IP-Adresse</translation></message>
   <message><source>an email address</source>
@@ -8138,7 +8138,7 @@
   <message><source>%1 is stopped</source>
     <translation>%1 ist gestoppt</translation></message>
   <message><source>%1 just now</source>
-    <translation>gerade eben %1</translation></message>
+    <translation>soeben %1</translation></message>
   <message><source>%1 was rewound</source>
     <translation>%1 wurde zurückgespult</translation></message>
   <message><source>%1, every partition has a leader</source>
@@ -8734,7 +8734,7 @@
   <message><source>the connection has no login to the provider's API; add one with samsa provider sign-in</source>
     <translation>die Verbindung hat keine Anmeldung für die API des Anbieters; fügen Sie eine mit samsa provider sign-in hinzu</translation></message>
   <message><source>the connection is signed in to the cluster at %1, but its servers are now %2. Restore them, detach the provider in the connection's form, or connect again with samsa provider connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Verbindung ist beim Cluster unter %1 angemeldet, aber ihre Server sind jetzt %2. Stellen Sie diese wieder her, trennen Sie den Anbieter im Formular der Verbindung, oder verbinden Sie sich mit samsa provider connect neu</translation></message>
   <message><source>the response is not JSON; a proxy may have sent it</source>
     <translation>die Antwort ist kein JSON; möglicherweise stammt sie von einem Proxy</translation></message>
   <message><source>the server did not tell its time (HTTP %1)</source>
@@ -8774,7 +8774,7 @@
   <message><source>The time range ends (%1) before it begins (%2).</source>
     <translation>Der Zeitraum endet (%1), bevor er beginnt (%2).</translation></message>
   <message><source>all</source>
-    <translation type="unfinished"></translation></message>
+    <translation>alle</translation></message>
   <message><source>committed messages only</source>
     <translation>nur committete Nachrichten</translation></message>
   <message><source>offset %1</source>
@@ -9123,7 +9123,7 @@
   <message><source>%1 at %2</source>
     <translation>%1 (%2)</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
-    <translation>%1 enthält Geheimnisse von Kafka Connect. Samsa maskiert sie auf dem Bildschirm, aber die Kopie enthält sie im Klartext, damit sie funktioniert.</translation></message>
+    <translation>%1 enthält Secrets von Kafka Connect. Samsa maskiert sie auf dem Bildschirm, aber die Kopie enthält sie im Klartext, damit sie funktioniert.</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
     <translation>%1 löscht Nachrichten, die älter sind als %2 (retention.ms): Alte Nachrichten werden bald nach ihrer Ankunft gelöscht.</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
@@ -9373,7 +9373,7 @@
   <message><source>Only the first %1 schema IDs were checked.</source>
     <translation>Nur die ersten %1 Schema-IDs wurden geprüft.</translation></message>
   <message><source>Redpanda Console decoded it (%1), so the original bytes are not in the file. %2</source>
-    <translation>Redpanda Console hat sie decodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei. %2</translation></message>
+    <translation>Redpanda Console hat sie dekodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei. %2</translation></message>
   <message><source>Redpanda Console has not saved all of its bytes. %1</source>
     <translation>Redpanda Console hat nicht alle ihre Bytes gespeichert. %1</translation></message>
   <message><source>Redpanda Console has reformatted some JSON, which changes spacing and can change large numbers. For the exact bytes, save the messages with “Include raw data”.</source>
@@ -9467,15 +9467,15 @@
   <message><source>The consumer group %1, which failed on these messages, has no members: nobody will read them until it runs again.</source>
     <translation>Die Consumer-Gruppe %1, die an diesen Nachrichten gescheitert ist, hat keine Mitglieder: Niemand liest sie, bis die Gruppe wieder läuft.</translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
-    <translation>Das exportierende Werkzeug hat sie decodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei.</translation></message>
+    <translation>Das exportierende Werkzeug hat sie dekodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei.</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
-    <translation>Das exportierende Werkzeug hat sie mit einem Schema decodiert, daher stehen die ursprünglichen Bytes nicht in der Datei. Exportieren Sie mit samsa search oder mit kcat -J ohne -s.</translation></message>
+    <translation>Das exportierende Werkzeug hat sie mit einem Schema dekodiert, daher stehen die ursprünglichen Bytes nicht in der Datei. Exportieren Sie mit samsa search oder mit kcat -J ohne -s.</translation></message>
   <message><source>The exporting tool has truncated its value.</source>
     <translation>Das exportierende Werkzeug hat ihren Wert gekürzt.</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
-    <translation>Die Datei enthält Masken statt der Geheimnisse von Kafka Connect, daher können Connectors nicht damit arbeiten. Exportieren Sie die Originale, oder kopieren Sie das Topic.</translation></message>
+    <translation>Die Datei enthält Masken statt der Secrets von Kafka Connect, daher können Connectors nicht damit arbeiten. Exportieren Sie die Originale, oder kopieren Sie das Topic.</translation></message>
   <message><source>The filter could not decode %1 of the messages: %2</source>
-    <translation>Der Filter konnte %1 der Nachrichten nicht decodieren: %2</translation></message>
+    <translation>Der Filter konnte %1 der Nachrichten nicht dekodieren: %2</translation></message>
   <message><source>The first %1 messages were checked. The replay stops if a later one cannot be changed.</source>
     <translation>Die ersten %1 Nachrichten wurden geprüft. Das Replay stoppt, wenn sich eine spätere nicht ändern lässt.</translation></message>
   <message><source>The group %1, which stored the replay's position, could not be deleted. It disappears when its offsets expire.</source>
@@ -9583,7 +9583,7 @@
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>Um die Nachrichten trotzdem mit diesen IDs zu senden, behalten Sie die IDs bei (--keep-schema-ids).</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
-    <translation>Unbekannte Codierung „%1“ für „%2“. Verwenden Sie base64, oder lassen Sie sie weg.</translation></message>
+    <translation>Unbekannte Kodierung „%1“ für „%2“. Verwenden Sie base64, oder lassen Sie sie weg.</translation></message>
   <message><source>Up to %1 of these messages had already been sent back by %2 (replay %3): they will be duplicated.</source>
     <translation>Bis zu %1 dieser Nachrichten hat %2 bereits zurückgesendet (Replay %3): Sie werden dupliziert.</translation></message>
   <message><source>Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.</source>
@@ -9673,7 +9673,7 @@
   <message><source>empty</source>
     <translation>leer</translation></message>
   <message><source>encode messages for %1</source>
-    <translation>Nachrichten für %1 codieren</translation></message>
+    <translation>Nachrichten für %1 kodieren</translation></message>
   <message><source>find the schema of the keys of %1</source>
     <translation>Schema der Keys von %1 finden</translation></message>
   <message><source>find the schema of the values of %1</source>
@@ -9731,7 +9731,7 @@
   <message><source>kaf --output json rewrites JSON: it sorts fields and rounds large numbers. For the exact bytes, use --output json-each-row.</source>
     <translation>kaf --output json schreibt JSON um: Es sortiert Felder und rundet große Zahlen. Für die exakten Bytes verwenden Sie --output json-each-row.</translation></message>
   <message><source>kcat could not decode it and left it out. Export with kcat -J without -s.</source>
-    <translation>kcat konnte sie nicht decodieren und hat sie ausgelassen. Exportieren Sie mit kcat -J ohne -s.</translation></message>
+    <translation>kcat konnte sie nicht dekodieren und hat sie ausgelassen. Exportieren Sie mit kcat -J ohne -s.</translation></message>
   <message><source>kept</source>
     <translation>beibehalten</translation></message>
   <message><source>kept, because no known partitioner explains the keys</source>
@@ -10416,7 +10416,7 @@
   <message><source>A file containing additional claims for token requests.</source>
     <translation>Eine Datei mit zusätzlichen Claims für Token-Anfragen.</translation></message>
   <message><source>A file containing the secret that this cluster's nodes use to authenticate each other.</source>
-    <translation>Eine Datei mit dem Geheimnis, mit dem sich die Knoten dieses Clusters gegenseitig authentifizieren.</translation></message>
+    <translation>Eine Datei mit dem Secret, mit dem sich die Knoten dieses Clusters gegenseitig authentifizieren.</translation></message>
   <message><source>A follower that has not caught up for this long leaves the in-sync set.</source>
     <translation>Ein Follower, der so lange nicht aufgeholt hat, verlässt die ISR.</translation></message>
   <message><source>A partition is compacted when more than this fraction of it is new since the last compaction. Lower values save space but use more disk I/O.</source>
@@ -11110,9 +11110,9 @@
   <message><source>The scope this broker requests for its token.</source>
     <translation>Der Scope, den dieser Broker für sein Token anfordert.</translation></message>
   <message><source>The secret that signs delegation tokens, the same on all nodes. Without it there are no tokens.</source>
-    <translation>Das Geheimnis, das Delegation-Tokens signiert, auf allen Knoten gleich. Ohne es gibt es keine Tokens.</translation></message>
+    <translation>Das Secret, das Delegation-Tokens signiert, auf allen Knoten gleich. Ohne es gibt es keine Tokens.</translation></message>
   <message><source>The secret this broker uses to request a token.</source>
-    <translation>Das Geheimnis, mit dem dieser Broker ein Token anfordert.</translation></message>
+    <translation>Das Secret, mit dem dieser Broker ein Token anfordert.</translation></message>
   <message><source>The security protocol between brokers, if inter.broker.listener.name is not set.</source>
     <translation>Das Sicherheitsprotokoll zwischen Brokern, wenn inter.broker.listener.name nicht gesetzt ist.</translation></message>
   <message><source>The security protocol of each listener name: NAME:PROTOCOL, separated by commas.</source>
@@ -11335,7 +11335,7 @@
   <message><source>'%1' is not a valid topic name. A name has 1 to 249 letters, digits, dots, underscores and hyphens.</source>
     <translation>„%1“ ist kein gültiger Topic-Name. Ein Name besteht aus 1 bis 249 Buchstaben, Ziffern, Punkten, Unterstrichen und Bindestrichen.</translation></message>
   <message><source>A new connector needs its secrets, but the file masks %1. Use a reference such as ${file:PATH:KEY}, or create the connector first.</source>
-    <translation>Ein neuer Connector braucht seine Geheimnisse, aber die Datei maskiert %1. Verwenden Sie eine Referenz wie ${file:PATH:KEY}, oder erstellen Sie zuerst den Connector.</translation></message>
+    <translation>Ein neuer Connector braucht seine Secrets, aber die Datei maskiert %1. Verwenden Sie eine Referenz wie ${file:PATH:KEY}, oder erstellen Sie zuerst den Connector.</translation></message>
   <message><source>A prefix leaves out the brokers' settings.</source>
     <translation>Mit einem Präfix bleiben die Einstellungen der Broker außen vor.</translation></message>
   <message><source>A state file cannot hold %1, because it is a secret, a throttle or a setting of one machine.</source>
@@ -11396,8 +11396,10 @@
     <translation>Meldet jeden Fehler mit seiner Zeile oder zählt, was die Datei deklariert.</translation></message>
   <message><source>Its references lead into a cycle.</source>
     <translation>Seine Referenzen führen in einen Zyklus.</translation></message>
+  <message><source>Its retention changes together with the brokers', so the plan cannot tell which messages would be lost. Apply topics and settings separately.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Kafka Streams may keep state in it, so it is never pruned.</source>
-    <translation>Kafka Streams speichert darin möglicherweise Zustand, daher wird es beim Bereinigen nie gelöscht.</translation></message>
+    <translation>Kafka Streams speichert darin möglicherweise Zustand, daher wird es nie als überzählig gelöscht.</translation></message>
   <message><source>Kafka cannot remove partitions.</source>
     <translation>Kafka kann keine Partitionen entfernen.</translation></message>
   <message><source>Kafka manages %1 itself. Remove it from the file.</source>
@@ -11414,6 +11416,10 @@
     <translation>Nicht in der Datei</translation></message>
   <message><source>Nothing was applied. Correct the file, or leave these out by kind or prefix.</source>
     <translation>Nichts wurde angewendet. Korrigieren Sie die Datei, oder lassen Sie diese Einträge nach Art oder Präfix aus.</translation></message>
+  <message><source>Nothing was compared, because no name starts with %1. Check the prefix.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>On this %1 plan, the file must give the topic's whole name, %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Only names that start like this: those of topics, subjects and connectors, the resources of ACLs, and the users and client IDs of quotas.</source>
     <translation>Nur Namen, die so beginnen: die von Topics, Subjects und Connectors, die Ressourcen von ACLs sowie die Benutzer und Client-IDs von Quotas.</translation></message>
   <message><source>Only this kind.</source>
@@ -11507,7 +11513,7 @@
   <message><source>The registry does not list all of its subjects.</source>
     <translation>Die Registry listet nicht alle ihre Subjects auf.</translation></message>
   <message><source>The secret differs.</source>
-    <translation>Das Geheimnis weicht ab.</translation></message>
+    <translation>Das Secret weicht ab.</translation></message>
   <message><source>The settings of these brokers could not be read: %1 (%2).</source>
     <translation>Die Einstellungen dieser Broker konnten nicht gelesen werden: %1 (%2).</translation></message>
   <message><source>The state consists of broker settings, topics, ACLs, quotas, schemas and connectors, without secrets. If something could not be read, the export says so and the exit code is 3.</source>
@@ -11515,9 +11521,9 @@
   <message><source>The value must be %1.</source>
     <translation>Als Wert wird erwartet: %1.</translation></message>
   <message><source>The versions of a new subject are registered even if they are incompatible.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Versionen eines neuen Subjects werden auch dann registriert, wenn sie inkompatibel sind.</translation></message>
   <message><source>These are not in the file, and only pruning deletes them: %1.</source>
-    <translation>Diese Einträge stehen nicht in der Datei und werden nur beim Bereinigen gelöscht: %1.</translation></message>
+    <translation>Diese Einträge stehen nicht in der Datei und werden nur gelöscht, wenn Sie Überzähliges löschen lassen: %1.</translation></message>
   <message><source>These connectors are skipped: %1.</source>
     <translation>Diese Connectors werden übersprungen: %1.</translation></message>
   <message><source>These internal topics are left out: %1.</source>
@@ -11624,7 +11630,7 @@
   <message><source>%1 now has the state of %2, without messages.</source>
     <translation>%1 hat jetzt den Zustand von %2, ohne Nachrichten.</translation></message>
   <message><source>Copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopieren</translation></message>
 </context>
 <context>
   <name>StateExport</name>
@@ -11691,7 +11697,7 @@
   <message><source>The provider cannot express these ACLs, so they are left out:</source>
     <translation>Der Provider kann diese ACLs nicht ausdrücken, daher werden sie ausgelassen:</translation></message>
   <message><source>The provider cannot express these denials. Without them, the other ACLs may allow more than they do now:</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Provider kann diese Verweigerungen nicht ausdrücken. Ohne sie erlauben die anderen ACLs möglicherweise mehr als jetzt:</translation></message>
   <message><source>The provider cannot express these quotas, so they are left out:</source>
     <translation>Der Provider kann diese Quotas nicht ausdrücken, daher werden sie ausgelassen:</translation></message>
   <message><source>The provider cannot express these topic settings, so they are left out:</source>
@@ -11986,7 +11992,7 @@
   <message><source>Leaders</source>
     <translation>Leader</translation></message>
   <message><source>Level</source>
-    <translation>Stufe</translation></message>
+    <translation>Level</translation></message>
   <message><source>Line</source>
     <translation>Zeile</translation></message>
   <message><source>Logger</source>
@@ -12140,7 +12146,7 @@
   <message><source>What could be read matches the file.</source>
     <translation>Was gelesen werden konnte, stimmt mit der Datei überein.</translation></message>
   <message><source>What is not in the file is kept, unless you prune.</source>
-    <translation>Was nicht in der Datei steht, bleibt erhalten, sofern Sie nicht bereinigen.</translation></message>
+    <translation>Was nicht in der Datei steht, bleibt erhalten, sofern Sie Überzähliges nicht löschen lassen.</translation></message>
   <message><source>Why</source>
     <translation>Grund</translation></message>
   <message><source>broker %1</source>
@@ -12566,7 +12572,7 @@
   <message><source>Undo restores the previous values, but does not bring back removed messages.</source>
     <translation>Rückgängigmachen stellt die vorherigen Werte wieder her, bringt aber keine entfernten Nachrichten zurück.</translation></message>
   <message><source>Undo restores the previous values.</source>
-    <translation>Rückgängig stellt die vorherigen Werte wieder her.</translation></message>
+    <translation>Rückgängigmachen stellt die vorherigen Werte wieder her.</translation></message>
   <message><source>Up to %1 are beyond the new limit and will be permanently deleted.</source>
     <translation>Bis zu %1 liegen jenseits der neuen Grenze und werden endgültig gelöscht.</translation></message>
   <message><source>Up to %1 messages will be permanently deleted.</source>
@@ -12987,7 +12993,7 @@
   <message><source>The document is nested too deeply.</source>
     <translation>Das Dokument ist zu tief verschachtelt.</translation></message>
   <message><source>The text that starts here never ends. Check its quotes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Text, der hier beginnt, endet nie. Prüfen Sie seine Anführungszeichen.</translation></message>
   <message><source>There is a control character here, so this is not a YAML file.</source>
     <translation>Hier steht ein Steuerzeichen, daher ist das keine YAML-Datei.</translation></message>
   <message><source>This alias has no anchor. Put quotes around a value that starts with *.</source>
@@ -14470,7 +14476,7 @@
   <message><source>Heartbeat every</source>
     <translation>Heartbeat alle</translation></message>
   <message><source>Keep the secrets</source>
-    <translation>Geheimnisse ablegen</translation></message>
+    <translation>Secrets ablegen</translation></message>
   <message><source>Remove</source>
     <translation>Entfernen</translation></message>
   <message><source>Samsa posts this cluster's alerts to Slack, Microsoft Teams or a service of your own.</source>
@@ -15330,7 +15336,7 @@
   <message><source>Subject</source>
     <translation>Subject</translation></message>
   <message><source>The topic's</source>
-    <translation>Des Topics</translation></message>
+    <translation>Wie Topic</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Type</source>
@@ -15425,7 +15431,7 @@
   <message numerus="yes"><source>%n unknown setting(s)</source>
     <translation><numerusform>%n unbekannte Einstellung</numerusform><numerusform>%n unbekannte Einstellungen</numerusform></translation></message>
   <message><source>A mask keeps its secret</source>
-    <translation>Eine Maske behält ihr Geheimnis</translation></message>
+    <translation>Eine Maske behält ihr Secret</translation></message>
   <message><source>All settings</source>
     <translation>Alle Einstellungen</translation></message>
   <message><source>Checking…</source>
@@ -15620,13 +15626,13 @@
   <message><source>Samsa keeps trying.</source>
     <translation>Samsa versucht es weiter.</translation></message>
   <message><source>Secrets are masked, and an edit keeps them.</source>
-    <translation>Geheimnisse sind maskiert und bleiben beim Bearbeiten erhalten.</translation></message>
+    <translation>Secrets sind maskiert und bleiben beim Bearbeiten erhalten.</translation></message>
   <message><source>Status</source>
     <translation>Status</translation></message>
   <message><source>The connector does not exist</source>
     <translation>Der Connector existiert nicht</translation></message>
   <message><source>the settings, without their secrets</source>
-    <translation>Einstellungen ohne ihre Geheimnisse</translation></message>
+    <translation>Einstellungen ohne ihre Secrets</translation></message>
 </context>
 <context>
   <name>ui::connect::OffsetsView</name>
@@ -15996,7 +16002,7 @@
   <message><source>Trust any certificate</source>
     <translation>Jedem Zertifikat vertrauen</translation></message>
   <message><source>Trusted CA</source>
-    <translation>Vertraute CA</translation></message>
+    <translation>CA-Zertifikat</translation></message>
   <message><source>User</source>
     <translation>Benutzer</translation></message>
   <message><source>Verify the host name</source>
@@ -16248,7 +16254,7 @@
   <message><source>Decodes Avro and Protobuf messages. Empty: none, or schema files for each topic.</source>
     <translation>Dekodiert Nachrichten in Avro und Protobuf. Leer: keine, oder Schemadateien je Topic.</translation></message>
   <message><source>Empty: brokers' CA</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer: CA der Broker</translation></message>
   <message><source>Empty: no login</source>
     <translation>Leer: keine Anmeldung</translation></message>
   <message><source>Kafka Connect</source>
@@ -16258,7 +16264,7 @@
   <message><source>Label selector</source>
     <translation>Label-Selektor</translation></message>
   <message><source>Metrics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Metriken</translation></message>
   <message><source>Picks this cluster where Prometheus holds several.</source>
     <translation>Wählt diesen Cluster aus, wenn Prometheus mehrere enthält.</translation></message>
   <message><source>Prometheus</source>
@@ -17853,7 +17859,7 @@
   <message><source>The cluster has no topics yet.</source>
     <translation>Der Cluster hat noch keine Topics.</translation></message>
   <message><source>The leader's</source>
-    <translation>Das des Leaders</translation></message>
+    <translation>Leader-Replikat</translation></message>
   <message><source>The topics are not known yet.</source>
     <translation>Die Topics sind noch nicht bekannt.</translation></message>
   <message><source>There are no more batches</source>
@@ -18167,7 +18173,7 @@
   <message><source>Allow without a password</source>
     <translation>Ohne Passwort erlauben</translation></message>
   <message><source>Also listen on</source>
-    <translation>Auch lauschen auf</translation></message>
+    <translation>Weitere Adresse</translation></message>
   <message><source>Anyone who can reach these addresses can read, change and delete all data in this cluster.</source>
     <translation>Wer diese Adressen erreicht, kann alle Daten dieses Clusters lesen, ändern und löschen.</translation></message>
   <message><source>Apply</source>
@@ -18299,7 +18305,7 @@
   <message><source>Elect preferred leaders</source>
     <translation>Bevorzugte Leader wählen</translation></message>
   <message><source>Elect unclean leaders</source>
-    <translation>Leader unsauber wählen</translation></message>
+    <translation>Nicht synchrone Leader wählen</translation></message>
   <message><source>Even out the bytes that the brokers hold</source>
     <translation>Die Datenmenge der Broker ausgleichen</translation></message>
   <message><source>Every preferred replica that is in sync already leads</source>
@@ -18347,7 +18353,7 @@
   <message><source>Remove the replication throttle from all brokers and topics</source>
     <translation>Die Drosselung der Replikation auf allen Brokern und Topics aufheben</translation></message>
   <message><source>Remove throttle</source>
-    <translation>Drosselung aufheben</translation></message>
+    <translation>Drosselung entfernen</translation></message>
   <message><source>Return leadership to the first replica of each partition</source>
     <translation>Das erste Replikat jeder Partition wieder zum Leader machen</translation></message>
   <message><source>Select a broker that is down</source>
@@ -18369,7 +18375,7 @@
   <message><source>This cluster does not report a KRaft quorum.</source>
     <translation>Dieser Cluster meldet kein KRaft-Quorum.</translation></message>
   <message><source>Unregister</source>
-    <translation>Austragen</translation></message>
+    <translation>Abmelden</translation></message>
   <message><source>limited access: replicas of hidden topics are not counted</source>
     <translation>eingeschränkter Zugriff: Replikate verborgener Topics zählen nicht mit</translation></message>
   <message><source>replication is throttled</source>
@@ -19615,7 +19621,7 @@
   <message><source>Select a topic from the list.</source>
     <translation>Wählen Sie ein Topic aus der Liste aus.</translation></message>
   <message><source>Speed limit</source>
-    <translation>Tempolimit</translation></message>
+    <translation>Max. Rate</translation></message>
   <message><source>Start from</source>
     <translation>Beginnen bei</translation></message>
   <message><source>The Partitions filter leaves out partition %1.</source>

@@ -679,7 +679,7 @@
   <message><source>Set the webhook of %1</source>
     <translation>设置 %1 的 Webhook</translation></message>
   <message><source>Set the webhook of %1</source><comment>done</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>已设置 %1 的 Webhook</translation></message>
   <message><source>Set webhook</source>
     <translation>设置 Webhook</translation></message>
   <message><source>Silence</source>
@@ -1058,7 +1058,7 @@
   <message><source>no such application was found, but %1</source>
     <translation>未找到该应用，但%1</translation></message>
   <message><source>not all transactional producers could be read (%1)</source>
-    <translation>未能读取所有事务型生产者（%1）</translation></message>
+    <translation>未能读取所有事务生产者（%1）</translation></message>
   <message><source>nothing shows that %1 is a Kafka Streams application</source>
     <translation>没有迹象表明 %1 是 Kafka Streams 应用</translation></message>
   <message><source>only topics that may belong to another application are left; include those that are its own: %1</source>
@@ -1894,7 +1894,7 @@
   <message><source>any</source>
     <translation>任意</translation></message>
   <message><source>by key (%1)</source>
-    <translation>按键（%1）</translation></message>
+    <translation>按消息键（%1）</translation></message>
   <message><source>empty</source>
     <translation>空</translation></message>
   <message><source>find out whether %1 has a schema</source>
@@ -2366,7 +2366,7 @@
   <message><source>Reset the offsets of %1</source>
     <translation>重置 %1 的偏移量</translation></message>
   <message><source>Reset the offsets of %1</source><comment>done</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>已重置 %1 的偏移量</translation></message>
   <message><source>Restart</source>
     <translation>重启</translation></message>
   <message><source>Restart %1 and all its tasks</source>
@@ -3501,7 +3501,7 @@
   <message><source>Unread messages in this topic</source>
     <translation>此主题中的未读消息</translation></message>
   <message><source>Verdict</source>
-    <translation>结论</translation></message>
+    <translation>判定</translation></message>
   <message><source>Why</source>
     <translation>原因</translation></message>
 </context>
@@ -3907,7 +3907,7 @@
   <message><source>These brokers are reachable only from a VPC. Connect through a VPN, or add an SSH host to the connection.</source>
     <translation>这些 Broker 只能从 VPC 内访问。请通过 VPN 连接，或为连接添加 SSH 主机。</translation></message>
   <message><source>This is the cluster in %1. Another may have the same name. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这是 %1 中的集群。可能还有其他同名集群。%2</translation></message>
   <message><source>This is the region of your account, not that of the cluster.</source>
     <translation>这是账号所在的区域，而不是集群的区域。</translation></message>
   <message><source>This login sees no Kafka cluster.</source>
@@ -4230,7 +4230,7 @@
   <message numerus="yes"><source>(%n byte(s) that could not be decoded)</source>
     <translation><numerusform>（%n 字节无法解码）</numerusform></translation></message>
   <message><source>(withheld)</source>
-    <translation>（已隐藏）</translation></message>
+    <translation>（不予显示）</translation></message>
   <message><source>write %1</source>
     <translation>写入 %1</translation></message>
 </context>
@@ -5027,7 +5027,7 @@
   <message><source>Reset offsets of %1</source>
     <translation>重置 %1 的偏移量</translation></message>
   <message><source>Reset the offsets of %1</source><comment>done</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>已重置 %1 的偏移量</translation></message>
   <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it.</source>
     <translation>设置单个分区的偏移量：orders:0=42。偏移量“none”表示删除。</translation></message>
   <message><source>Show a group's offsets, lag and members</source>
@@ -5147,7 +5147,7 @@
   <message><source>choose exactly one of %1</source>
     <translation>请从 %1 中选择且只选择一个</translation></message>
   <message><source>committing</source>
-    <translation>提交中</translation></message>
+    <translation>仍在提交</translation></message>
   <message><source>create group %1</source>
     <translation>创建组 %1</translation></message>
   <message><source>delete group %1</source>
@@ -5179,7 +5179,7 @@
   <message><source>no offsets</source>
     <translation>无偏移量</translation></message>
   <message><source>none skipped or read again</source>
-    <translation>无跳过或重新读取</translation></message>
+    <translation>无跳过，也无重新读取</translation></message>
   <message><source>not acknowledged</source>
     <translation>未确认</translation></message>
   <message><source>not known yet</source>
@@ -5728,9 +5728,9 @@
   <message><source>Added a fault</source>
     <translation>已添加故障</translation></message>
   <message><source>Advance clock</source>
-    <translation>拨快时钟</translation></message>
+    <translation>快进时钟</translation></message>
   <message><source>Advance the clock</source>
-    <translation>拨快时钟</translation></message>
+    <translation>快进时钟</translation></message>
   <message><source>Age the data by %1</source>
     <translation>让数据老化 %1</translation></message>
   <message><source>Age the data of a local cluster</source>
@@ -5808,9 +5808,9 @@
   <message><source>File</source>
     <translation>文件</translation></message>
   <message><source>Finding</source>
-    <translation>发现</translation></message>
+    <translation>检查结果</translation></message>
   <message><source>Findings</source>
-    <translation>发现</translation></message>
+    <translation>检查结果</translation></message>
   <message><source>First offset</source>
     <translation>首个偏移量</translation></message>
   <message><source>Forget what was seen so far.</source>
@@ -7651,9 +7651,9 @@
   <message><source>Failed over %1 to %2</source>
     <translation>已将 %1 故障转移到 %2</translation></message>
   <message><source>Flow</source>
-    <translation>数据流</translation></message>
+    <translation>复制流</translation></message>
   <message><source>Flows</source>
-    <translation>数据流</translation></message>
+    <translation>复制流</translation></message>
   <message><source>Generate a MirrorMaker configuration</source>
     <translation>生成 MirrorMaker 配置</translation></message>
   <message><source>Give copies the names of their originals, without the source's alias.</source>
@@ -7671,7 +7671,7 @@
   <message><source>Last heartbeat</source>
     <translation>最近心跳</translation></message>
   <message><source>List MirrorMaker's flows</source>
-    <translation>列出 MirrorMaker 的数据流</translation></message>
+    <translation>列出 MirrorMaker 的复制流</translation></message>
   <message><source>List the checkpoints of groups</source>
     <translation>列出组的检查点</translation></message>
   <message><source>Messages read again: %1.</source>
@@ -7681,7 +7681,7 @@
   <message><source>Messages read again: up to %1.</source>
     <translation>重复读取的消息：最多 %1 条。</translation></message>
   <message><source>MirrorMaker calls this cluster %1, but the flow's source is %2</source>
-    <translation>MirrorMaker 将此集群称为 %1，但数据流的源是 %2</translation></message>
+    <translation>MirrorMaker 将此集群称为 %1，但复制流的源是 %2</translation></message>
   <message><source>MirrorMaker does not copy to this cluster; use the cluster that it copies to</source>
     <translation>MirrorMaker 不向本集群复制；请使用它复制到的集群</translation></message>
   <message><source>MirrorMaker has written no checkpoints from %1.</source>
@@ -7699,11 +7699,11 @@
   <message><source>MirrorMaker's alias of the other cluster, if there are several.</source>
     <translation>另一个集群在 MirrorMaker 中的别名（如有多个）。</translation></message>
   <message><source>MirrorMaker's alias of the source, if several flows lead here.</source>
-    <translation>源集群在 MirrorMaker 中的别名，用于有多条数据流通向此处的情况。</translation></message>
+    <translation>源集群在 MirrorMaker 中的别名，用于有多条复制流通向此处的情况。</translation></message>
   <message><source>MirrorMaker's clock is at least %1 ahead of this computer's</source>
     <translation>MirrorMaker 的时钟比本机至少快 %1</translation></message>
   <message><source>MirrorMaker's heartbeats connect this cluster with %1. If it copies from here, the flow is shown on its target.</source>
-    <translation>MirrorMaker 的心跳将本集群与 %1 相连。如果它从这里复制，数据流会显示在其目标集群上。</translation></message>
+    <translation>MirrorMaker 的心跳将本集群与 %1 相连。如果它从这里复制，复制流会显示在其目标集群上。</translation></message>
   <message><source>MirrorMaker's name for the source, if not Samsa's.</source>
     <translation>源集群在 MirrorMaker 中的名称（如与 Samsa 中不同）。</translation></message>
   <message><source>MirrorMaker's name for this cluster, if not Samsa's.</source>
@@ -7749,13 +7749,13 @@
   <message><source>Settings</source>
     <translation>配置</translation></message>
   <message><source>Show a flow's delay, topics and groups</source>
-    <translation>显示数据流的延迟、主题和组</translation></message>
+    <translation>显示复制流的延迟、主题和组</translation></message>
   <message><source>Show only this group.</source>
     <translation>只显示此组。</translation></message>
   <message><source>Shows differences in topics, their settings, ACLs and the newest schemas. It exits with 3 if there are any, or if a part could not be compared.</source>
     <translation>显示主题、主题配置、ACL 和最新 Schema 的差异。如有差异或有部分无法比较，退出码为 3。</translation></message>
   <message><source>Shows the flows into and out of this cluster. A flow's delay is known only on its target.</source>
-    <translation>显示流入和流出本集群的数据流。数据流的延迟只能在其目标集群上得知。</translation></message>
+    <translation>显示流入和流出本集群的复制流。复制流的延迟只能在其目标集群上得知。</translation></message>
   <message><source>Source</source>
     <translation>源</translation></message>
   <message><source>Source offset</source>
@@ -7809,7 +7809,7 @@
   <message><source>This cluster has already deleted messages of %1 that the group may not have read. It starts at the oldest one that is left.</source>
     <translation>本集群已删除 %1 中该组可能尚未读取的消息。该组将从现存最早的消息开始。</translation></message>
   <message><source>This cluster shows no flow of MirrorMaker.</source>
-    <translation>本集群未显示任何 MirrorMaker 数据流。</translation></message>
+    <translation>本集群未显示任何 MirrorMaker 复制流。</translation></message>
   <message numerus="yes"><source>This leaves out %n partition(s), because %1.</source>
     <translation><numerusform>其中不含 %n 个分区，原因：%1。</numerusform></translation></message>
   <message><source>To see which topics are missing on the target, name %1's saved connection or local cluster with --other.</source>
@@ -8124,7 +8124,7 @@
 <context>
   <name>Overview</name>
   <message><source>%1 %2</source>
-    <translation>%1 %2</translation></message>
+    <translation>%2%1</translation></message>
   <message><source>%1 is catching up</source>
     <translation>%1 正在追赶</translation></message>
   <message><source>%1 is falling behind</source>
@@ -8734,7 +8734,7 @@
   <message><source>the connection has no login to the provider's API; add one with samsa provider sign-in</source>
     <translation>此连接没有服务商 API 的登录身份；请用 samsa provider sign-in 添加</translation></message>
   <message><source>the connection is signed in to the cluster at %1, but its servers are now %2. Restore them, detach the provider in the connection's form, or connect again with samsa provider connect</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此连接登录的是位于 %1 的集群，但其服务器现在是 %2。请恢复原服务器、在连接表单中解除与服务商的关联，或用 samsa provider connect 重新连接</translation></message>
   <message><source>the response is not JSON; a proxy may have sent it</source>
     <translation>响应不是 JSON；可能来自代理</translation></message>
   <message><source>the server did not tell its time (HTTP %1)</source>
@@ -8774,7 +8774,7 @@
   <message><source>The time range ends (%1) before it begins (%2).</source>
     <translation>时间范围的终点（%1）早于起点（%2）。</translation></message>
   <message><source>all</source>
-    <translation type="unfinished"></translation></message>
+    <translation>全部</translation></message>
   <message><source>committed messages only</source>
     <translation>仅已提交的消息</translation></message>
   <message><source>offset %1</source>
@@ -9129,7 +9129,7 @@
   <message><source>%1 has a schema (%2, subject %3).</source>
     <translation>%1 有 Schema（%2，Subject %3）。</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
-    <translation>%1 的分区比消息失败时少。分区已不存在的消息将按键分区。</translation></message>
+    <translation>%1 的分区比消息失败时少。分区已不存在的消息将按消息键分区。</translation></message>
   <message numerus="yes"><source>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</source>
     <translation><numerusform>%1 有 %n 个分区没有 Leader。重放会等待，若未选出 Leader 则失败。</numerusform></translation></message>
   <message><source>%1 is a number, which may count days from 1900 as spreadsheets do. Format the column as 2026-11-26 or 2026-11-26T14:05:00Z.</source>
@@ -9141,7 +9141,7 @@
   <message><source>%1 is created through %2's API, with the settings that %2 allows.</source>
     <translation>%1 将通过 %2 的 API 创建，并使用 %2 允许的配置。</translation></message>
   <message><source>%1 is masked in %2 but not in %3, which gets the originals.</source>
-    <translation>%1 在 %2 中已脱敏，但在 %3 中没有，后者将收到原文。</translation></message>
+    <translation>%1 在 %2 中已脱敏，但在 %3 中没有，后者将收到原始值。</translation></message>
   <message><source>%1 is missing from %2 of the messages and will be added.</source>
     <translation>有 %2 条消息缺少 %1，将予以添加。</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
@@ -9159,13 +9159,13 @@
   <message><source>%1 message came from %2, which no longer exists.</source>
     <translation>%1 条消息来自 %2，而它已不存在。</translation></message>
   <message><source>%1 message has no partition and is partitioned by key.</source>
-    <translation>%1 条消息没有分区，将按键分区。</translation></message>
+    <translation>%1 条消息没有分区，将按消息键分区。</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 条消息</translation></message>
   <message><source>%1 messages came from %2, which no longer exists.</source>
     <translation>%1 条消息来自 %2，而它已不存在。</translation></message>
   <message><source>%1 messages have no partition and are partitioned by key.</source>
-    <translation>%1 条消息没有分区，将按键分区。</translation></message>
+    <translation>%1 条消息没有分区，将按消息键分区。</translation></message>
   <message><source>%1 more line is not a message.</source>
     <translation>另有 %1 行不是消息。</translation></message>
   <message><source>%1 more lines are not messages.</source>
@@ -9185,7 +9185,7 @@
   <message><source>%1 refuses messages older than %2 (message.timestamp.before.max.ms).</source>
     <translation>%1 拒绝超过 %2 的旧消息（message.timestamp.before.max.ms）。</translation></message>
   <message><source>%1 was deleted and created again since the replay began. Start a new replay with a new name (--id), or forget this one in Running tasks</source>
-    <translation>自重放开始以来，%1 已被删除并重新创建。请用新名称（--id）开始新的重放，或在“运行中的任务”中丢弃此重放</translation></message>
+    <translation>自重放开始以来，%1 已被删除并重新创建。请用新名称（--id）开始新的重放，或在“运行中的任务”中放弃此重放</translation></message>
   <message><source>%1, %2</source>
     <translation>%1，%2</translation></message>
   <message><source>%1, %2 version %3, schema ID %4, %5</source>
@@ -9473,7 +9473,7 @@
   <message><source>The exporting tool has truncated its value.</source>
     <translation>导出工具截断了它的值。</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
-    <translation>文件中 Kafka Connect 的机密信息已被掩码替换，连接器无法使用。请导出原文，或复制该主题。</translation></message>
+    <translation>文件中 Kafka Connect 的机密信息已被掩码替换，连接器无法使用。请导出原始值，或复制该主题。</translation></message>
   <message><source>The filter could not decode %1 of the messages: %2</source>
     <translation>过滤器无法解码其中 %1 条消息：%2</translation></message>
   <message><source>The first %1 messages were checked. The replay stops if a later one cannot be changed.</source>
@@ -9645,7 +9645,7 @@
   <message><source>before %1</source>
     <translation>%1 之前</translation></message>
   <message><source>by key</source>
-    <translation>按键</translation></message>
+    <translation>按消息键</translation></message>
   <message><source>change</source>
     <translation>更改</translation></message>
   <message><source>changed fields</source>
@@ -9653,9 +9653,9 @@
   <message><source>chosen at random, as the client properties say</source>
     <translation>按客户端属性随机选择</translation></message>
   <message><source>chosen by key, as Java's producer does</source>
-    <translation>按键选择，与 Java 生产者相同</translation></message>
+    <translation>按消息键选择，与 Java 生产者相同</translation></message>
   <message><source>chosen by key, with the %1 partitioner</source>
-    <translation>按键选择，使用 %1 分区器</translation></message>
+    <translation>按消息键选择，使用 %1 分区器</translation></message>
   <message><source>chosen by the masked key, with the %1 partitioner</source>
     <translation>按脱敏后的键选择，使用 %1 分区器</translation></message>
   <message><source>comma-separated values</source>
@@ -9703,7 +9703,7 @@
   <message><source>headers</source>
     <translation>消息头</translation></message>
   <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
-    <translation>它是通过另一个源连接开始的，该连接生成的假名不同。请用那个连接继续，或在“运行中的任务”中将其丢弃</translation></message>
+    <translation>它是通过另一个源连接开始的，该连接生成的假名不同。请用那个连接继续，或在“运行中的任务”中将其放弃</translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>只有使用 print.timestamp=true 和默认分隔符时才能读取</translation></message>
   <message><source>it ends in the middle of its %1</source>
@@ -9727,7 +9727,7 @@
   <message><source>its references are nested too deeply</source>
     <translation>其引用嵌套过深</translation></message>
   <message><source>its stored options are damaged, or a newer version of Samsa wrote them. Forget it in Running tasks and start a new one</source>
-    <translation>其保存的选项已损坏，或由更新版本的 Samsa 写入。请在“运行中的任务”中将其丢弃，然后重新开始</translation></message>
+    <translation>其保存的选项已损坏，或由更新版本的 Samsa 写入。请在“运行中的任务”中将其放弃，然后重新开始</translation></message>
   <message><source>kaf --output json rewrites JSON: it sorts fields and rounds large numbers. For the exact bytes, use --output json-each-row.</source>
     <translation>kaf --output json 会改写 JSON：对字段排序并对大数舍入。如需精确的字节，请使用 --output json-each-row。</translation></message>
   <message><source>kcat could not decode it and left it out. Export with kcat -J without -s.</source>
@@ -11396,8 +11396,10 @@
     <translation>报告每处错误及其行号，或统计文件声明的内容。</translation></message>
   <message><source>Its references lead into a cycle.</source>
     <translation>其引用形成了循环。</translation></message>
+  <message><source>Its retention changes together with the brokers', so the plan cannot tell which messages would be lost. Apply topics and settings separately.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Kafka Streams may keep state in it, so it is never pruned.</source>
-    <translation>Kafka Streams 可能在其中保存状态，因此清理时从不删除。</translation></message>
+    <translation>Kafka Streams 可能在其中保存状态，因此从不作为多余项删除。</translation></message>
   <message><source>Kafka cannot remove partitions.</source>
     <translation>Kafka 无法移除分区。</translation></message>
   <message><source>Kafka manages %1 itself. Remove it from the file.</source>
@@ -11414,6 +11416,10 @@
     <translation>不在文件中</translation></message>
   <message><source>Nothing was applied. Correct the file, or leave these out by kind or prefix.</source>
     <translation>未应用任何内容。请更正文件，或按类型或前缀排除这些项。</translation></message>
+  <message><source>Nothing was compared, because no name starts with %1. Check the prefix.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>On this %1 plan, the file must give the topic's whole name, %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Only names that start like this: those of topics, subjects and connectors, the resources of ACLs, and the users and client IDs of quotas.</source>
     <translation>仅限以此开头的名称：主题、Subject 和连接器的名称，ACL 的资源，以及配额的用户和客户端 ID。</translation></message>
   <message><source>Only this kind.</source>
@@ -11515,9 +11521,9 @@
   <message><source>The value must be %1.</source>
     <translation>值必须是 %1。</translation></message>
   <message><source>The versions of a new subject are registered even if they are incompatible.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新 Subject 的各版本即使互不兼容也会注册。</translation></message>
   <message><source>These are not in the file, and only pruning deletes them: %1.</source>
-    <translation>以下各项不在文件中，只有清除多余项时才会删除：%1。</translation></message>
+    <translation>以下各项不在文件中，只有选择删除多余项时才会删除：%1。</translation></message>
   <message><source>These connectors are skipped: %1.</source>
     <translation>跳过以下连接器：%1。</translation></message>
   <message><source>These internal topics are left out: %1.</source>
@@ -11624,7 +11630,7 @@
   <message><source>%1 now has the state of %2, without messages.</source>
     <translation>%1 现已具有 %2 的状态（不含消息）。</translation></message>
   <message><source>Copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制</translation></message>
 </context>
 <context>
   <name>StateExport</name>
@@ -11691,7 +11697,7 @@
   <message><source>The provider cannot express these ACLs, so they are left out:</source>
     <translation>该 Provider 无法表达以下 ACL，因此已略去：</translation></message>
   <message><source>The provider cannot express these denials. Without them, the other ACLs may allow more than they do now:</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该 Provider 无法表达以下拒绝规则。缺少它们时，其他 ACL 允许的操作可能比现在更多：</translation></message>
   <message><source>The provider cannot express these quotas, so they are left out:</source>
     <translation>该 Provider 无法表达以下配额，因此已略去：</translation></message>
   <message><source>The provider cannot express these topic settings, so they are left out:</source>
@@ -11792,7 +11798,7 @@
   <message><source>Start a local cluster like this one…</source>
     <translation>启动与此相同的本地集群…</translation></message>
   <message><source>State as code</source>
-    <translation>状态即代码</translation></message>
+    <translation>状态文件</translation></message>
   <message><source>The cluster's state is being read.</source>
     <translation>正在读取集群状态。</translation></message>
   <message><source>The export is not ready.</source>
@@ -12140,7 +12146,7 @@
   <message><source>What could be read matches the file.</source>
     <translation>能够读取的部分与文件一致。</translation></message>
   <message><source>What is not in the file is kept, unless you prune.</source>
-    <translation>除非执行清理，否则不在文件中的内容会保留。</translation></message>
+    <translation>除非选择删除多余项，否则不在文件中的内容会保留。</translation></message>
   <message><source>Why</source>
     <translation>原因</translation></message>
   <message><source>broker %1</source>
@@ -12388,7 +12394,7 @@
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka 在此主题中保存自身的状态</translation></message>
   <message><source>Kafka only purges topics whose cleanup.policy includes delete</source>
-    <translation>Kafka 只能清除 cleanup.policy 包含 delete 的主题</translation></message>
+    <translation>Kafka 只能清除 cleanup.policy 包含 delete 的主题中的消息</translation></message>
   <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
     <translation>除非 remote.log.delete.on.disable 为 true（这会删除远程消息），否则 Kafka 会拒绝。要保留这些消息，请改为设置 remote.log.copy.disable。</translation></message>
   <message><source>Kafka refuses this: %1 must not exceed %2.</source>
@@ -12460,11 +12466,11 @@
   <message><source>Producers with acks=all fail while fewer than %1 replicas are in sync.</source>
     <translation>已同步的副本少于 %1 个时，使用 acks=all 的生产者会失败。</translation></message>
   <message><source>Purge %1</source>
-    <translation>清除 %1</translation></message>
+    <translation>清除 %1 的消息</translation></message>
   <message numerus="yes"><source>Purge %n topic(s)</source>
-    <translation><numerusform>清除 %n 个主题</numerusform></translation></message>
+    <translation><numerusform>清除 %n 个主题的消息</numerusform></translation></message>
   <message><source>Purged %1</source>
-    <translation>已清除 %1</translation></message>
+    <translation>已清除 %1 的消息</translation></message>
   <message><source>Remote offsets</source>
     <translation>远程偏移量</translation></message>
   <message><source>Replicas</source>
@@ -12530,7 +12536,7 @@
   <message><source>The topics to delete.</source>
     <translation>要删除的主题。</translation></message>
   <message><source>The topics to purge.</source>
-    <translation>要清除的主题。</translation></message>
+    <translation>要清除消息的主题。</translation></message>
   <message><source>There are no messages to delete.</source>
     <translation>没有可删除的消息。</translation></message>
   <message><source>There are no topics.</source>
@@ -12656,7 +12662,7 @@
   <message><source>partitions %1 could not be read (%2)</source>
     <translation>无法读取分区 %1（%2）</translation></message>
   <message><source>purge %1</source>
-    <translation>清除 %1</translation></message>
+    <translation>清除 %1 的消息</translation></message>
   <message><source>replicas</source>
     <translation>副本</translation></message>
   <message><source>retention.bytes also counts remote storage, whose size Kafka does not report. Older messages there may be permanently deleted.</source>
@@ -12987,7 +12993,7 @@
   <message><source>The document is nested too deeply.</source>
     <translation>文档嵌套过深。</translation></message>
   <message><source>The text that starts here never ends. Check its quotes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从此处开始的文本没有结束。请检查其引号。</translation></message>
   <message><source>There is a control character here, so this is not a YAML file.</source>
     <translation>此处有控制字符，因此这不是 YAML 文件。</translation></message>
   <message><source>This alias has no anchor. Put quotes around a value that starts with *.</source>
@@ -13586,7 +13592,7 @@
   <message><source>Next deadline</source>
     <translation>下个期限</translation></message>
   <message><source>Not cleaned from offset</source>
-    <translation>不清理的起始偏移量</translation></message>
+    <translation>自此偏移量起不清理</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Removed</source>
@@ -15312,7 +15318,7 @@
   <message><source>As the original</source>
     <translation>与原消息相同</translation></message>
   <message><source>By key</source>
-    <translation>按键</translation></message>
+    <translation>按消息键</translation></message>
   <message><source>JSON, %1</source>
     <translation>JSON，%1</translation></message>
   <message><source>Key subject</source>
@@ -16248,7 +16254,7 @@
   <message><source>Decodes Avro and Protobuf messages. Empty: none, or schema files for each topic.</source>
     <translation>用于解码 Avro 和 Protobuf 消息。留空：不使用，或为各主题指定 Schema 文件。</translation></message>
   <message><source>Empty: brokers' CA</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空：Broker 的 CA</translation></message>
   <message><source>Empty: no login</source>
     <translation>留空：不登录</translation></message>
   <message><source>Kafka Connect</source>
@@ -16258,7 +16264,7 @@
   <message><source>Label selector</source>
     <translation>标签选择器</translation></message>
   <message><source>Metrics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>指标</translation></message>
   <message><source>Picks this cluster where Prometheus holds several.</source>
     <translation>Prometheus 中有多个集群时，用于选出此集群。</translation></message>
   <message><source>Prometheus</source>
@@ -16405,7 +16411,7 @@
   <message><source>%1 sent back</source>
     <translation>%1 条已发回</translation></message>
   <message><source>%1 withheld</source>
-    <translation>%1 条已隐藏</translation></message>
+    <translation>%1 条不予显示</translation></message>
   <message><source>All of these have been sent back. Select any you want to send again.</source>
     <translation>这些消息均已发回。请选择要再次发送的消息。</translation></message>
   <message><source>Connecting to %1</source>
@@ -17097,7 +17103,7 @@
   <message><source>Show the messages behind the selected stream or table</source>
     <translation>显示所选流或表背后的消息</translation></message>
   <message><source>Show the originals</source>
-    <translation>显示原始内容</translation></message>
+    <translation>显示原始值</translation></message>
   <message><source>Statements</source>
     <translation>语句</translation></message>
   <message><source>Stop</source>
@@ -17197,9 +17203,9 @@
   <message><source>Experiments</source>
     <translation>实验</translation></message>
   <message><source>Finding</source>
-    <translation>发现</translation></message>
+    <translation>检查结果</translation></message>
   <message><source>Findings</source>
-    <translation>发现</translation></message>
+    <translation>检查结果</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
   <message><source>Nothing found since %1.</source>
@@ -17306,7 +17312,7 @@
   <message><source>Advance by</source>
     <translation>快进</translation></message>
   <message><source>Advance the clock</source>
-    <translation>拨快时钟</translation></message>
+    <translation>快进时钟</translation></message>
   <message><source>Advance the clock by %1</source>
     <translation>将时钟快进 %1</translation></message>
   <message><source>Advance the clock…</source>
@@ -17412,7 +17418,7 @@
   <message><source>Show all</source>
     <translation>显示全部</translation></message>
   <message><source>Show all findings</source>
-    <translation>显示所有发现</translation></message>
+    <translation>显示所有检查结果</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
   <message><source>Snapshots</source>
@@ -17487,7 +17493,7 @@
   <message><source>Duration</source>
     <translation>时长</translation></message>
   <message><source>Ends after</source>
-    <translation>结束于</translation></message>
+    <translation>持续</translation></message>
   <message><source>Error</source>
     <translation>错误</translation></message>
   <message><source>Even if Kafka would not</source>
@@ -17573,7 +17579,7 @@
   <message><source>any</source>
     <translation>任意</translation></message>
   <message><source>healing</source>
-    <translation>修复时</translation></message>
+    <translation>直到修复</translation></message>
   <message><source>no limit</source>
     <translation>不限</translation></message>
 </context>
@@ -18433,7 +18439,7 @@
   <message><source>Filter by ID or topic</source>
     <translation>按 ID 或主题筛选</translation></message>
   <message><source>Groups</source>
-    <translation>消费者组</translation></message>
+    <translation>组</translation></message>
   <message><source>Hide its producers</source>
     <translation>隐藏其生产者</translation></message>
   <message><source>ID or topic</source>
@@ -21346,9 +21352,9 @@
   <message><source>Move partitions</source>
     <translation>迁移分区</translation></message>
   <message><source>Purge all messages</source>
-    <translation>清空所有消息</translation></message>
+    <translation>清除所有消息</translation></message>
   <message><source>Purge…</source>
-    <translation>清空…</translation></message>
+    <translation>清除消息…</translation></message>
   <message><source>Replication factor</source>
     <translation>副本因子</translation></message>
   <message><source>Select a single topic</source>
@@ -21418,7 +21424,7 @@
   <message><source>compact, delete</source>
     <translation>compact, delete</translation></message>
   <message><source>compacted</source>
-    <translation>已压实</translation></message>
+    <translation>启用压实</translation></message>
   <message><source>deleted by age or size</source>
     <translation>按时间或大小删除</translation></message>
 </context>
@@ -21497,7 +21503,7 @@
   <message><source>Prefixes</source>
     <translation>前缀</translation></message>
   <message><source>Purge all messages</source>
-    <translation>清空所有消息</translation></message>
+    <translation>清除所有消息</translation></message>
   <message><source>Read the messages in this topic</source>
     <translation>读取此主题中的消息</translation></message>
   <message><source>Read this topic's messages in a new tab</source>
