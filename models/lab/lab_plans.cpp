@@ -2,6 +2,7 @@
 
 #include "embedded-broker/faults/rule.h"
 #include "models/base/format.h"
+#include "models/lab/engine_sentences.h"
 #include "models/lab/lab_access.h"
 #include "models/lab/lab_text.h"
 
@@ -27,11 +28,12 @@ Result<qint64> wholeNumberOf(const QString& word, const QString& what) {
 Result<Plan> planFault(const LabAction& action, const LabCall& call) {
     const auto fault = TRY(callLab(action.cluster, u"check-fault"_s, call.arguments));
     Plan plan;
-    plan.title = fault[u"title"].toString();
+    plan.title = translated(Phrase::Fault, fault[u"title"].toString());
     plan.action = LabText::tr("Add fault");
     plan.doneText = fault[u"lasting"].toBool() ? LabText::tr("Added a fault") : LabText::tr("Caused a fault");
     plan.target = action.words.join(u' ');
-    plan.lines.append({LabText::tr("fault"), {}, plan.title, fault[u"detail"].toString()});
+    plan.lines.append(
+        {LabText::tr("fault"), {}, plan.title, translated(Phrase::Conditions, fault[u"detail"].toString())});
     plan.undoText = fault[u"lasting"].toBool() ? LabText::tr("Heal the fault to end it.")
                                                : LabText::tr("To go back, rewind to a snapshot.");
     if (fault[u"destroys"].toBool()) {
@@ -49,7 +51,8 @@ Result<Plan> planHeal(const LabAction& action, const LabCall& call) {
     for (const QJsonValue fault : state[u"faults"].toArray()) {
         known.append(QString::number(fault[u"id"].toInteger()));
         if (id.isUndefined() || fault[u"id"] == id)
-            plan.lines.append({LabText::tr("fault %1").arg(known.last()), fault[u"title"].toString(), {}});
+            plan.lines.append(
+                {LabText::tr("fault %1").arg(known.last()), translated(Phrase::Fault, fault[u"title"].toString()), {}});
     }
     if (plan.lines.isEmpty() && !id.isUndefined())
         return fail(ErrorCode::NotFound, LabText::tr("fault %1").arg(id.toInteger()),
@@ -92,7 +95,8 @@ Result<Plan> planChaos(const LabAction& action, const LabCall& call) {
     plan.title = plan.action = isScript ? LabText::tr("Run a fault script") : LabText::tr("Run chaos");
     plan.doneText = isScript ? LabText::tr("Started the script") : LabText::tr("Started chaos");
     for (const QJsonValue step : checked[u"lines"].toArray())
-        plan.lines.append({LabText::tr("step %1").arg(plan.lines.size() + 1), {}, step.toString()});
+        plan.lines.append(
+            {LabText::tr("step %1").arg(plan.lines.size() + 1), {}, translated(Phrase::Step, step.toString())});
     if (!isScript)
         plan.consequences.append(LabText::tr("Faults that a correct application survives follow each other."));
     plan.undoText = LabText::tr("Heal all faults to stop it.");
@@ -312,7 +316,8 @@ QString outcomeOf(const LabAction& action, const QJsonObject& result) {
     using Kind = LabAction::Kind;
     QStringList parts;
     if (action.kind == Kind::Fault) {
-        const QString title = result[u"text"].toString(result[u"title"].toString());
+        const QString title = result[u"text"].isString() ? translated(Phrase::Event, result[u"text"].toString())
+                                                         : translated(Phrase::Fault, result[u"title"].toString());
         parts.append(result[u"lasting"].toBool()
                          ? LabText::tr("%1 (fault %2)").arg(title, QString::number(result[u"id"].toInteger()))
                          : title);

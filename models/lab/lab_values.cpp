@@ -2,6 +2,7 @@
 
 #include "embedded-broker/faults/catalog.h"
 #include "embedded-broker/faults/error_table.h"
+#include "models/lab/engine_sentences.h"
 
 #include <QHash>
 #include <QJsonDocument>
@@ -72,7 +73,8 @@ bool isExemptClient(const QString& name) {
 QList<FaultOption> faultOptions() {
     QList<FaultOption> all;
     for (const auto& option : broker::faults::options())
-        all.append({QString::fromStdString(option.name), QString::fromStdString(option.help), option.takesValue});
+        all.append({QString::fromStdString(option.name), translated(Phrase::Help, QString::fromStdString(option.help)),
+                    option.takesValue});
     return all;
 }
 
@@ -89,15 +91,15 @@ QStringList errorCodesOf(const QString& api) {
 }
 
 Verb Verb::fromJson(const QJsonObject& json) {
-    return {json[u"name"].toString(), json[u"usage"].toString(), json[u"help"].toString(),
+    return {json[u"name"].toString(), json[u"usage"].toString(), translated(Phrase::Help, json[u"help"].toString()),
             textsFromJson(json[u"examples"]), textsFromJson(json[u"options"])};
 }
 
 Fault Fault::fromJson(const QJsonObject& json) {
     return {.id = json[u"id"].toInt(),
             .verb = json[u"verb"].toString(),
-            .title = json[u"title"].toString(),
-            .detail = json[u"detail"].toString(),
+            .title = translated(Phrase::Fault, json[u"title"].toString()),
+            .detail = translated(Phrase::Conditions, json[u"detail"].toString()),
             .words = textsFromJson(json[u"words"]),
             .destroys = json[u"destroys"].toBool(),
             .ended = json[u"ended"].toBool(),
@@ -124,8 +126,8 @@ TimelineEntry TimelineEntry::fromJson(const QJsonObject& json) {
     return {.id = json[u"id"].toInteger(),
             .atMs = json[u"atMs"].toInteger(),
             .kind = json[u"kind"].toString(),
-            .text = json[u"text"].toString(),
-            .title = json[u"title"].toString(),
+            .text = translated(Phrase::Event, json[u"text"].toString()),
+            .title = translated(Phrase::Fault, json[u"title"].toString()),
             .phase = json[u"phase"].toString(),
             .group = json[u"group"].toString(),
             .tag = json[u"tag"].toString(),
@@ -169,13 +171,14 @@ Finding Finding::fromJson(const QJsonObject& json) {
     QList<Evidence> evidence;
     for (const auto& each : json[u"evidence"].toArray()) {
         const QJsonObject one = each.toObject();
-        evidence.append({one[u"text"].toString(), one[u"atMs"].toInteger(-1), MessagePlace::fromJson(one)});
+        evidence.append({translated(Phrase::Evidence, one[u"text"].toString()), one[u"atMs"].toInteger(-1),
+                         MessagePlace::fromJson(one)});
     }
     return {.key = json[u"rule"].toString() + u'/' + json[u"client"].toString(),
             .rule = json[u"rule"].toString(),
-            .title = json[u"title"].toString(),
-            .detail = json[u"detail"].toString(),
-            .fix = json[u"fix"].toString(),
+            .title = translated(Phrase::Finding, json[u"title"].toString()),
+            .detail = translated(Phrase::Finding, json[u"detail"].toString()),
+            .fix = translated(Phrase::Advice, json[u"fix"].toString()),
             .client = json[u"client"].toString(),
             .clientName = json[u"clientName"].toString(),
             .level = levels.value(json[u"level"].toString(), Level::Unknown),

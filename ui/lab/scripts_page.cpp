@@ -1,6 +1,7 @@
 #include "ui/lab/scripts_page.h"
 
 #include "models/base/task.h"
+#include "models/lab/engine_sentences.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/code_editor.h"
@@ -247,7 +248,7 @@ void ScriptsPage::showCheck(const models::Result<QJsonObject>& answer) {
     if (answer) {
         const QJsonArray lines = answer->value(u"lines").toArray();
         for (qsizetype i = 0; i < std::min<qsizetype>(lines.size(), kStepsShownMax); ++i)
-            rows.append({QString::number(i), {{lines[i].toString()}}});
+            rows.append({QString::number(i), {{translated(models::lab::Phrase::Step, lines[i].toString())}}});
         if (lines.size() > kStepsShownMax)
             rows.append(
                 {u"more"_s,
