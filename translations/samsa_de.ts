@@ -4010,6 +4010,747 @@
     <translation>diese Anmeldung sieht keinen solchen Cluster; samsa provider clusters listet alle auf</translation></message>
 </context>
 <context>
+  <name>Engine</name>
+  <message><source>%1 % of them</source>
+    <translation>%1 % davon</translation></message>
+  <message><source>%1 ("%2")</source>
+    <translation>%1 („%2“)</translation></message>
+  <message><source>%1 (%2)</source>
+    <translation>%1 (%2)</translation></message>
+  <message><source>%1 (in Java's spelling; this client's library is unknown)</source>
+    <translation>%1 (in der Schreibweise von Java; die Bibliothek dieses Clients ist unbekannt)</translation></message>
+  <message><source>%1 The cause may be %2.</source>
+    <translation>%1 Mögliche Ursache: %2.</translation></message>
+  <message><source>%1 after %2</source><comment>messages that were delivered again</comment>
+    <translation>%1 nach %2</translation></message>
+  <message><source>%1 and %2</source>
+    <translation>%1 und %2</translation></message>
+  <message><source>%1 asked for a rebalance</source>
+    <translation>%1 hat ein Rebalancing angefordert</translation></message>
+  <message><source>%1 because %2</source><comment>a change of partitions, and its cause</comment>
+    <translation>%1. Grund: %2</translation></message>
+  <message><source>%1 changed its subscription</source>
+    <translation>%1 hat das Abonnement geändert</translation></message>
+  <message><source>%1 commits after every message</source>
+    <translation>%1 committet nach jeder Nachricht</translation></message>
+  <message><source>%1 commits in a row each advanced group %2 by one message</source>
+    <translation>%1 Commits in Folge rückten Gruppe %2 um je eine Nachricht vor</translation></message>
+  <message><source>%1 d</source>
+    <translation>%1 Tg.</translation></message>
+  <message><source>%1 ends without leaving its group</source>
+    <translation>%1 endet, ohne die Gruppe zu verlassen</translation></message>
+  <message><source>%1 from %2 are duplicated</source>
+    <translation>%1 von %2 sind doppelt gespeichert</translation></message>
+  <message><source>%1 from %2 is duplicated</source>
+    <translation>%1 von %2 ist doppelt gespeichert</translation></message>
+  <message><source>%1 from offset %2 of %3</source>
+    <translation>%1 ab Offset %2 in %3</translation></message>
+  <message><source>%1 got new leaders</source>
+    <translation>%1 haben neue Leader erhalten</translation></message>
+  <message><source>%1 got new leaders from outside the ISR</source>
+    <translation>%1 haben neue Leader von außerhalb der ISR erhalten</translation></message>
+  <message><source>%1 h</source>
+    <translation>%1 Std.</translation></message>
+  <message><source>%1 has stopped fetching</source>
+    <translation>%1 ruft nichts mehr ab</translation></message>
+  <message><source>%1 held up group %2 until the session timeout.</source>
+    <translation>Gruppe %2 wurde durch %1 bis zum Session-Timeout aufgehalten.</translation></message>
+  <message><source>%1 in process %2</source>
+    <translation>%1 in Prozess %2</translation></message>
+  <message><source>%1 joined</source>
+    <translation>%1 ist beigetreten</translation></message>
+  <message><source>%1 keeps creating producers</source>
+    <translation>%1 erstellt ständig neue Producer</translation></message>
+  <message><source>%1 left</source><comment>a member of a group</comment>
+    <translation>%1 ist ausgetreten</translation></message>
+  <message><source>%1 left</source><comment>time</comment>
+    <translation>noch %1</translation></message>
+  <message><source>%1 left group %2 after its poll interval could have expired, and then carried on</source>
+    <translation>%1 verließ Gruppe %2, als das Poll-Intervall abgelaufen sein konnte, und machte dann weiter</translation></message>
+  <message><source>%1 lost its leader</source>
+    <translation>%1 hat den Leader verloren</translation></message>
+  <message><source>%1 lost their leaders</source>
+    <translation>%1 haben ihre Leader verloren</translation></message>
+  <message><source>%1 may have received aborted messages</source>
+    <translation>%1 hat möglicherweise abgebrochene Nachrichten erhalten</translation></message>
+  <message><source>%1 min</source>
+    <translation>%1 Min.</translation></message>
+  <message><source>%1 missed a rebalance or the poll interval in group %2.</source>
+    <translation>Rebalancing oder Poll-Intervall in Gruppe %2 verpasst: %1.</translation></message>
+  <message><source>%1 missed max.poll.interval.ms</source>
+    <translation>%1 hat max.poll.interval.ms überschritten</translation></message>
+  <message><source>%1 ms</source>
+    <translation>%1 ms</translation></message>
+  <message><source>%1 of user %2</source>
+    <translation>%1 des Benutzers %2</translation></message>
+  <message><source>%1 partition %2</source>
+    <translation>%1, Partition %2</translation></message>
+  <message><source>%1 polls too slowly</source>
+    <translation>%1 pollt zu langsam</translation></message>
+  <message><source>%1 put the key with hash %2 into partition %3, in the batch at offset %4</source>
+    <translation>%1 schrieb den Key mit dem Hash %2 in Partition %3, im Batch an Offset %4</translation></message>
+  <message><source>%1 rebalanced %2 times in a minute</source>
+    <translation>%1 hatte %2 Rebalancings in einer Minute</translation></message>
+  <message><source>%1 received %2</source>
+    <translation>%1 hat %2 erhalten</translation></message>
+  <message><source>%1 received %2 again</source>
+    <translation>%1 hat %2 erneut erhalten</translation></message>
+  <message><source>%1 s</source>
+    <translation>%1 s</translation></message>
+  <message><source>%1 sent no heartbeat within its session timeout</source>
+    <translation>%1 hat innerhalb des Session-Timeouts keinen Heartbeat gesendet</translation></message>
+  <message><source>%1 skipped %2</source><comment>a group, and a number of messages</comment>
+    <translation>%1 hat %2 übersprungen</translation></message>
+  <message><source>%1 skipped at least %2</source>
+    <translation>%1 hat mindestens %2 übersprungen</translation></message>
+  <message><source>%1 times</source>
+    <translation>%1-mal</translation></message>
+  <message><source>%1 uses %2 and %3 uses %4, so the messages of a key lose their order.</source>
+    <translation>%1 verwendet %2 und %3 verwendet %4, daher verlieren die Nachrichten eines Keys ihre Reihenfolge.</translation></message>
+  <message><source>%1 was already rebalancing</source>
+    <translation>%1 war bereits im Rebalancing</translation></message>
+  <message><source>%1 was removed from its group</source>
+    <translation>%1 wurde aus der Gruppe entfernt</translation></message>
+  <message><source>%1 without a fault</source>
+    <translation>%1 ohne Störung</translation></message>
+  <message><source>%1 writes with acks=%2</source>
+    <translation>%1 schreibt mit acks=%2</translation></message>
+  <message><source>%1 writes without idempotence</source>
+    <translation>%1 schreibt ohne Idempotenz</translation></message>
+  <message><source>%1, %2</source><comment>conditions of a fault</comment>
+    <translation>%1, %2</translation></message>
+  <message><source>%1, %2</source><comment>numbers of brokers</comment>
+    <translation>%1, %2</translation></message>
+  <message><source>%1, as far as was seen</source>
+    <translation>%1, soweit beobachtet</translation></message>
+  <message><source>%1, before a rewind</source>
+    <translation>%1, vor dem Zurückspulen</translation></message>
+  <message><source>%1, before the topic was created again</source>
+    <translation>%1, bevor das Topic neu erstellt wurde</translation></message>
+  <message><source>%1, generation %2: %3</source>
+    <translation>%1, Generation %2: %3</translation></message>
+  <message><source>%1; for %2: %3</source>
+    <translation>%1; für %2: %3</translation></message>
+  <message numerus="yes"><source>%Ln aborted message(s)</source>
+    <translation><numerusform>%Ln abgebrochene Nachricht</numerusform><numerusform>%Ln abgebrochene Nachrichten</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln batch(es)</source>
+    <translation><numerusform>%Ln Batch</numerusform><numerusform>%Ln Batches</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln connection(s)</source>
+    <translation><numerusform>%Ln Verbindung</numerusform><numerusform>%Ln Verbindungen</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln day(s)</source>
+    <translation><numerusform>%Ln Tag</numerusform><numerusform>%Ln Tage</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln hour(s)</source>
+    <translation><numerusform>%Ln Stunde</numerusform><numerusform>%Ln Stunden</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s)</source>
+    <translation><numerusform>%Ln Mitglied</numerusform><numerusform>%Ln Mitglieder</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s)</source>
+    <translation><numerusform>%Ln Nachricht</numerusform><numerusform>%Ln Nachrichten</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln minute(s)</source>
+    <translation><numerusform>%Ln Minute</numerusform><numerusform>%Ln Minuten</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s)</source>
+    <translation><numerusform>%Ln Partition</numerusform><numerusform>%Ln Partitionen</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln record(s)</source>
+    <translation><numerusform>%Ln Record</numerusform><numerusform>%Ln Records</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln second(s)</source>
+    <translation><numerusform>%Ln Sekunde</numerusform><numerusform>%Ln Sekunden</numerusform></translation></message>
+  <message><source>1 in %1</source>
+    <translation>1 von %1</translation></message>
+  <message><source>A batch was stored in %1 at offsets %2 and %3</source>
+    <translation>Ein Batch wurde in %1 an den Offsets %2 und %3 gespeichert</translation></message>
+  <message><source>A change of leader can lose acknowledged messages.</source>
+    <translation>Bei einem Leader-Wechsel können bestätigte Nachrichten verloren gehen.</translation></message>
+  <message><source>A client's process is unknown, so its fetches cannot be linked to the group.</source>
+    <translation>Der Prozess eines Clients ist unbekannt, daher lassen sich seine Abrufe der Gruppe nicht zuordnen.</translation></message>
+  <message><source>A consumer that ends without leaving is noticed only when its session times out.</source>
+    <translation>Ein Consumer, der ohne Austritt endet, fällt erst auf, wenn seine Session abläuft.</translation></message>
+  <message><source>A gap between its fetches could not be read to its end.</source>
+    <translation>Eine Lücke zwischen ihren Abrufen ließ sich nicht bis zum Ende lesen.</translation></message>
+  <message><source>A retry after a lost response stores the batch twice.</source>
+    <translation>Eine Wiederholung nach einer verlorenen Antwort speichert den Batch doppelt.</translation></message>
+  <message><source>Aborts an open transaction as if it had timed out.</source>
+    <translation>Bricht eine offene Transaktion ab, als wäre ihre Zeit abgelaufen.</translation></message>
+  <message><source>Affects only clients that logged in as this user.</source>
+    <translation>Betrifft nur Clients, die als dieser Benutzer angemeldet sind.</translation></message>
+  <message><source>Affects only clients whose client ID matches; * and ? are wildcards.</source>
+    <translation>Betrifft nur Clients mit passender Client-ID; * und ? sind Platzhalter.</translation></message>
+  <message><source>Affects only connections to these brokers, such as 1 or 1,2.</source>
+    <translation>Betrifft nur Verbindungen zu diesen Brokern, etwa 1 oder 1,2.</translation></message>
+  <message><source>Affects only data from the first brokers to the second, or a cut client's responses.</source>
+    <translation>Betrifft nur Daten von den ersten zu den zweiten Brokern oder die Antworten an einen getrennten Client.</translation></message>
+  <message><source>Affects only requests for matching groups.</source>
+    <translation>Betrifft nur Anfragen für passende Gruppen.</translation></message>
+  <message><source>Affects only requests for matching topics.</source>
+    <translation>Betrifft nur Anfragen für passende Topics.</translation></message>
+  <message><source>Affects only requests for this partition.</source>
+    <translation>Betrifft nur Anfragen für diese Partition.</translation></message>
+  <message><source>Affects only the clients in this process.</source>
+    <translation>Betrifft nur die Clients in diesem Prozess.</translation></message>
+  <message><source>Aged the data by %1</source>
+    <translation>Daten um %1 gealtert</translation></message>
+  <message><source>Allows an error that Kafka would not return there.</source>
+    <translation>Erlaubt einen Fehler, den Kafka dort nicht zurückgeben würde.</translation></message>
+  <message><source>Answer %1 with %2</source>
+    <translation>%1 mit %2 beantworten</translation></message>
+  <message><source>Answered %1 from %2 with %3</source>
+    <translation>%1 von %2 mit %3 beantwortet</translation></message>
+  <message><source>Answers requests with one of Kafka's errors. A request takes effect only if it would in Kafka.</source>
+    <translation>Beantwortet Anfragen mit einem Fehler von Kafka. Eine Anfrage wird nur wirksam, wenn sie es auch in Kafka würde.</translation></message>
+  <message><source>At %1: %2</source>
+    <translation>Nach %1: %2</translation></message>
+  <message><source>At the start: %1</source>
+    <translation>Zu Beginn: %1</translation></message>
+  <message><source>Await %1 before exiting</source>
+    <translation>Warten Sie vor dem Beenden auf %1</translation></message>
+  <message><source>Behave like Kafka</source>
+    <translation>Wie Kafka verhalten</translation></message>
+  <message><source>Break the disk of %1</source>
+    <translation>Datenträger von %1 ausfallen lassen</translation></message>
+  <message><source>Broke the disk of %1</source>
+    <translation>Datenträger von %1 zum Ausfall gebracht</translation></message>
+  <message><source>Broker %1 crashed</source>
+    <translation>Broker %1 ist abgestürzt</translation></message>
+  <message><source>Broker %1 found %2 damaged and copies it from broker %3, from offset %4 on</source>
+    <translation>Broker %1 hat %2 beschädigt vorgefunden und kopiert die Partition ab Offset %4 von Broker %3</translation></message>
+  <message><source>Broker %1 joined the ISR of %2</source>
+    <translation>Broker %1 ist der ISR von %2 beigetreten</translation></message>
+  <message><source>Broker %1 left the ISR of %2</source>
+    <translation>Broker %1 hat die ISR von %2 verlassen</translation></message>
+  <message><source>Broker %1 started</source>
+    <translation>Broker %1 wurde gestartet</translation></message>
+  <message><source>Broker %1 stopped</source>
+    <translation>Broker %1 wurde gestoppt</translation></message>
+  <message><source>Broker %1 was elected leader of %2</source>
+    <translation>Broker %1 wurde zum Leader von %2 gewählt</translation></message>
+  <message><source>Broker %1 was elected leader of %2 from outside the ISR</source>
+    <translation>Broker %1 wurde von außerhalb der ISR zum Leader von %2 gewählt</translation></message>
+  <message><source>Broker %1 was killed</source>
+    <translation>Broker %1 wurde hart beendet</translation></message>
+  <message><source>Broker %1 was paused</source>
+    <translation>Broker %1 wurde angehalten</translation></message>
+  <message><source>Broker %1 was resumed</source>
+    <translation>Broker %1 wurde fortgesetzt</translation></message>
+  <message><source>Call %1 before exiting</source>
+    <translation>Rufen Sie vor dem Beenden %1 auf</translation></message>
+  <message><source>Call %1 in a loop, and resume what was paused</source>
+    <translation>Rufen Sie %1 in einer Schleife auf und setzen Sie Angehaltenes fort</translation></message>
+  <message><source>Call %1 on the consumer before exiting</source>
+    <translation>Rufen Sie vor dem Beenden %1 am Consumer auf</translation></message>
+  <message><source>Call %1 while processing or raise %2</source>
+    <translation>Rufen Sie während der Verarbeitung %1 auf oder erhöhen Sie %2</translation></message>
+  <message><source>Carries out a request late, even if its client has left. Later requests on the connection wait behind it.</source>
+    <translation>Führt eine Anfrage verspätet aus, auch wenn ihr Client nicht mehr da ist. Spätere Anfragen der Verbindung warten dahinter.</translation></message>
+  <message><source>Carries out a request, and then closes the connection instead of answering.</source>
+    <translation>Führt eine Anfrage aus und schließt dann die Verbindung, statt zu antworten.</translation></message>
+  <message><source>Chooses another sequence of draws for --chance.</source>
+    <translation>Wählt eine andere Zufallsfolge für --chance.</translation></message>
+  <message><source>Close the consumer before exiting</source>
+    <translation>Schließen Sie den Consumer vor dem Beenden</translation></message>
+  <message><source>Closes clients' connections now. With an API or a trigger, it closes them when a request arrives.</source>
+    <translation>Schließt die Verbindungen von Clients sofort. Mit einer API oder einem Auslöser geschieht das, wenn eine Anfrage eintrifft.</translation></message>
+  <message><source>Commit once per poll(), or pass %1</source>
+    <translation>Committen Sie einmal pro poll() oder übergeben Sie %1</translation></message>
+  <message><source>Commit once per poll(), or set %1</source>
+    <translation>Committen Sie einmal pro poll() oder setzen Sie %1</translation></message>
+  <message><source>Commit or store the last processed offset plus one, and check the calls of seek and assign</source>
+    <translation>Committen oder speichern Sie den zuletzt verarbeiteten Offset plus eins und prüfen Sie die Aufrufe von seek und assign</translation></message>
+  <message><source>Compacted %1</source>
+    <translation>Compaction von %1 ausgeführt</translation></message>
+  <message><source>Connect one %1 and share it</source>
+    <translation>Verbinden Sie einen einzigen %1 und nutzen Sie ihn gemeinsam</translation></message>
+  <message><source>Create one %1 and share it</source>
+    <translation>Erstellen Sie einen einzigen %1 und nutzen Sie ihn gemeinsam</translation></message>
+  <message><source>Create one %1 or %2 and share it</source>
+    <translation>Erstellen Sie einen einzigen %1 oder %2 und nutzen Sie ihn gemeinsam</translation></message>
+  <message><source>Create one producer and share it</source>
+    <translation>Erstellen Sie einen einzigen Producer und nutzen Sie ihn gemeinsam</translation></message>
+  <message><source>Cut %1 from %2</source><comment>a fault</comment>
+    <translation>%1 von %2 trennen</translation></message>
+  <message><source>Cut %1 from %2</source><comment>past tense</comment>
+    <translation>%1 von %2 getrennt</translation></message>
+  <message><source>Cuts brokers off from each other, or clients from brokers. Data waits, and no connection closes.</source>
+    <translation>Trennt Broker voneinander oder Clients von Brokern. Daten warten, und keine Verbindung wird geschlossen.</translation></message>
+  <message><source>Cuts off a partition's leader, waits for a write, and kills it. Records that only the leader had are lost.</source>
+    <translation>Trennt den Leader einer Partition ab, wartet auf einen Schreibvorgang und beendet ihn hart. Records, die nur der Leader hatte, gehen verloren.</translation></message>
+  <message><source>Delay %1 by %2</source>
+    <translation>%1 um %2 verzögern</translation></message>
+  <message><source>Delays clients' requests, or the traffic between brokers, and keeps the order.</source>
+    <translation>Verzögert Anfragen von Clients oder den Traffic zwischen Brokern und behält die Reihenfolge bei.</translation></message>
+  <message><source>Disconnect %1</source>
+    <translation>%1 trennen</translation></message>
+  <message><source>Disconnect %1 at %2 requests</source>
+    <translation>%1 bei %2-Anfragen trennen</translation></message>
+  <message><source>Disconnected %1</source>
+    <translation>%1 getrennt</translation></message>
+  <message><source>Disconnected %1 when it sent %2</source>
+    <translation>%1 beim Senden von %2 getrennt</translation></message>
+  <message><source>Disconnected %1, which closed %2</source>
+    <translation>%1 getrennt und dabei %2 geschlossen</translation></message>
+  <message><source>Dropped a %1 response to %2</source>
+    <translation>%1-Antwort an %2 verworfen</translation></message>
+  <message><source>Dropped an %1 response to %2</source>
+    <translation>%1-Antwort an %2 verworfen</translation></message>
+  <message><source>Each commit is a replicated write, which limits its throughput.</source>
+    <translation>Jeder Commit ist ein replizierter Schreibvorgang, was den Durchsatz begrenzt.</translation></message>
+  <message><source>Each one pays for new connections and metadata, and batches nothing.</source>
+    <translation>Jeder braucht neue Verbindungen und Metadaten und bündelt nichts.</translation></message>
+  <message><source>Elects another in-sync replica as the partition's leader.</source>
+    <translation>Wählt ein anderes synchrones Replikat zum Leader der Partition.</translation></message>
+  <message><source>Ended: %1</source>
+    <translation>Beendet: %1</translation></message>
+  <message><source>Ends the fault after this long, such as 10s.</source>
+    <translation>Beendet die Störung nach dieser Zeit, etwa 10s.</translation></message>
+  <message><source>Ends the fault after this many hits.</source>
+    <translation>Beendet die Störung nach so vielen Treffern.</translation></message>
+  <message><source>Every %1 to %2: %3</source>
+    <translation>Alle %1 bis %2: %3</translation></message>
+  <message><source>Every %1: %2</source>
+    <translation>Alle %1: %2</translation></message>
+  <message><source>Every message that a commit passed had been delivered to its group.</source>
+    <translation>Jede Nachricht, über die ein Commit hinausging, war ihrer Gruppe zugestellt worden.</translation></message>
+  <message><source>Every producer is idempotent</source>
+    <translation>Jeder Producer ist idempotent</translation></message>
+  <message><source>Every producer waits for all in-sync replicas</source>
+    <translation>Jeder Producer wartet auf alle synchronen Replikate</translation></message>
+  <message><source>Evict %1 from %2</source>
+    <translation>%1 aus %2 entfernen</translation></message>
+  <message><source>Evicted %1 from %2</source>
+    <translation>%1 aus %2 entfernt</translation></message>
+  <message><source>Expire the transaction of %1</source>
+    <translation>Transaktion von %1 ablaufen lassen</translation></message>
+  <message><source>Expired the open transaction of %1</source>
+    <translation>Offene Transaktion von %1 zum Ablauf gebracht</translation></message>
+  <message><source>Expired the transaction of %1</source>
+    <translation>Transaktion von %1 zum Ablauf gebracht</translation></message>
+  <message><source>Fence the producer %1</source>
+    <translation>Producer %1 aussperren</translation></message>
+  <message><source>Fenced the producer %1</source>
+    <translation>Producer %1 ausgesperrt</translation></message>
+  <message><source>Fenced the producer of %1</source>
+    <translation>Producer von %1 ausgesperrt</translation></message>
+  <message><source>Fences a transactional producer as its successor would, and aborts its open transaction.</source>
+    <translation>Sperrt einen transaktionalen Producer aus, wie es sein Nachfolger täte, und bricht seine offene Transaktion ab.</translation></message>
+  <message><source>Fill the disk of %1</source>
+    <translation>Datenträger von %1 füllen</translation></message>
+  <message><source>Filled the disk of %1</source>
+    <translation>Datenträger von %1 gefüllt</translation></message>
+  <message><source>Fires at the Nth matching request in the cluster, once unless --times says more.</source>
+    <translation>Greift bei der N-ten passenden Anfrage im Cluster, und zwar einmal, sofern --times nicht mehr angibt.</translation></message>
+  <message><source>Fires with this probability, such as 0.02, 2% or 1/50.</source>
+    <translation>Greift mit dieser Wahrscheinlichkeit, etwa 0.02, 2% oder 1/50.</translation></message>
+  <message><source>Freezes a broker's process. Healing resumes it.</source>
+    <translation>Friert den Prozess eines Brokers ein. Das Beheben setzt ihn fort.</translation></message>
+  <message><source>Heal the script's faults</source>
+    <translation>Störungen des Skripts beheben</translation></message>
+  <message><source>Healed: %1</source>
+    <translation>Behoben: %1</translation></message>
+  <message><source>Held back %1 from %2</source>
+    <translation>%1 von %2 zurückgehalten</translation></message>
+  <message><source>Hold %1 requests for %2</source>
+    <translation>%1-Anfragen %2 zurückhalten</translation></message>
+  <message><source>It committed past messages that were never delivered to it.</source>
+    <translation>Die Gruppe hat über Nachrichten hinaus committet, die ihr nie zugestellt wurden.</translation></message>
+  <message><source>It is not known whether %1 skipped messages</source>
+    <translation>Es ist unbekannt, ob %1 Nachrichten übersprungen hat</translation></message>
+  <message><source>It never learns whether a message was stored.</source>
+    <translation>Der Client erfährt nie, ob eine Nachricht gespeichert wurde.</translation></message>
+  <message><source>It reads with read_uncommitted, and a transaction's outcome is not known yet.</source>
+    <translation>Der Client liest mit read_uncommitted, und der Ausgang einer Transaktion ist noch unbekannt.</translation></message>
+  <message><source>It reads with read_uncommitted.</source>
+    <translation>Der Client liest mit read_uncommitted.</translation></message>
+  <message><source>It retried after a lost response or an error, without a producer ID.</source>
+    <translation>Der Client hat nach einer verlorenen Antwort oder einem Fehler ohne Producer-ID erneut gesendet.</translation></message>
+  <message><source>It wrote %1 that way</source>
+    <translation>Der Client hat %1 so geschrieben</translation></message>
+  <message><source>It wrote %1 without a producer ID</source>
+    <translation>Der Client hat %1 ohne Producer-ID geschrieben</translation></message>
+  <message><source>Its fetches cannot be told from those of another group in the same process.</source>
+    <translation>Ihre Abrufe lassen sich nicht von denen einer anderen Gruppe im selben Prozess unterscheiden.</translation></message>
+  <message><source>Its members send heartbeats, but fetched nothing for %1 s after %2.</source>
+    <translation>Die Mitglieder senden Heartbeats, haben aber nach %2 %1 s lang nichts abgerufen.</translation></message>
+  <message><source>Its members send heartbeats, but fetched nothing for %1 s.</source>
+    <translation>Die Mitglieder senden Heartbeats, haben aber %1 s lang nichts abgerufen.</translation></message>
+  <message><source>Keep calling %1 after errors</source>
+    <translation>Rufen Sie %1 auch nach Fehlern auf</translation></message>
+  <message><source>Keep calling %1 after errors, and resume what was paused</source>
+    <translation>Rufen Sie %1 auch nach Fehlern auf und setzen Sie Angehaltenes fort</translation></message>
+  <message><source>Keep calling poll() after errors, and resume() what was paused</source>
+    <translation>Rufen Sie poll() auch nach Fehlern auf und setzen Sie Angehaltenes mit resume() fort</translation></message>
+  <message><source>Keep consumers open and subscribed</source>
+    <translation>Halten Sie Consumer offen und ihr Abonnement aufrecht</translation></message>
+  <message><source>Keep consumers open and subscribed, or set %1</source>
+    <translation>Halten Sie Consumer offen und ihr Abonnement aufrecht oder setzen Sie %1</translation></message>
+  <message><source>Keep polling after errors, and resume what was paused</source>
+    <translation>Pollen Sie auch nach Fehlern und setzen Sie Angehaltenes fort</translation></message>
+  <message><source>Keep the %1 open</source>
+    <translation>Halten Sie %1 offen</translation></message>
+  <message><source>Keep the %1 open, or set %2</source>
+    <translation>Halten Sie %1 offen oder setzen Sie %2</translation></message>
+  <message><source>Keep the client open, or use %1</source>
+    <translation>Halten Sie den Client offen oder verwenden Sie %1</translation></message>
+  <message><source>Keep the consumer connected</source>
+    <translation>Halten Sie den Consumer verbunden</translation></message>
+  <message><source>Keep the coordinator of %1 loading</source>
+    <translation>Koordinator von %1 im Ladezustand halten</translation></message>
+  <message><source>Kill %1</source>
+    <translation>%1 hart beenden</translation></message>
+  <message><source>Killed %1</source>
+    <translation>%1 hart beendet</translation></message>
+  <message><source>Kills a broker. Healing starts it again.</source>
+    <translation>Beendet einen Broker hart. Das Beheben startet ihn wieder.</translation></message>
+  <message><source>Lets the request take effect before the error is returned.</source>
+    <translation>Lässt die Anfrage wirksam werden, bevor der Fehler zurückgegeben wird.</translation></message>
+  <message><source>Limit %1 to %2</source>
+    <translation>%1 auf %2 begrenzen</translation></message>
+  <message><source>Limited %1 to %2</source>
+    <translation>%1 auf %2 begrenzt</translation></message>
+  <message><source>Limits the speed of clients' connections, or of the links between brokers.</source>
+    <translation>Begrenzt die Geschwindigkeit der Verbindungen von Clients oder zwischen Brokern.</translation></message>
+  <message><source>Lose %1 responses</source>
+    <translation>%1-Antworten verlieren</translation></message>
+  <message><source>Lose the unreplicated records of %1</source>
+    <translation>Nicht replizierte Records von %1 verlieren</translation></message>
+  <message><source>Lost at least %1 of %2 that only broker %3 had; broker %4 leads now</source>
+    <translation>Verloren: mindestens %1 von %2, nur auf Broker %3 vorhanden; jetzt ist Broker %4 Leader</translation></message>
+  <message><source>Lost the unreplicated records of %1</source>
+    <translation>Nicht replizierte Records von %1 verloren</translation></message>
+  <message><source>Lower %1 or raise %2</source>
+    <translation>Verringern Sie %1 oder erhöhen Sie %2</translation></message>
+  <message><source>Made %1 rebalance</source>
+    <translation>Rebalancing von %1 ausgelöst</translation></message>
+  <message><source>Make consumers ignore duplicates, because kafka-go's Writer has no idempotence</source>
+    <translation>Lassen Sie Consumer Duplikate ignorieren, denn der Writer von kafka-go kennt keine Idempotenz</translation></message>
+  <message><source>Makes a broker's disk sync late, run out of space, or fail.</source>
+    <translation>Lässt den Datenträger eines Brokers verspätet synchronisieren, volllaufen oder ausfallen.</translation></message>
+  <message><source>Makes the cluster as unforgiving as Apache Kafka while the fault lasts.</source>
+    <translation>Macht den Cluster für die Dauer der Störung so unnachsichtig wie Apache Kafka.</translation></message>
+  <message><source>Makes the coordinator of a group or transactional ID answer that it is still loading.</source>
+    <translation>Lässt den Koordinator einer Gruppe oder Transaktions-ID antworten, dass er noch lädt.</translation></message>
+  <message><source>Messages wait in %1 from offset %2</source>
+    <translation>Nachrichten warten ab Offset %2 in %1</translation></message>
+  <message><source>Move the coordinator of %1</source>
+    <translation>Koordinator von %1 verschieben</translation></message>
+  <message><source>Move the coordinator of %1 to %2</source>
+    <translation>Koordinator von %1 zu %2 verschieben</translation></message>
+  <message><source>Move the leader of %1</source>
+    <translation>Leader von %1 verschieben</translation></message>
+  <message><source>Move the leader of %1 to %2</source>
+    <translation>Leader von %1 zu %2 verschieben</translation></message>
+  <message><source>Moved the coordinator of %1</source>
+    <translation>Koordinator von %1 verschoben</translation></message>
+  <message><source>Moved the coordinator of %1 from broker %2 to %3</source>
+    <translation>Koordinator von %1 von Broker %2 zu %3 verschoben</translation></message>
+  <message><source>Moved the coordinator of %1 to %2</source>
+    <translation>Koordinator von %1 zu %2 verschoben</translation></message>
+  <message><source>Moved the leader of %1</source>
+    <translation>Leader von %1 verschoben</translation></message>
+  <message><source>Moved the leader of %1 from broker %2 to %3</source>
+    <translation>Leader von %1 von Broker %2 zu %3 verschoben</translation></message>
+  <message><source>Moved the leader of %1 to %2</source>
+    <translation>Leader von %1 zu %2 verschoben</translation></message>
+  <message><source>Moves the coordinator of a group or transactional ID to another broker.</source>
+    <translation>Verschiebt den Koordinator einer Gruppe oder Transaktions-ID auf einen anderen Broker.</translation></message>
+  <message><source>Names the broker that takes over.</source>
+    <translation>Nennt den Broker, der übernimmt.</translation></message>
+  <message><source>No consumer commits after every message</source>
+    <translation>Kein Consumer committet nach jeder Nachricht</translation></message>
+  <message><source>No consumer received aborted messages</source>
+    <translation>Kein Consumer hat abgebrochene Nachrichten erhalten</translation></message>
+  <message><source>No fault caused this. Each rebalance interrupts consumption.</source>
+    <translation>Keine Störung hat das verursacht. Jedes Rebalancing unterbricht das Lesen.</translation></message>
+  <message><source>No fetch of the process that commits in transactions was seen.</source>
+    <translation>Von dem Prozess, der in Transaktionen committet, wurde kein Abruf beobachtet.</translation></message>
+  <message><source>No group is stuck</source>
+    <translation>Keine Gruppe hängt fest</translation></message>
+  <message><source>No group rebalances too often</source>
+    <translation>Keine Gruppe hat zu häufige Rebalancings</translation></message>
+  <message><source>No group skipped a message</source>
+    <translation>Keine Gruppe hat eine Nachricht übersprungen</translation></message>
+  <message><source>No group with lag has gone the last 60 s without fetching.</source>
+    <translation>Keine Gruppe mit Lag blieb in den letzten 60 s ohne Abruf.</translation></message>
+  <message><source>No key that was sampled was moved by a different hash function.</source>
+    <translation>Kein Key der Stichprobe wurde durch eine andere Hashfunktion verschoben.</translation></message>
+  <message><source>No member missed a rebalance</source>
+    <translation>Kein Mitglied hat ein Rebalancing verpasst</translation></message>
+  <message><source>No member was removed for polling too late.</source>
+    <translation>Kein Mitglied wurde wegen zu späten Pollens entfernt.</translation></message>
+  <message><source>No member's session has timed out so far</source>
+    <translation>Bisher ist keine Session eines Mitglieds abgelaufen</translation></message>
+  <message><source>No process creates a producer per message</source>
+    <translation>Kein Prozess erstellt einen Producer pro Nachricht</translation></message>
+  <message><source>No read_uncommitted fetch returned messages of an aborted transaction.</source>
+    <translation>Kein Abruf mit read_uncommitted lieferte Nachrichten einer abgebrochenen Transaktion.</translation></message>
+  <message><source>No topic is written with two partitioners</source>
+    <translation>Kein Topic wird mit zwei Partitionern beschrieben</translation></message>
+  <message><source>Node %1 truncated its metadata log from offset %2 to %3 to match the quorum leader</source>
+    <translation>Knoten %1 hat sein Metadaten-Log von Offset %2 auf %3 gekürzt, um mit dem Quorum-Leader übereinzustimmen</translation></message>
+  <message><source>Node %1 was elected quorum leader, epoch %2</source>
+    <translation>Knoten %1 wurde zum Quorum-Leader gewählt, Epoche %2</translation></message>
+  <message><source>None did so %1 times in a row.</source>
+    <translation>Keiner tat das %1-mal in Folge.</translation></message>
+  <message><source>None used 20 short-lived producers in a minute.</source>
+    <translation>Keiner hat 20 kurzlebige Producer in einer Minute verwendet.</translation></message>
+  <message><source>Not every broker answered.</source>
+    <translation>Nicht jeder Broker hat geantwortet.</translation></message>
+  <message><source>Offsets %1 to %2 of %3 were never delivered</source>
+    <translation>Die Offsets %1 bis %2 (%3) wurden nie zugestellt</translation></message>
+  <message><source>Pass %1</source><comment>advice</comment>
+    <translation>Übergeben Sie %1</translation></message>
+  <message><source>Pass %1 or %2 to %3</source>
+    <translation>Übergeben Sie %1 oder %2 an %3</translation></message>
+  <message><source>Pass %1 the last processed offset plus one, and check the calls of %2</source>
+    <translation>Übergeben Sie an %1 den zuletzt verarbeiteten Offset plus eins und prüfen Sie die Aufrufe von %2</translation></message>
+  <message><source>Pass %1 to %2</source>
+    <translation>Übergeben Sie %1 an %2</translation></message>
+  <message><source>Pass only processed messages to %1</source>
+    <translation>Übergeben Sie nur verarbeitete Nachrichten an %1</translation></message>
+  <message><source>Pass processed messages to %1, and check the calls of %2</source>
+    <translation>Übergeben Sie verarbeitete Nachrichten an %1 und prüfen Sie die Aufrufe von %2</translation></message>
+  <message><source>Pass processed records to %1, and check the calls of %2</source>
+    <translation>Übergeben Sie verarbeitete Records an %1 und prüfen Sie die Aufrufe von %2</translation></message>
+  <message><source>Pause %1</source>
+    <translation>%1 anhalten</translation></message>
+  <message><source>Paused %1</source>
+    <translation>%1 angehalten</translation></message>
+  <message><source>Perhaps %1 uses %2 and %3 uses %4. There were too few keys to tell.</source>
+    <translation>Vielleicht verwendet %1 %2 und %3 %4. Es gab zu wenige Keys, um das festzustellen.</translation></message>
+  <message><source>Poll more often or raise %1</source>
+    <translation>Pollen Sie häufiger oder erhöhen Sie %1</translation></message>
+  <message><source>Process %1 (%2) used %3 producers within a minute, each for at most two batches</source>
+    <translation>Prozess %1 (%2) verwendete %3 Producer in einer Minute, jeden für höchstens zwei Batches</translation></message>
+  <message><source>Producers put the same key into different partitions of %1</source>
+    <translation>Producer schreiben denselben Key in verschiedene Partitionen von %1</translation></message>
+  <message><source>Quorum leader moved from node %1 to node %2, epoch %3</source>
+    <translation>Der Quorum-Leader wechselte von Knoten %1 zu Knoten %2, Epoche %3</translation></message>
+  <message><source>Raise %1</source><comment>advice</comment>
+    <translation>Erhöhen Sie %1</translation></message>
+  <message><source>Rebalance %1</source>
+    <translation>Rebalancing von %1 auslösen</translation></message>
+  <message><source>Rebalanced %1</source>
+    <translation>Rebalancing von %1 ausgelöst</translation></message>
+  <message><source>Rebalances within a minute of a fault are not counted.</source>
+    <translation>Rebalancings innerhalb einer Minute nach einer Störung zählen nicht.</translation></message>
+  <message><source>Remove %1</source><comment>advice</comment>
+    <translation>Entfernen Sie %1</translation></message>
+  <message><source>Remove the partitioner argument</source>
+    <translation>Entfernen Sie das Argument partitioner</translation></message>
+  <message><source>Removes a member from its group. Name it by its member ID, instance ID or client ID.</source>
+    <translation>Entfernt ein Mitglied aus seiner Gruppe. Geben Sie seine Mitglieds-ID, Instanz-ID oder Client-ID an.</translation></message>
+  <message><source>Restart %1</source>
+    <translation>%1 neu starten</translation></message>
+  <message><source>Restart the consumer after a CRASH event, and resume() what was paused</source>
+    <translation>Starten Sie den Consumer nach einem CRASH-Ereignis neu und setzen Sie Angehaltenes mit resume() fort</translation></message>
+  <message><source>Restarted %1</source>
+    <translation>%1 neu gestartet</translation></message>
+  <message><source>Resume broker %1</source>
+    <translation>Broker %1 fortsetzen</translation></message>
+  <message><source>Return from %1 sooner or raise %2</source>
+    <translation>Kehren Sie früher aus %1 zurück oder erhöhen Sie %2</translation></message>
+  <message><source>Rewound to the snapshot %1</source>
+    <translation>Zum Snapshot %1 zurückgespult</translation></message>
+  <message><source>Set %1</source><comment>advice</comment>
+    <translation>Setzen Sie %1</translation></message>
+  <message><source>Set %1 and %2</source><comment>advice</comment>
+    <translation>Setzen Sie %1 und %2</translation></message>
+  <message><source>Set %1 and %2, and store each offset after processing</source>
+    <translation>Setzen Sie %1 und %2 und speichern Sie jeden Offset nach der Verarbeitung</translation></message>
+  <message><source>Set %1 and call only %2</source>
+    <translation>Setzen Sie %1 und rufen Sie nur %2 auf</translation></message>
+  <message><source>Set %1 to %2 with %3 and a murmur2 hash</source>
+    <translation>Setzen Sie %1 auf %2 mit %3 und einem murmur2-Hash</translation></message>
+  <message><source>Share group %1 archived messages of %2 from offset %3 without dead letters, because %4</source>
+    <translation>Share-Gruppe %1 hat Nachrichten von %2 ab Offset %3 ohne Dead Letters archiviert. Grund: %4</translation></message>
+  <message><source>Slow the disk of %1 by %2</source>
+    <translation>Datenträger von %1 um %2 verlangsamen</translation></message>
+  <message><source>Slowed the disk of %1 by %2</source>
+    <translation>Datenträger von %1 um %2 verlangsamt</translation></message>
+  <message><source>Some fetches were not seen, or came from an unknown process.</source>
+    <translation>Einige Abrufe wurden nicht beobachtet oder kamen von einem unbekannten Prozess.</translation></message>
+  <message><source>Some observations were dropped.</source>
+    <translation>Einige Beobachtungen wurden verworfen.</translation></message>
+  <message><source>Some producers could not be counted</source>
+    <translation>Einige Producer ließen sich nicht zählen</translation></message>
+  <message><source>Start broker %1</source>
+    <translation>Broker %1 starten</translation></message>
+  <message><source>Started answering %1 with %2</source>
+    <translation>%1 wird ab jetzt mit %2 beantwortet</translation></message>
+  <message><source>Started answering %1 with %2 for %3</source>
+    <translation>%1 wird für %3 ab jetzt mit %2 beantwortet</translation></message>
+  <message><source>Started delaying %1 by %2</source>
+    <translation>Verzögerung um %2 begonnen: %1</translation></message>
+  <message><source>Started disconnecting %1</source>
+    <translation>Trennen begonnen: %1</translation></message>
+  <message><source>Started disconnecting %1 at %2 requests</source>
+    <translation>Trennen bei %2-Anfragen begonnen: %1</translation></message>
+  <message><source>Started dropping %1 responses</source>
+    <translation>%1-Antworten werden ab jetzt verworfen</translation></message>
+  <message><source>Started dropping %1 responses to %2</source>
+    <translation>%1-Antworten an %2 werden ab jetzt verworfen</translation></message>
+  <message><source>Started holding %1 requests for %2</source>
+    <translation>%1-Anfragen werden ab jetzt %2 zurückgehalten</translation></message>
+  <message><source>Started holding %1 requests for %2 from %3</source>
+    <translation>%1-Anfragen (%3) werden ab jetzt %2 zurückgehalten</translation></message>
+  <message><source>Started keeping the coordinator of %1 loading</source>
+    <translation>Der Koordinator von %1 bleibt ab jetzt im Ladezustand</translation></message>
+  <message><source>Starts a rebalance of a group.</source>
+    <translation>Startet ein Rebalancing einer Gruppe.</translation></message>
+  <message><source>Stop behaving like Kafka</source>
+    <translation>Nicht mehr wie Kafka verhalten</translation></message>
+  <message><source>Stops a broker cleanly and starts it again.</source>
+    <translation>Stoppt einen Broker sauber und startet ihn wieder.</translation></message>
+  <message><source>Take fewer records with %1 or raise %2</source>
+    <translation>Holen Sie mit %1 weniger Records oder erhöhen Sie %2</translation></message>
+  <message><source>That is allowed with at-least-once delivery. The count includes messages that a client fetched ahead and discarded.</source>
+    <translation>Das ist bei At-least-once-Zustellung erlaubt. Die Zahl enthält Nachrichten, die ein Client vorab abgerufen und verworfen hat.</translation></message>
+  <message><source>The brokers stored %1 with a producer ID.</source>
+    <translation>Die Broker haben %1 mit Producer-ID gespeichert.</translation></message>
+  <message><source>The brokers stored %1.</source>
+    <translation>Die Broker haben %1 gespeichert.</translation></message>
+  <message><source>The first went to %1</source>
+    <translation>Der erste ging an %1</translation></message>
+  <message><source>The leader of %1 moved from broker %2 to %3</source>
+    <translation>Der Leader von %1 wechselte von Broker %2 zu %3</translation></message>
+  <message><source>The partition's leader did not say whether a gap holds messages.</source>
+    <translation>Der Leader der Partition hat nicht mitgeteilt, ob eine Lücke Nachrichten enthält.</translation></message>
+  <message><source>Their process is unknown.</source>
+    <translation>Ihr Prozess ist unbekannt.</translation></message>
+  <message><source>There are too many gaps between its fetches to check them all.</source>
+    <translation>Zwischen ihren Abrufen gibt es zu viele Lücken, um alle zu prüfen.</translation></message>
+  <message><source>Time is up: %1</source>
+    <translation>Abgelaufen: %1</translation></message>
+  <message><source>Took the snapshot %1</source>
+    <translation>Snapshot %1 erstellt</translation></message>
+  <message><source>Use %1</source><comment>advice</comment>
+    <translation>Verwenden Sie %1</translation></message>
+  <message><source>Use %1 and %2</source><comment>advice</comment>
+    <translation>Verwenden Sie %1 und %2</translation></message>
+  <message><source>Used up: %1</source>
+    <translation>Aufgebraucht: %1</translation></message>
+  <message><source>When group %1 is stable: %2</source>
+    <translation>Wenn Gruppe %1 stabil ist: %2</translation></message>
+  <message><source>Withdrawn: %1</source>
+    <translation>Zurückgezogen: %1</translation></message>
+  <message><source>a client asked for an election</source>
+    <translation>ein Client hat eine Wahl angefordert</translation></message>
+  <message><source>a client without an ID</source>
+    <translation>ein Client ohne ID</translation></message>
+  <message><source>a fault evicted %1</source>
+    <translation>eine Störung hat %1 entfernt</translation></message>
+  <message><source>a fault forced a rebalance</source>
+    <translation>eine Störung hat ein Rebalancing erzwungen</translation></message>
+  <message><source>a member</source>
+    <translation>ein Mitglied</translation></message>
+  <message><source>a restarted leader may have lacked records</source>
+    <translation>einem neu gestarteten Leader fehlten möglicherweise Records</translation></message>
+  <message><source>a rewind</source><comment>after "after" or "the cause may be"</comment>
+    <translation>Zurückspulen</translation></message>
+  <message><source>a snapshot</source><comment>after "after" or "the cause may be"</comment>
+    <translation>Snapshot</translation></message>
+  <message><source>after it has taken effect</source>
+    <translation>nachdem sie wirksam wurde</translation></message>
+  <message><source>all clients</source>
+    <translation>alle Clients</translation></message>
+  <message><source>both ways</source>
+    <translation>beide Richtungen</translation></message>
+  <message><source>broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>broker %1 asked to be fenced</source>
+    <translation>Broker %1 bat darum, ausgesperrt zu werden</translation></message>
+  <message><source>broker %1 came back and may have lost records</source>
+    <translation>Broker %1 ist zurück und hat möglicherweise Records verloren</translation></message>
+  <message><source>broker %1 died</source><comment>a cause</comment>
+    <translation>Broker %1 ist ausgefallen</translation></message>
+  <message><source>broker %1 is back</source><comment>a cause</comment>
+    <translation>Broker %1 ist zurück</translation></message>
+  <message><source>broker %1 is shutting down</source>
+    <translation>Broker %1 fährt herunter</translation></message>
+  <message><source>broker %1 restarted</source>
+    <translation>Broker %1 wurde neu gestartet</translation></message>
+  <message><source>broker %1 sent no heartbeat for %2 s</source>
+    <translation>Broker %1 hat %2 s lang keinen Heartbeat gesendet</translation></message>
+  <message><source>broker %1 was unregistered</source>
+    <translation>Broker %1 wurde abgemeldet</translation></message>
+  <message><source>brokers %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>ended</source>
+    <translation>beendet</translation></message>
+  <message><source>every request</source>
+    <translation>jede Anfrage</translation></message>
+  <message><source>fault %1</source>
+    <translation>Störung %1</translation></message>
+  <message><source>for %1</source><comment>a client</comment>
+    <translation>für %1</translation></message>
+  <message><source>for %1</source><comment>a duration</comment>
+    <translation>für %1</translation></message>
+  <message><source>from %1</source>
+    <translation>von %1</translation></message>
+  <message><source>from %1 to %2</source><comment>responses from a broker to a client</comment>
+    <translation>von %1 an %2</translation></message>
+  <message><source>from the %1 request</source><comment>%1 is the 3 of "3rd"</comment>
+    <translation>ab der %1. Anfrage</translation></message>
+  <message><source>group %1</source>
+    <translation>Gruppe %1</translation></message>
+  <message><source>it caught up</source>
+    <translation>er hat aufgeholt</translation></message>
+  <message><source>it fell behind</source>
+    <translation>er geriet in Rückstand</translation></message>
+  <message><source>its assignment settings changed</source>
+    <translation>ihre Einstellungen für die Zuweisung haben sich geändert</translation></message>
+  <message><source>its coordinator could not keep the assignment</source>
+    <translation>ihr Koordinator konnte die Zuweisung nicht beibehalten</translation></message>
+  <message><source>its topics or their partitions changed</source>
+    <translation>ihre Topics oder deren Partitionen haben sich geändert</translation></message>
+  <message><source>kills the leader; records that only it has are lost, even if they were acknowledged</source>
+    <translation>beendet den Leader hart; Records, die nur er hat, gehen verloren, auch wenn sie bestätigt wurden</translation></message>
+  <message><source>like Kafka</source>
+    <translation>wie Kafka</translation></message>
+  <message><source>of a fault</source>
+    <translation>eine Störung</translation></message>
+  <message><source>of a reassignment</source>
+    <translation>eine Neuzuweisung</translation></message>
+  <message><source>on %1</source>
+    <translation>auf %1</translation></message>
+  <message><source>on %1 %2</source><comment>on broker 1 for a client</comment>
+    <translation>auf %1 %2</translation></message>
+  <message><source>once</source>
+    <translation>einmal</translation></message>
+  <message><source>only data from %1</source>
+    <translation>nur Daten von %1</translation></message>
+  <message><source>only the %1 request</source><comment>%1 is the 3 of "3rd"</comment>
+    <translation>nur die %1. Anfrage</translation></message>
+  <message><source>only with acks=all</source>
+    <translation>nur mit acks=all</translation></message>
+  <message><source>partition %1</source>
+    <translation>Partition %1</translation></message>
+  <message><source>process %1</source>
+    <translation>Prozess %1</translation></message>
+  <message><source>responses only</source>
+    <translation>nur Antworten</translation></message>
+  <message><source>stable with %1</source>
+    <translation>stabil, %1</translation></message>
+  <message><source>the cluster</source><comment>after "cut a client from"</comment>
+    <translation>dem Cluster</translation></message>
+  <message><source>the controller returns partitions to their preferred leaders</source>
+    <translation>der Controller gibt Partitionen an ihre bevorzugten Leader zurück</translation></message>
+  <message><source>the others</source><comment>brokers, after "from", "to" or "and"</comment>
+    <translation>den anderen</translation></message>
+  <message><source>the outage of broker %1</source>
+    <translation>Ausfall von Broker %1</translation></message>
+  <message><source>the state of broker %1 changed</source>
+    <translation>der Zustand von Broker %1 hat sich geändert</translation></message>
+  <message><source>to %1</source>
+    <translation>an %1</translation></message>
+  <message><source>topic %1</source>
+    <translation>Topic %1</translation></message>
+  <message><source>traffic between %1 and %2</source>
+    <translation>Traffic zwischen %1 und %2</translation></message>
+  <message><source>traffic from %1 to %2</source>
+    <translation>Traffic von %1 zu %2</translation></message>
+  <message><source>until healed</source>
+    <translation>bis zur Behebung</translation></message>
+  <message><source>user %1</source>
+    <translation>Benutzer %1</translation></message>
+</context>
+<context>
   <name>ErrorText</name>
   <message><source>Already exists</source>
     <translation>Existiert bereits</translation></message>
@@ -11397,7 +12138,7 @@
   <message><source>Its references lead into a cycle.</source>
     <translation>Seine Referenzen führen in einen Zyklus.</translation></message>
   <message><source>Its retention changes together with the brokers', so the plan cannot tell which messages would be lost. Apply topics and settings separately.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seine Aufbewahrung ändert sich zusammen mit der der Broker. Der Plan kann daher nicht sagen, welche Nachrichten verloren gingen. Wenden Sie Topics und Einstellungen getrennt an.</translation></message>
   <message><source>Kafka Streams may keep state in it, so it is never pruned.</source>
     <translation>Kafka Streams speichert darin möglicherweise Zustand, daher wird es nie als überzählig gelöscht.</translation></message>
   <message><source>Kafka cannot remove partitions.</source>
@@ -11417,9 +12158,9 @@
   <message><source>Nothing was applied. Correct the file, or leave these out by kind or prefix.</source>
     <translation>Nichts wurde angewendet. Korrigieren Sie die Datei, oder lassen Sie diese Einträge nach Art oder Präfix aus.</translation></message>
   <message><source>Nothing was compared, because no name starts with %1. Check the prefix.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nichts wurde verglichen, da kein Name mit %1 beginnt. Prüfen Sie das Präfix.</translation></message>
   <message><source>On this %1 plan, the file must give the topic's whole name, %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In diesem Tarif von %1 muss die Datei den vollständigen Namen des Topics angeben: %2.</translation></message>
   <message><source>Only names that start like this: those of topics, subjects and connectors, the resources of ACLs, and the users and client IDs of quotas.</source>
     <translation>Nur Namen, die so beginnen: die von Topics, Subjects und Connectors, die Ressourcen von ACLs sowie die Benutzer und Client-IDs von Quotas.</translation></message>
   <message><source>Only this kind.</source>

@@ -174,6 +174,31 @@
     <translation><numerusform>Create %n API key and add the connection %1</numerusform><numerusform>Create %n API keys and add the connection %1</numerusform></translation></message>
 </context>
 <context>
+  <name>Engine</name>
+  <message numerus="yes"><source>%Ln aborted message(s)</source>
+    <translation><numerusform>%Ln aborted message</numerusform><numerusform>%Ln aborted messages</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln batch(es)</source>
+    <translation><numerusform>%Ln batch</numerusform><numerusform>%Ln batches</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln connection(s)</source>
+    <translation><numerusform>%Ln connection</numerusform><numerusform>%Ln connections</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln day(s)</source>
+    <translation><numerusform>%Ln day</numerusform><numerusform>%Ln days</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln hour(s)</source>
+    <translation><numerusform>%Ln hour</numerusform><numerusform>%Ln hours</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s)</source>
+    <translation><numerusform>%Ln member</numerusform><numerusform>%Ln members</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s)</source>
+    <translation><numerusform>%Ln message</numerusform><numerusform>%Ln messages</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln minute(s)</source>
+    <translation><numerusform>%Ln minute</numerusform><numerusform>%Ln minutes</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s)</source>
+    <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln record(s)</source>
+    <translation><numerusform>%Ln record</numerusform><numerusform>%Ln records</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln second(s)</source>
+    <translation><numerusform>%Ln second</numerusform><numerusform>%Ln seconds</numerusform></translation></message>
+</context>
+<context>
   <name>Events</name>
   <message numerus="yes"><source>%1, %n member(s)</source>
     <translation><numerusform>%1, %n member</numerusform><numerusform>%1, %n members</numerusform></translation></message>

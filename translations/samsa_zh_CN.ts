@@ -4010,6 +4010,747 @@
     <translation>此登录身份看不到该集群；samsa provider clusters 可列出全部集群</translation></message>
 </context>
 <context>
+  <name>Engine</name>
+  <message><source>%1 % of them</source>
+    <translation>概率 %1 %</translation></message>
+  <message><source>%1 ("%2")</source>
+    <translation>%1（“%2”）</translation></message>
+  <message><source>%1 (%2)</source>
+    <translation>%1（%2）</translation></message>
+  <message><source>%1 (in Java's spelling; this client's library is unknown)</source>
+    <translation>%1（采用 Java 的写法；此客户端的库未知）</translation></message>
+  <message><source>%1 The cause may be %2.</source>
+    <translation>%1原因可能是%2。</translation></message>
+  <message><source>%1 after %2</source><comment>messages that were delivered again</comment>
+    <translation>%1，发生在%2 之后</translation></message>
+  <message><source>%1 and %2</source>
+    <translation>%1 和 %2</translation></message>
+  <message><source>%1 asked for a rebalance</source>
+    <translation>%1 请求了再均衡</translation></message>
+  <message><source>%1 because %2</source><comment>a change of partitions, and its cause</comment>
+    <translation>%1，原因：%2</translation></message>
+  <message><source>%1 changed its subscription</source>
+    <translation>%1 更改了订阅</translation></message>
+  <message><source>%1 commits after every message</source>
+    <translation>%1 在每条消息后都提交</translation></message>
+  <message><source>%1 commits in a row each advanced group %2 by one message</source>
+    <translation>连续 %1 次提交，每次只使组 %2 前进一条消息</translation></message>
+  <message><source>%1 d</source>
+    <translation>%1 天</translation></message>
+  <message><source>%1 ends without leaving its group</source>
+    <translation>%1 结束时未离开所在的组</translation></message>
+  <message><source>%1 from %2 are duplicated</source>
+    <translation>来自 %2 的 %1重复了</translation></message>
+  <message><source>%1 from %2 is duplicated</source>
+    <translation>来自 %2 的 %1重复了</translation></message>
+  <message><source>%1 from offset %2 of %3</source>
+    <translation>%3 中从偏移量 %2 起的 %1</translation></message>
+  <message><source>%1 got new leaders</source>
+    <translation>%1有了新 Leader</translation></message>
+  <message><source>%1 got new leaders from outside the ISR</source>
+    <translation>%1从 ISR 之外选出了新 Leader</translation></message>
+  <message><source>%1 h</source>
+    <translation>%1 小时</translation></message>
+  <message><source>%1 has stopped fetching</source>
+    <translation>%1 已停止拉取</translation></message>
+  <message><source>%1 held up group %2 until the session timeout.</source>
+    <translation>%1使组 %2 一直等到会话超时。</translation></message>
+  <message><source>%1 in process %2</source>
+    <translation>进程 %2 中的 %1</translation></message>
+  <message><source>%1 joined</source>
+    <translation>%1 已加入</translation></message>
+  <message><source>%1 keeps creating producers</source>
+    <translation>%1 不断创建生产者</translation></message>
+  <message><source>%1 left</source><comment>a member of a group</comment>
+    <translation>%1 已离开</translation></message>
+  <message><source>%1 left</source><comment>time</comment>
+    <translation>剩余 %1</translation></message>
+  <message><source>%1 left group %2 after its poll interval could have expired, and then carried on</source>
+    <translation>%1 在轮询间隔可能已到期后离开了组 %2，随后又继续运行</translation></message>
+  <message><source>%1 lost its leader</source>
+    <translation>%1 失去了 Leader</translation></message>
+  <message><source>%1 lost their leaders</source>
+    <translation>%1失去了 Leader</translation></message>
+  <message><source>%1 may have received aborted messages</source>
+    <translation>%1 可能收到了已中止的消息</translation></message>
+  <message><source>%1 min</source>
+    <translation>%1 分钟</translation></message>
+  <message><source>%1 missed a rebalance or the poll interval in group %2.</source>
+    <translation>组 %2 中有 %1错过了再均衡或轮询间隔。</translation></message>
+  <message><source>%1 missed max.poll.interval.ms</source>
+    <translation>%1 超出了 max.poll.interval.ms</translation></message>
+  <message><source>%1 ms</source>
+    <translation>%1 毫秒</translation></message>
+  <message><source>%1 of user %2</source>
+    <translation>用户 %2 的 %1</translation></message>
+  <message><source>%1 partition %2</source>
+    <translation>%1 分区 %2</translation></message>
+  <message><source>%1 polls too slowly</source>
+    <translation>%1 轮询过慢</translation></message>
+  <message><source>%1 put the key with hash %2 into partition %3, in the batch at offset %4</source>
+    <translation>%1 将哈希为 %2 的键写入了分区 %3，位于偏移量 %4 处的批次中</translation></message>
+  <message><source>%1 rebalanced %2 times in a minute</source>
+    <translation>%1 在一分钟内再均衡了 %2 次</translation></message>
+  <message><source>%1 received %2</source>
+    <translation>%1 收到了 %2</translation></message>
+  <message><source>%1 received %2 again</source>
+    <translation>%1 再次收到了 %2</translation></message>
+  <message><source>%1 s</source>
+    <translation>%1 秒</translation></message>
+  <message><source>%1 sent no heartbeat within its session timeout</source>
+    <translation>%1 未在会话超时内发送心跳</translation></message>
+  <message><source>%1 skipped %2</source><comment>a group, and a number of messages</comment>
+    <translation>%1 跳过了 %2</translation></message>
+  <message><source>%1 skipped at least %2</source>
+    <translation>%1 至少跳过了 %2</translation></message>
+  <message><source>%1 times</source>
+    <translation>%1 次</translation></message>
+  <message><source>%1 uses %2 and %3 uses %4, so the messages of a key lose their order.</source>
+    <translation>%1 使用 %2，而 %3 使用 %4，因此同一个键的消息会失去顺序。</translation></message>
+  <message><source>%1 was already rebalancing</source>
+    <translation>%1 已在再均衡中</translation></message>
+  <message><source>%1 was removed from its group</source>
+    <translation>%1 已被移出所在的组</translation></message>
+  <message><source>%1 without a fault</source>
+    <translation>%1，当时没有故障</translation></message>
+  <message><source>%1 writes with acks=%2</source>
+    <translation>%1 以 acks=%2 写入</translation></message>
+  <message><source>%1 writes without idempotence</source>
+    <translation>%1 写入时未启用幂等性</translation></message>
+  <message><source>%1, %2</source><comment>conditions of a fault</comment>
+    <translation>%1，%2</translation></message>
+  <message><source>%1, %2</source><comment>numbers of brokers</comment>
+    <translation>%1、%2</translation></message>
+  <message><source>%1, as far as was seen</source>
+    <translation>%1（就已观察到的而言）</translation></message>
+  <message><source>%1, before a rewind</source>
+    <translation>%1（在回退之前）</translation></message>
+  <message><source>%1, before the topic was created again</source>
+    <translation>%1（在重新创建主题之前）</translation></message>
+  <message><source>%1, generation %2: %3</source>
+    <translation>%1，第 %2 代：%3</translation></message>
+  <message><source>%1; for %2: %3</source>
+    <translation>%1；对于 %2：%3</translation></message>
+  <message numerus="yes"><source>%Ln aborted message(s)</source>
+    <translation><numerusform>%Ln 条已中止的消息</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln batch(es)</source>
+    <translation><numerusform>%Ln 个批次</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln connection(s)</source>
+    <translation><numerusform>%Ln 个连接</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln day(s)</source>
+    <translation><numerusform>%Ln 天</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln hour(s)</source>
+    <translation><numerusform>%Ln 小时</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s)</source>
+    <translation><numerusform>%Ln 个成员</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s)</source>
+    <translation><numerusform>%Ln 条消息</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln minute(s)</source>
+    <translation><numerusform>%Ln 分钟</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s)</source>
+    <translation><numerusform>%Ln 个分区</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln record(s)</source>
+    <translation><numerusform>%Ln 条记录</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln second(s)</source>
+    <translation><numerusform>%Ln 秒</numerusform></translation></message>
+  <message><source>1 in %1</source>
+    <translation>概率 1/%1</translation></message>
+  <message><source>A batch was stored in %1 at offsets %2 and %3</source>
+    <translation>同一批次存储在 %1 的偏移量 %2 和 %3 处</translation></message>
+  <message><source>A change of leader can lose acknowledged messages.</source>
+    <translation>Leader 变更可能导致已确认的消息丢失。</translation></message>
+  <message><source>A client's process is unknown, so its fetches cannot be linked to the group.</source>
+    <translation>某个客户端的进程未知，因此无法将其拉取与该组关联。</translation></message>
+  <message><source>A consumer that ends without leaving is noticed only when its session times out.</source>
+    <translation>未离开组就结束的消费者，只有在会话超时后才会被发现。</translation></message>
+  <message><source>A gap between its fetches could not be read to its end.</source>
+    <translation>其拉取之间的某个空缺未能读完。</translation></message>
+  <message><source>A retry after a lost response stores the batch twice.</source>
+    <translation>响应丢失后的重试会使批次被存储两次。</translation></message>
+  <message><source>Aborts an open transaction as if it had timed out.</source>
+    <translation>中止未完成的事务，如同其已超时。</translation></message>
+  <message><source>Affects only clients that logged in as this user.</source>
+    <translation>仅影响以此用户登录的客户端。</translation></message>
+  <message><source>Affects only clients whose client ID matches; * and ? are wildcards.</source>
+    <translation>仅影响客户端 ID 匹配的客户端；* 和 ? 是通配符。</translation></message>
+  <message><source>Affects only connections to these brokers, such as 1 or 1,2.</source>
+    <translation>仅影响到这些 Broker 的连接，例如 1 或 1,2。</translation></message>
+  <message><source>Affects only data from the first brokers to the second, or a cut client's responses.</source>
+    <translation>仅影响从第一组 Broker 到第二组的数据，或发往被切断客户端的响应。</translation></message>
+  <message><source>Affects only requests for matching groups.</source>
+    <translation>仅影响针对匹配组的请求。</translation></message>
+  <message><source>Affects only requests for matching topics.</source>
+    <translation>仅影响针对匹配主题的请求。</translation></message>
+  <message><source>Affects only requests for this partition.</source>
+    <translation>仅影响针对此分区的请求。</translation></message>
+  <message><source>Affects only the clients in this process.</source>
+    <translation>仅影响此进程中的客户端。</translation></message>
+  <message><source>Aged the data by %1</source>
+    <translation>数据已老化 %1</translation></message>
+  <message><source>Allows an error that Kafka would not return there.</source>
+    <translation>允许 Kafka 在该处不会返回的错误。</translation></message>
+  <message><source>Answer %1 with %2</source>
+    <translation>以 %2 响应 %1</translation></message>
+  <message><source>Answered %1 from %2 with %3</source>
+    <translation>已用 %3 响应来自 %2 的 %1</translation></message>
+  <message><source>Answers requests with one of Kafka's errors. A request takes effect only if it would in Kafka.</source>
+    <translation>以 Kafka 的某个错误响应请求。请求仅在 Kafka 中也会生效时才生效。</translation></message>
+  <message><source>At %1: %2</source>
+    <translation>%1 时：%2</translation></message>
+  <message><source>At the start: %1</source>
+    <translation>开始时：%1</translation></message>
+  <message><source>Await %1 before exiting</source>
+    <translation>退出前等待 %1 完成</translation></message>
+  <message><source>Behave like Kafka</source>
+    <translation>模拟 Kafka 的行为</translation></message>
+  <message><source>Break the disk of %1</source>
+    <translation>使 %1 的磁盘失效</translation></message>
+  <message><source>Broke the disk of %1</source>
+    <translation>已使 %1 的磁盘失效</translation></message>
+  <message><source>Broker %1 crashed</source>
+    <translation>Broker %1 已崩溃</translation></message>
+  <message><source>Broker %1 found %2 damaged and copies it from broker %3, from offset %4 on</source>
+    <translation>Broker %1 发现 %2 已损坏，正从 Broker %3 复制，起始偏移量为 %4</translation></message>
+  <message><source>Broker %1 joined the ISR of %2</source>
+    <translation>Broker %1 加入了 %2 的 ISR</translation></message>
+  <message><source>Broker %1 left the ISR of %2</source>
+    <translation>Broker %1 退出了 %2 的 ISR</translation></message>
+  <message><source>Broker %1 started</source>
+    <translation>Broker %1 已启动</translation></message>
+  <message><source>Broker %1 stopped</source>
+    <translation>Broker %1 已停止</translation></message>
+  <message><source>Broker %1 was elected leader of %2</source>
+    <translation>Broker %1 当选为 %2 的 Leader</translation></message>
+  <message><source>Broker %1 was elected leader of %2 from outside the ISR</source>
+    <translation>ISR 之外的 Broker %1 当选为 %2 的 Leader</translation></message>
+  <message><source>Broker %1 was killed</source>
+    <translation>Broker %1 已被强制终止</translation></message>
+  <message><source>Broker %1 was paused</source>
+    <translation>Broker %1 已暂停</translation></message>
+  <message><source>Broker %1 was resumed</source>
+    <translation>Broker %1 已恢复运行</translation></message>
+  <message><source>Call %1 before exiting</source>
+    <translation>退出前调用 %1</translation></message>
+  <message><source>Call %1 in a loop, and resume what was paused</source>
+    <translation>循环调用 %1，并恢复已暂停的部分</translation></message>
+  <message><source>Call %1 on the consumer before exiting</source>
+    <translation>退出前对消费者调用 %1</translation></message>
+  <message><source>Call %1 while processing or raise %2</source>
+    <translation>在处理期间调用 %1，或调高 %2</translation></message>
+  <message><source>Carries out a request late, even if its client has left. Later requests on the connection wait behind it.</source>
+    <translation>推迟执行请求，即使其客户端已离开。该连接上的后续请求会排队等待。</translation></message>
+  <message><source>Carries out a request, and then closes the connection instead of answering.</source>
+    <translation>执行请求，然后关闭连接而不响应。</translation></message>
+  <message><source>Chooses another sequence of draws for --chance.</source>
+    <translation>为 --chance 选择另一个随机序列。</translation></message>
+  <message><source>Close the consumer before exiting</source>
+    <translation>退出前关闭消费者</translation></message>
+  <message><source>Closes clients' connections now. With an API or a trigger, it closes them when a request arrives.</source>
+    <translation>立即关闭客户端的连接。若指定了 API 或触发条件，则在请求到达时关闭。</translation></message>
+  <message><source>Commit once per poll(), or pass %1</source>
+    <translation>每次 poll() 只提交一次，或传入 %1</translation></message>
+  <message><source>Commit once per poll(), or set %1</source>
+    <translation>每次 poll() 只提交一次，或设置 %1</translation></message>
+  <message><source>Commit or store the last processed offset plus one, and check the calls of seek and assign</source>
+    <translation>提交或存储最后处理的偏移量加一，并检查对 seek 和 assign 的调用</translation></message>
+  <message><source>Compacted %1</source>
+    <translation>已压实 %1</translation></message>
+  <message><source>Connect one %1 and share it</source>
+    <translation>只连接一个 %1 并共用</translation></message>
+  <message><source>Create one %1 and share it</source>
+    <translation>只创建一个 %1 并共用</translation></message>
+  <message><source>Create one %1 or %2 and share it</source>
+    <translation>只创建一个 %1 或 %2 并共用</translation></message>
+  <message><source>Create one producer and share it</source>
+    <translation>只创建一个生产者并共用</translation></message>
+  <message><source>Cut %1 from %2</source><comment>a fault</comment>
+    <translation>切断 %1 与 %2 的连接</translation></message>
+  <message><source>Cut %1 from %2</source><comment>past tense</comment>
+    <translation>已切断 %1 与 %2 的连接</translation></message>
+  <message><source>Cuts brokers off from each other, or clients from brokers. Data waits, and no connection closes.</source>
+    <translation>切断 Broker 之间或客户端与 Broker 之间的通信。数据会等待，连接不会关闭。</translation></message>
+  <message><source>Cuts off a partition's leader, waits for a write, and kills it. Records that only the leader had are lost.</source>
+    <translation>切断分区的 Leader，等待一次写入，然后将其强制终止。仅存在于 Leader 上的记录会丢失。</translation></message>
+  <message><source>Delay %1 by %2</source>
+    <translation>将 %1 延迟 %2</translation></message>
+  <message><source>Delays clients' requests, or the traffic between brokers, and keeps the order.</source>
+    <translation>延迟客户端的请求或 Broker 之间的流量，并保持顺序。</translation></message>
+  <message><source>Disconnect %1</source>
+    <translation>断开 %1</translation></message>
+  <message><source>Disconnect %1 at %2 requests</source>
+    <translation>在 %2 请求时断开 %1</translation></message>
+  <message><source>Disconnected %1</source>
+    <translation>已断开 %1</translation></message>
+  <message><source>Disconnected %1 when it sent %2</source>
+    <translation>已在 %1 发送 %2 时将其断开</translation></message>
+  <message><source>Disconnected %1, which closed %2</source>
+    <translation>已断开 %1，关闭了 %2</translation></message>
+  <message><source>Dropped a %1 response to %2</source>
+    <translation>已丢弃发往 %2 的一个 %1 响应</translation></message>
+  <message><source>Dropped an %1 response to %2</source>
+    <translation>已丢弃发往 %2 的一个 %1 响应</translation></message>
+  <message><source>Each commit is a replicated write, which limits its throughput.</source>
+    <translation>每次提交都是一次需要复制的写入，这会限制其吞吐量。</translation></message>
+  <message><source>Each one pays for new connections and metadata, and batches nothing.</source>
+    <translation>每个生产者都要重新建立连接并获取元数据，且无法合并批次。</translation></message>
+  <message><source>Elects another in-sync replica as the partition's leader.</source>
+    <translation>将另一个已同步副本选为该分区的 Leader。</translation></message>
+  <message><source>Ended: %1</source>
+    <translation>已结束：%1</translation></message>
+  <message><source>Ends the fault after this long, such as 10s.</source>
+    <translation>经过这段时间后结束故障，例如 10s。</translation></message>
+  <message><source>Ends the fault after this many hits.</source>
+    <translation>命中这么多次后结束故障。</translation></message>
+  <message><source>Every %1 to %2: %3</source>
+    <translation>每隔 %1 到 %2：%3</translation></message>
+  <message><source>Every %1: %2</source>
+    <translation>每隔 %1：%2</translation></message>
+  <message><source>Every message that a commit passed had been delivered to its group.</source>
+    <translation>提交所越过的每条消息都已投递给相应的组。</translation></message>
+  <message><source>Every producer is idempotent</source>
+    <translation>所有生产者都是幂等的</translation></message>
+  <message><source>Every producer waits for all in-sync replicas</source>
+    <translation>所有生产者都等待全部已同步副本</translation></message>
+  <message><source>Evict %1 from %2</source>
+    <translation>将 %1 逐出 %2</translation></message>
+  <message><source>Evicted %1 from %2</source>
+    <translation>已将 %1 逐出 %2</translation></message>
+  <message><source>Expire the transaction of %1</source>
+    <translation>使 %1 的事务超时</translation></message>
+  <message><source>Expired the open transaction of %1</source>
+    <translation>已使 %1 未完成的事务超时</translation></message>
+  <message><source>Expired the transaction of %1</source>
+    <translation>已使 %1 的事务超时</translation></message>
+  <message><source>Fence the producer %1</source>
+    <translation>隔离生产者 %1</translation></message>
+  <message><source>Fenced the producer %1</source>
+    <translation>已隔离生产者 %1</translation></message>
+  <message><source>Fenced the producer of %1</source>
+    <translation>已隔离 %1 的生产者</translation></message>
+  <message><source>Fences a transactional producer as its successor would, and aborts its open transaction.</source>
+    <translation>像后继者那样隔离事务生产者，并中止其未完成的事务。</translation></message>
+  <message><source>Fill the disk of %1</source>
+    <translation>写满 %1 的磁盘</translation></message>
+  <message><source>Filled the disk of %1</source>
+    <translation>已写满 %1 的磁盘</translation></message>
+  <message><source>Fires at the Nth matching request in the cluster, once unless --times says more.</source>
+    <translation>在集群中第 N 个匹配的请求时触发；除非 --times 指定更多次，否则只触发一次。</translation></message>
+  <message><source>Fires with this probability, such as 0.02, 2% or 1/50.</source>
+    <translation>以此概率触发，例如 0.02、2% 或 1/50。</translation></message>
+  <message><source>Freezes a broker's process. Healing resumes it.</source>
+    <translation>冻结 Broker 的进程。修复后会恢复运行。</translation></message>
+  <message><source>Heal the script's faults</source>
+    <translation>修复脚本的故障</translation></message>
+  <message><source>Healed: %1</source>
+    <translation>已修复：%1</translation></message>
+  <message><source>Held back %1 from %2</source>
+    <translation>已扣留来自 %2 的 %1</translation></message>
+  <message><source>Hold %1 requests for %2</source>
+    <translation>将 %1 请求扣留 %2</translation></message>
+  <message><source>It committed past messages that were never delivered to it.</source>
+    <translation>其提交越过了从未投递给它的消息。</translation></message>
+  <message><source>It is not known whether %1 skipped messages</source>
+    <translation>无法确定 %1 是否跳过了消息</translation></message>
+  <message><source>It never learns whether a message was stored.</source>
+    <translation>它永远无法得知消息是否已存储。</translation></message>
+  <message><source>It reads with read_uncommitted, and a transaction's outcome is not known yet.</source>
+    <translation>它以 read_uncommitted 读取，且某个事务的结果尚未可知。</translation></message>
+  <message><source>It reads with read_uncommitted.</source>
+    <translation>它以 read_uncommitted 读取。</translation></message>
+  <message><source>It retried after a lost response or an error, without a producer ID.</source>
+    <translation>它在响应丢失或出错后进行了重试，且没有生产者 ID。</translation></message>
+  <message><source>It wrote %1 that way</source>
+    <translation>它以这种方式写入了 %1</translation></message>
+  <message><source>It wrote %1 without a producer ID</source>
+    <translation>它写入了 %1，均没有生产者 ID</translation></message>
+  <message><source>Its fetches cannot be told from those of another group in the same process.</source>
+    <translation>无法将其拉取与同一进程中另一个组的拉取区分开。</translation></message>
+  <message><source>Its members send heartbeats, but fetched nothing for %1 s after %2.</source>
+    <translation>其成员仍在发送心跳，但在%2 之后已有 %1 秒未拉取。</translation></message>
+  <message><source>Its members send heartbeats, but fetched nothing for %1 s.</source>
+    <translation>其成员仍在发送心跳，但已有 %1 秒未拉取。</translation></message>
+  <message><source>Keep calling %1 after errors</source>
+    <translation>出错后继续调用 %1</translation></message>
+  <message><source>Keep calling %1 after errors, and resume what was paused</source>
+    <translation>出错后继续调用 %1，并恢复已暂停的部分</translation></message>
+  <message><source>Keep calling poll() after errors, and resume() what was paused</source>
+    <translation>出错后继续调用 poll()，并用 resume() 恢复已暂停的部分</translation></message>
+  <message><source>Keep consumers open and subscribed</source>
+    <translation>保持消费者开启并处于订阅状态</translation></message>
+  <message><source>Keep consumers open and subscribed, or set %1</source>
+    <translation>保持消费者开启并处于订阅状态，或设置 %1</translation></message>
+  <message><source>Keep polling after errors, and resume what was paused</source>
+    <translation>出错后继续轮询，并恢复已暂停的部分</translation></message>
+  <message><source>Keep the %1 open</source>
+    <translation>保持 %1 开启</translation></message>
+  <message><source>Keep the %1 open, or set %2</source>
+    <translation>保持 %1 开启，或设置 %2</translation></message>
+  <message><source>Keep the client open, or use %1</source>
+    <translation>保持客户端开启，或使用 %1</translation></message>
+  <message><source>Keep the consumer connected</source>
+    <translation>保持消费者连接</translation></message>
+  <message><source>Keep the coordinator of %1 loading</source>
+    <translation>使 %1 的协调器保持加载中</translation></message>
+  <message><source>Kill %1</source>
+    <translation>强制终止 %1</translation></message>
+  <message><source>Killed %1</source>
+    <translation>已强制终止 %1</translation></message>
+  <message><source>Kills a broker. Healing starts it again.</source>
+    <translation>强制终止 Broker。修复后会再次启动。</translation></message>
+  <message><source>Lets the request take effect before the error is returned.</source>
+    <translation>先让请求生效，再返回错误。</translation></message>
+  <message><source>Limit %1 to %2</source>
+    <translation>将 %1 限速为 %2</translation></message>
+  <message><source>Limited %1 to %2</source>
+    <translation>已将 %1 限速为 %2</translation></message>
+  <message><source>Limits the speed of clients' connections, or of the links between brokers.</source>
+    <translation>限制客户端连接或 Broker 之间链路的速度。</translation></message>
+  <message><source>Lose %1 responses</source>
+    <translation>丢弃 %1 响应</translation></message>
+  <message><source>Lose the unreplicated records of %1</source>
+    <translation>丢弃 %1 中未复制的记录</translation></message>
+  <message><source>Lost at least %1 of %2 that only broker %3 had; broker %4 leads now</source>
+    <translation>%2 中至少丢失了 %1（仅存在于 Broker %3 上）；现在 Broker %4 是 Leader</translation></message>
+  <message><source>Lost the unreplicated records of %1</source>
+    <translation>已丢弃 %1 中未复制的记录</translation></message>
+  <message><source>Lower %1 or raise %2</source>
+    <translation>调低 %1 或调高 %2</translation></message>
+  <message><source>Made %1 rebalance</source>
+    <translation>已使 %1 再均衡</translation></message>
+  <message><source>Make consumers ignore duplicates, because kafka-go's Writer has no idempotence</source>
+    <translation>让消费者忽略重复消息，因为 kafka-go 的 Writer 不支持幂等性</translation></message>
+  <message><source>Makes a broker's disk sync late, run out of space, or fail.</source>
+    <translation>使 Broker 的磁盘同步变慢、空间耗尽或失效。</translation></message>
+  <message><source>Makes the cluster as unforgiving as Apache Kafka while the fault lasts.</source>
+    <translation>在故障期间使集群像 Apache Kafka 一样严格。</translation></message>
+  <message><source>Makes the coordinator of a group or transactional ID answer that it is still loading.</source>
+    <translation>使组或事务 ID 的协调器回答仍在加载。</translation></message>
+  <message><source>Messages wait in %1 from offset %2</source>
+    <translation>%1 中从偏移量 %2 起有消息在等待</translation></message>
+  <message><source>Move the coordinator of %1</source>
+    <translation>迁移 %1 的协调器</translation></message>
+  <message><source>Move the coordinator of %1 to %2</source>
+    <translation>将 %1 的协调器迁移到 %2</translation></message>
+  <message><source>Move the leader of %1</source>
+    <translation>迁移 %1 的 Leader</translation></message>
+  <message><source>Move the leader of %1 to %2</source>
+    <translation>将 %1 的 Leader 迁移到 %2</translation></message>
+  <message><source>Moved the coordinator of %1</source>
+    <translation>已迁移 %1 的协调器</translation></message>
+  <message><source>Moved the coordinator of %1 from broker %2 to %3</source>
+    <translation>已将 %1 的协调器从 Broker %2 迁移到 %3</translation></message>
+  <message><source>Moved the coordinator of %1 to %2</source>
+    <translation>已将 %1 的协调器迁移到 %2</translation></message>
+  <message><source>Moved the leader of %1</source>
+    <translation>已迁移 %1 的 Leader</translation></message>
+  <message><source>Moved the leader of %1 from broker %2 to %3</source>
+    <translation>已将 %1 的 Leader 从 Broker %2 迁移到 %3</translation></message>
+  <message><source>Moved the leader of %1 to %2</source>
+    <translation>已将 %1 的 Leader 迁移到 %2</translation></message>
+  <message><source>Moves the coordinator of a group or transactional ID to another broker.</source>
+    <translation>将组或事务 ID 的协调器迁移到另一个 Broker。</translation></message>
+  <message><source>Names the broker that takes over.</source>
+    <translation>指定接管的 Broker。</translation></message>
+  <message><source>No consumer commits after every message</source>
+    <translation>没有消费者在每条消息后提交</translation></message>
+  <message><source>No consumer received aborted messages</source>
+    <translation>没有消费者收到已中止的消息</translation></message>
+  <message><source>No fault caused this. Each rebalance interrupts consumption.</source>
+    <translation>这不是故障引起的。每次再均衡都会中断消费。</translation></message>
+  <message><source>No fetch of the process that commits in transactions was seen.</source>
+    <translation>未观察到在事务中提交的进程有任何拉取。</translation></message>
+  <message><source>No group is stuck</source>
+    <translation>没有组卡住</translation></message>
+  <message><source>No group rebalances too often</source>
+    <translation>没有组过于频繁地再均衡</translation></message>
+  <message><source>No group skipped a message</source>
+    <translation>没有组跳过消息</translation></message>
+  <message><source>No group with lag has gone the last 60 s without fetching.</source>
+    <translation>没有存在积压的组在最近 60 秒内未拉取。</translation></message>
+  <message><source>No key that was sampled was moved by a different hash function.</source>
+    <translation>抽样的键都没有因哈希函数不同而换分区。</translation></message>
+  <message><source>No member missed a rebalance</source>
+    <translation>没有成员错过再均衡</translation></message>
+  <message><source>No member was removed for polling too late.</source>
+    <translation>没有成员因轮询过晚而被移除。</translation></message>
+  <message><source>No member's session has timed out so far</source>
+    <translation>目前没有成员的会话超时</translation></message>
+  <message><source>No process creates a producer per message</source>
+    <translation>没有进程为每条消息创建生产者</translation></message>
+  <message><source>No read_uncommitted fetch returned messages of an aborted transaction.</source>
+    <translation>没有 read_uncommitted 拉取返回已中止事务的消息。</translation></message>
+  <message><source>No topic is written with two partitioners</source>
+    <translation>没有主题被两种分区器写入</translation></message>
+  <message><source>Node %1 truncated its metadata log from offset %2 to %3 to match the quorum leader</source>
+    <translation>节点 %1 将元数据日志从偏移量 %2 截断到 %3，以与仲裁 Leader 一致</translation></message>
+  <message><source>Node %1 was elected quorum leader, epoch %2</source>
+    <translation>节点 %1 当选为仲裁 Leader，纪元 %2</translation></message>
+  <message><source>None did so %1 times in a row.</source>
+    <translation>没有消费者连续 %1 次这样做。</translation></message>
+  <message><source>None used 20 short-lived producers in a minute.</source>
+    <translation>没有进程在一分钟内使用 20 个短命的生产者。</translation></message>
+  <message><source>Not every broker answered.</source>
+    <translation>并非所有 Broker 都已响应。</translation></message>
+  <message><source>Offsets %1 to %2 of %3 were never delivered</source>
+    <translation>%3 的偏移量 %1 到 %2 从未被投递</translation></message>
+  <message><source>Pass %1</source><comment>advice</comment>
+    <translation>传入 %1</translation></message>
+  <message><source>Pass %1 or %2 to %3</source>
+    <translation>向 %3 传入 %1 或 %2</translation></message>
+  <message><source>Pass %1 the last processed offset plus one, and check the calls of %2</source>
+    <translation>向 %1 传入最后处理的偏移量加一，并检查对 %2 的调用</translation></message>
+  <message><source>Pass %1 to %2</source>
+    <translation>向 %2 传入 %1</translation></message>
+  <message><source>Pass only processed messages to %1</source>
+    <translation>只将已处理的消息传给 %1</translation></message>
+  <message><source>Pass processed messages to %1, and check the calls of %2</source>
+    <translation>将已处理的消息传给 %1，并检查对 %2 的调用</translation></message>
+  <message><source>Pass processed records to %1, and check the calls of %2</source>
+    <translation>将已处理的记录传给 %1，并检查对 %2 的调用</translation></message>
+  <message><source>Pause %1</source>
+    <translation>暂停 %1</translation></message>
+  <message><source>Paused %1</source>
+    <translation>已暂停 %1</translation></message>
+  <message><source>Perhaps %1 uses %2 and %3 uses %4. There were too few keys to tell.</source>
+    <translation>%1 可能使用 %2，而 %3 使用 %4。键太少，无法确定。</translation></message>
+  <message><source>Poll more often or raise %1</source>
+    <translation>更频繁地轮询，或调高 %1</translation></message>
+  <message><source>Process %1 (%2) used %3 producers within a minute, each for at most two batches</source>
+    <translation>进程 %1（%2）在一分钟内使用了 %3 个生产者，每个最多写入两个批次</translation></message>
+  <message><source>Producers put the same key into different partitions of %1</source>
+    <translation>生产者将相同的键写入了 %1 的不同分区</translation></message>
+  <message><source>Quorum leader moved from node %1 to node %2, epoch %3</source>
+    <translation>仲裁 Leader 从节点 %1 转移到了节点 %2，纪元 %3</translation></message>
+  <message><source>Raise %1</source><comment>advice</comment>
+    <translation>调高 %1</translation></message>
+  <message><source>Rebalance %1</source>
+    <translation>再均衡 %1</translation></message>
+  <message><source>Rebalanced %1</source>
+    <translation>已再均衡 %1</translation></message>
+  <message><source>Rebalances within a minute of a fault are not counted.</source>
+    <translation>故障后一分钟内的再均衡不计入。</translation></message>
+  <message><source>Remove %1</source><comment>advice</comment>
+    <translation>移除 %1</translation></message>
+  <message><source>Remove the partitioner argument</source>
+    <translation>移除 partitioner 参数</translation></message>
+  <message><source>Removes a member from its group. Name it by its member ID, instance ID or client ID.</source>
+    <translation>将成员移出所在的组。用成员 ID、实例 ID 或客户端 ID 指定。</translation></message>
+  <message><source>Restart %1</source>
+    <translation>重启 %1</translation></message>
+  <message><source>Restart the consumer after a CRASH event, and resume() what was paused</source>
+    <translation>在 CRASH 事件后重启消费者，并用 resume() 恢复已暂停的部分</translation></message>
+  <message><source>Restarted %1</source>
+    <translation>已重启 %1</translation></message>
+  <message><source>Resume broker %1</source>
+    <translation>恢复 Broker %1</translation></message>
+  <message><source>Return from %1 sooner or raise %2</source>
+    <translation>尽早从 %1 返回，或调高 %2</translation></message>
+  <message><source>Rewound to the snapshot %1</source>
+    <translation>已回退到快照 %1</translation></message>
+  <message><source>Set %1</source><comment>advice</comment>
+    <translation>设置 %1</translation></message>
+  <message><source>Set %1 and %2</source><comment>advice</comment>
+    <translation>设置 %1 和 %2</translation></message>
+  <message><source>Set %1 and %2, and store each offset after processing</source>
+    <translation>设置 %1 和 %2，并在处理后存储每个偏移量</translation></message>
+  <message><source>Set %1 and call only %2</source>
+    <translation>设置 %1，并且只调用 %2</translation></message>
+  <message><source>Set %1 to %2 with %3 and a murmur2 hash</source>
+    <translation>将 %1 设为 %2，并使用 %3 和 murmur2 哈希</translation></message>
+  <message><source>Share group %1 archived messages of %2 from offset %3 without dead letters, because %4</source>
+    <translation>共享组 %1 归档了 %2 中从偏移量 %3 起的消息，且未写入死信，原因：%4</translation></message>
+  <message><source>Slow the disk of %1 by %2</source>
+    <translation>使 %1 的磁盘变慢 %2</translation></message>
+  <message><source>Slowed the disk of %1 by %2</source>
+    <translation>已使 %1 的磁盘变慢 %2</translation></message>
+  <message><source>Some fetches were not seen, or came from an unknown process.</source>
+    <translation>部分拉取未被观察到，或来自未知进程。</translation></message>
+  <message><source>Some observations were dropped.</source>
+    <translation>部分观测数据已被丢弃。</translation></message>
+  <message><source>Some producers could not be counted</source>
+    <translation>部分生产者无法统计</translation></message>
+  <message><source>Start broker %1</source>
+    <translation>启动 Broker %1</translation></message>
+  <message><source>Started answering %1 with %2</source>
+    <translation>开始以 %2 响应 %1</translation></message>
+  <message><source>Started answering %1 with %2 for %3</source>
+    <translation>开始以 %2 响应 %3 的 %1</translation></message>
+  <message><source>Started delaying %1 by %2</source>
+    <translation>开始将 %1 延迟 %2</translation></message>
+  <message><source>Started disconnecting %1</source>
+    <translation>开始断开 %1</translation></message>
+  <message><source>Started disconnecting %1 at %2 requests</source>
+    <translation>开始在 %2 请求时断开 %1</translation></message>
+  <message><source>Started dropping %1 responses</source>
+    <translation>开始丢弃 %1 响应</translation></message>
+  <message><source>Started dropping %1 responses to %2</source>
+    <translation>开始丢弃发往 %2 的 %1 响应</translation></message>
+  <message><source>Started holding %1 requests for %2</source>
+    <translation>开始将 %1 请求扣留 %2</translation></message>
+  <message><source>Started holding %1 requests for %2 from %3</source>
+    <translation>开始将来自 %3 的 %1 请求扣留 %2</translation></message>
+  <message><source>Started keeping the coordinator of %1 loading</source>
+    <translation>开始使 %1 的协调器保持加载中</translation></message>
+  <message><source>Starts a rebalance of a group.</source>
+    <translation>触发组的再均衡。</translation></message>
+  <message><source>Stop behaving like Kafka</source>
+    <translation>停止模拟 Kafka 的行为</translation></message>
+  <message><source>Stops a broker cleanly and starts it again.</source>
+    <translation>正常停止 Broker 并再次启动。</translation></message>
+  <message><source>Take fewer records with %1 or raise %2</source>
+    <translation>用 %1 获取更少的记录，或调高 %2</translation></message>
+  <message><source>That is allowed with at-least-once delivery. The count includes messages that a client fetched ahead and discarded.</source>
+    <translation>这在至少一次投递中是允许的。该数量包含客户端预取后丢弃的消息。</translation></message>
+  <message><source>The brokers stored %1 with a producer ID.</source>
+    <translation>Broker 存储了 %1，均带有生产者 ID。</translation></message>
+  <message><source>The brokers stored %1.</source>
+    <translation>Broker 存储了 %1。</translation></message>
+  <message><source>The first went to %1</source>
+    <translation>第一个写入了 %1</translation></message>
+  <message><source>The leader of %1 moved from broker %2 to %3</source>
+    <translation>%1 的 Leader 从 Broker %2 转移到了 %3</translation></message>
+  <message><source>The partition's leader did not say whether a gap holds messages.</source>
+    <translation>分区的 Leader 未说明空缺中是否有消息。</translation></message>
+  <message><source>Their process is unknown.</source>
+    <translation>其进程未知。</translation></message>
+  <message><source>There are too many gaps between its fetches to check them all.</source>
+    <translation>其拉取之间的空缺太多，无法全部检查。</translation></message>
+  <message><source>Time is up: %1</source>
+    <translation>时间已到：%1</translation></message>
+  <message><source>Took the snapshot %1</source>
+    <translation>已创建快照 %1</translation></message>
+  <message><source>Use %1</source><comment>advice</comment>
+    <translation>使用 %1</translation></message>
+  <message><source>Use %1 and %2</source><comment>advice</comment>
+    <translation>使用 %1 和 %2</translation></message>
+  <message><source>Used up: %1</source>
+    <translation>次数已用完：%1</translation></message>
+  <message><source>When group %1 is stable: %2</source>
+    <translation>当组 %1 稳定时：%2</translation></message>
+  <message><source>Withdrawn: %1</source>
+    <translation>已撤回：%1</translation></message>
+  <message><source>a client asked for an election</source>
+    <translation>客户端请求了选举</translation></message>
+  <message><source>a client without an ID</source>
+    <translation>没有 ID 的客户端</translation></message>
+  <message><source>a fault evicted %1</source>
+    <translation>故障逐出了 %1</translation></message>
+  <message><source>a fault forced a rebalance</source>
+    <translation>故障强制触发了再均衡</translation></message>
+  <message><source>a member</source>
+    <translation>某个成员</translation></message>
+  <message><source>a restarted leader may have lacked records</source>
+    <translation>重启的 Leader 可能缺少记录</translation></message>
+  <message><source>a rewind</source><comment>after "after" or "the cause may be"</comment>
+    <translation>回退</translation></message>
+  <message><source>a snapshot</source><comment>after "after" or "the cause may be"</comment>
+    <translation>快照</translation></message>
+  <message><source>after it has taken effect</source>
+    <translation>在请求生效之后</translation></message>
+  <message><source>all clients</source>
+    <translation>所有客户端</translation></message>
+  <message><source>both ways</source>
+    <translation>双向</translation></message>
+  <message><source>broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>broker %1 asked to be fenced</source>
+    <translation>Broker %1 请求被隔离</translation></message>
+  <message><source>broker %1 came back and may have lost records</source>
+    <translation>Broker %1 已恢复，且可能丢失了记录</translation></message>
+  <message><source>broker %1 died</source><comment>a cause</comment>
+    <translation>Broker %1 已宕机</translation></message>
+  <message><source>broker %1 is back</source><comment>a cause</comment>
+    <translation>Broker %1 已恢复</translation></message>
+  <message><source>broker %1 is shutting down</source>
+    <translation>Broker %1 正在关闭</translation></message>
+  <message><source>broker %1 restarted</source>
+    <translation>Broker %1 已重启</translation></message>
+  <message><source>broker %1 sent no heartbeat for %2 s</source>
+    <translation>Broker %1 已 %2 秒未发送心跳</translation></message>
+  <message><source>broker %1 was unregistered</source>
+    <translation>Broker %1 已注销</translation></message>
+  <message><source>brokers %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>ended</source>
+    <translation>已结束</translation></message>
+  <message><source>every request</source>
+    <translation>每个请求</translation></message>
+  <message><source>fault %1</source>
+    <translation>故障 %1</translation></message>
+  <message><source>for %1</source><comment>a client</comment>
+    <translation>针对 %1</translation></message>
+  <message><source>for %1</source><comment>a duration</comment>
+    <translation>持续 %1</translation></message>
+  <message><source>from %1</source>
+    <translation>来自 %1</translation></message>
+  <message><source>from %1 to %2</source><comment>responses from a broker to a client</comment>
+    <translation>从 %1 发往 %2</translation></message>
+  <message><source>from the %1 request</source><comment>%1 is the 3 of "3rd"</comment>
+    <translation>从第 %1 个请求起</translation></message>
+  <message><source>group %1</source>
+    <translation>组 %1</translation></message>
+  <message><source>it caught up</source>
+    <translation>它已追上</translation></message>
+  <message><source>it fell behind</source>
+    <translation>它已落后</translation></message>
+  <message><source>its assignment settings changed</source>
+    <translation>其分配配置发生了变化</translation></message>
+  <message><source>its coordinator could not keep the assignment</source>
+    <translation>其协调器未能保留分配</translation></message>
+  <message><source>its topics or their partitions changed</source>
+    <translation>其主题或主题的分区发生了变化</translation></message>
+  <message><source>kills the leader; records that only it has are lost, even if they were acknowledged</source>
+    <translation>强制终止 Leader；仅存在于其上的记录会丢失，即使已被确认</translation></message>
+  <message><source>like Kafka</source>
+    <translation>与 Kafka 一致</translation></message>
+  <message><source>of a fault</source>
+    <translation>故障</translation></message>
+  <message><source>of a reassignment</source>
+    <translation>重分配</translation></message>
+  <message><source>on %1</source>
+    <translation>在 %1 上</translation></message>
+  <message><source>on %1 %2</source><comment>on broker 1 for a client</comment>
+    <translation>在 %1 上，%2</translation></message>
+  <message><source>once</source>
+    <translation>一次</translation></message>
+  <message><source>only data from %1</source>
+    <translation>仅来自 %1 的数据</translation></message>
+  <message><source>only the %1 request</source><comment>%1 is the 3 of "3rd"</comment>
+    <translation>仅第 %1 个请求</translation></message>
+  <message><source>only with acks=all</source>
+    <translation>仅限 acks=all</translation></message>
+  <message><source>partition %1</source>
+    <translation>分区 %1</translation></message>
+  <message><source>process %1</source>
+    <translation>进程 %1</translation></message>
+  <message><source>responses only</source>
+    <translation>仅响应</translation></message>
+  <message><source>stable with %1</source>
+    <translation>已稳定，共 %1</translation></message>
+  <message><source>the cluster</source><comment>after "cut a client from"</comment>
+    <translation>集群</translation></message>
+  <message><source>the controller returns partitions to their preferred leaders</source>
+    <translation>控制器将分区交还给首选 Leader</translation></message>
+  <message><source>the others</source><comment>brokers, after "from", "to" or "and"</comment>
+    <translation>其他 Broker</translation></message>
+  <message><source>the outage of broker %1</source>
+    <translation>Broker %1 的中断</translation></message>
+  <message><source>the state of broker %1 changed</source>
+    <translation>Broker %1 的状态发生了变化</translation></message>
+  <message><source>to %1</source>
+    <translation>发往 %1</translation></message>
+  <message><source>topic %1</source>
+    <translation>主题 %1</translation></message>
+  <message><source>traffic between %1 and %2</source>
+    <translation>%1 与 %2 之间的流量</translation></message>
+  <message><source>traffic from %1 to %2</source>
+    <translation>从 %1 到 %2 的流量</translation></message>
+  <message><source>until healed</source>
+    <translation>直到修复</translation></message>
+  <message><source>user %1</source>
+    <translation>用户 %1</translation></message>
+</context>
+<context>
   <name>ErrorText</name>
   <message><source>Already exists</source>
     <translation>已存在</translation></message>
@@ -11397,7 +12138,7 @@
   <message><source>Its references lead into a cycle.</source>
     <translation>其引用形成了循环。</translation></message>
   <message><source>Its retention changes together with the brokers', so the plan cannot tell which messages would be lost. Apply topics and settings separately.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其保留设置与 Broker 的保留设置同时更改，因此计划无法判断哪些消息会丢失。请分别应用主题和设置。</translation></message>
   <message><source>Kafka Streams may keep state in it, so it is never pruned.</source>
     <translation>Kafka Streams 可能在其中保存状态，因此从不作为多余项删除。</translation></message>
   <message><source>Kafka cannot remove partitions.</source>
@@ -11417,9 +12158,9 @@
   <message><source>Nothing was applied. Correct the file, or leave these out by kind or prefix.</source>
     <translation>未应用任何内容。请更正文件，或按类型或前缀排除这些项。</translation></message>
   <message><source>Nothing was compared, because no name starts with %1. Check the prefix.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有以 %1 开头的名称，因此未比较任何内容。请检查前缀。</translation></message>
   <message><source>On this %1 plan, the file must give the topic's whole name, %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在此 %1 套餐中，文件必须写出主题的完整名称：%2。</translation></message>
   <message><source>Only names that start like this: those of topics, subjects and connectors, the resources of ACLs, and the users and client IDs of quotas.</source>
     <translation>仅限以此开头的名称：主题、Subject 和连接器的名称，ACL 的资源，以及配额的用户和客户端 ID。</translation></message>
   <message><source>Only this kind.</source>
