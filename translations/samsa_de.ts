@@ -12138,7 +12138,7 @@
   <message><source>Its references lead into a cycle.</source>
     <translation>Seine Referenzen führen in einen Zyklus.</translation></message>
   <message><source>Its retention changes together with the brokers', so the plan cannot tell which messages would be lost. Apply topics and settings separately.</source>
-    <translation>Seine Aufbewahrung ändert sich zusammen mit der der Broker. Der Plan kann daher nicht sagen, welche Nachrichten verloren gingen. Wenden Sie Topics und Einstellungen getrennt an.</translation></message>
+    <translation>Seine Retention ändert sich zusammen mit der der Broker. Der Plan kann daher nicht sagen, welche Nachrichten verloren gingen. Wenden Sie Topics und Einstellungen getrennt an.</translation></message>
   <message><source>Kafka Streams may keep state in it, so it is never pruned.</source>
     <translation>Kafka Streams speichert darin möglicherweise Zustand, daher wird es nie als überzählig gelöscht.</translation></message>
   <message><source>Kafka cannot remove partitions.</source>

@@ -38,8 +38,8 @@ inline ui::connections::KubernetesCalls madeUpKubectl(const models::Result<model
     using namespace models::kubernetes;
     using namespace Qt::StringLiterals;
     QList<KubeContext> contexts{{u"arn:aws:eks:eu-west-1:123456789012:cluster/"_s + u"staging-"_s.repeated(9),
-                                       u"https://staging.example.org"_s},
-                                      {u"prod"_s, u"https://prod.example.org:6443"_s, u"kafka"_s, true}};
+                                 u"https://staging.example.org"_s},
+                                {u"prod"_s, u"https://prod.example.org:6443"_s, u"kafka"_s, true}};
     return {[contexts](const KubectlLimits&) { return contexts; },
             [discovery](const QString&, const QString&, const KubectlLimits&) { return discovery; },
             [](const FoundCluster&, const ConnectionChoice&, const KubectlLimits&) {
