@@ -38,7 +38,6 @@ add_dependencies(samsa samsa-demo)
 samsa_cold(app_cli app_rdkafka samsa-cli samsa-demo)
 
 if(SAMSA_BUILD_DESKTOP)
-  include(delay_load.cmake)
   find_package(OpenSSL 3.0 REQUIRED)
   samsa_qt_library(app_common
     SOURCES common/apply_plan.cpp common/interrupts.cpp common/open_cluster.cpp common/quit_signals.cpp common/terminal.cpp
@@ -72,7 +71,6 @@ if(SAMSA_BUILD_DESKTOP)
   target_link_libraries(samsa-commands PRIVATE project_warnings app_commands samsa_translations)
   # The loader looks for each symbol in one library after the other, so those that have most of them come first.
   target_link_options(samsa-commands PRIVATE "LINKER:--push-state,--no-as-needed,$<TARGET_FILE:Qt6::Core>,-lstdc++,-lc,$<TARGET_FILE:OpenSSL::Crypto>,--pop-state")
-  samsa_delay_load(samsa-commands rdkafka rd_kafka_ curl curl_ sqlite3 sqlite3_ microhttpd MHD_)
   add_dependencies(samsa samsa-commands)
 
   # The schema registry of a local cluster. The engine knows it as a program that stands beside the broker.

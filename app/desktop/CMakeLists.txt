@@ -10,6 +10,5 @@ add_executable(samsa-window ../window_main.cpp ../desktop_main.cpp)
 target_link_libraries(samsa-window PRIVATE project_warnings app_desktop samsa_translations Fontconfig::Fontconfig)
 # The loader looks up thirty thousand symbols in one library after another, so the libraries that have most come first.
 target_link_options(samsa-window PRIVATE "LINKER:--push-state,--no-as-needed,$<TARGET_FILE:Qt6::Widgets>,$<TARGET_FILE:Qt6::Gui>,$<TARGET_FILE:Qt6::Core>,-lstdc++,-lc,$<TARGET_FILE:OpenSSL::Crypto>,--pop-state")
-samsa_delay_load(samsa-window rdkafka rd_kafka_ curl curl_)
 add_dependencies(samsa samsa-window)
 samsa_cold(app_desktop samsa-window)
