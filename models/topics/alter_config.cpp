@@ -1,6 +1,7 @@
 #include "models/topics/alter_config.h"
 
 #include "embedded-broker/base/java_properties.h"
+#include "models/base/language.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
 #include "models/client/config_scope.h"
@@ -368,7 +369,10 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
     }
     AlterConfig undo{resource, {}};
     bool undoable = true;
-    QStringList facts{u"config"_s, target};
+    QStringList facts = [this] {
+        const language::InEnglish english; // The fingerprint is stored, and compared when the change is undone.
+        return QStringList{u"config"_s, resourceText(resource)};
+    }();
     for (const auto& setting : std::as_const(decided.changes)) {
         const auto* entry = entryNamed(entries, setting.name);
         if (entry == nullptr)
