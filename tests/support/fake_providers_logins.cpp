@@ -79,7 +79,8 @@ bool hasValidAwsSignature(const FakeRequest& request) {
     QByteArray key = "AWS4" + bytesOf(FakeProvider::kSecret);
     const QByteArray text =
         "AWS4-HMAC-SHA256\n" + request.headers.value("x-amz-date") + '\n' + scope + '\n' + digest(canonical);
-    for (const auto& part : scope.split('/') << text)
+    const QByteArrayList signedParts = scope.split('/') << text;
+    for (const auto& part : signedParts)
         key = QMessageAuthenticationCode::hash(part, key, QCryptographicHash::Sha256);
     return key.toHex() == parts.captured(4).toLatin1();
 }

@@ -86,8 +86,10 @@ def check_many_topics() -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--engine", choices=["samsa", "apache"], default="samsa")
+    parser.add_argument("--core", action="store_true", help="leave out the timing of many topics")
+    options = parser.parse_args()
     shape = ["--brokers", "1", "--secure", "--registry"]
-    if parser.parse_args().engine == "apache":
+    if options.engine == "apache":
         shape += ["--engine", "apache", "--kafka-home", os.environ["KAFKA_HOME"]]
     with tempfile.TemporaryDirectory(prefix="samsa-state-") as home:
         os.environ["SAMSA_HOME"] = home
@@ -97,7 +99,8 @@ def main() -> None:
             samsa("cluster", "down", "source")
             samsa("cluster", "up", "target", *shape)
             check_round_trip(state)
-            check_many_topics()
+            if not options.core:
+                check_many_topics()
         finally:
             samsa("cluster", "down", "--all", "--delete")
 

@@ -58,7 +58,7 @@ inline QList<models::client::ScramUser> sampleUsers() {
 
 /// Returns the golden file. With SAMSA_UPDATE_GOLDEN set, it writes `actual` there first.
 inline QString goldenExport(const QString& name, const QString& actual) {
-    QFile file(QFINDTESTDATA("golden") + u'/' + name);
+    QFile file(QStringLiteral(SAMSA_SOURCE_DIR "/tests/models/state/golden/") + name);
     if (qEnvironmentVariableIsSet("SAMSA_UPDATE_GOLDEN") && file.open(QIODevice::WriteOnly)) {
         file.write(actual.toUtf8());
         file.close();
