@@ -211,6 +211,12 @@ private slots:
         QCOMPARE(file.write(log.mid(batches.last() + kEpoch, 4)), qint64{4});
         file.close();
         QVERIFY2(cluster.startNode(2), cluster.log(2).c_str());
+        // If node 1 were the only in-sync replica, killing it would rightly take the partition offline.
+        const auto areAllInSync = [&cluster] {
+            const auto listed = ProcessCluster::run({"kcat", "-L", "-b", cluster.bootstrap(), "-t", "orders-3"});
+            return QString::fromStdString(listed.out).section(QStringLiteral("isrs: "), 1).count(u',') >= 2;
+        };
+        QVERIFY(QTest::qWaitFor([&areAllInSync, seen = false]() mutable { return seen = seen || areAllInSync(); }, 60000));
         cluster.killNode(1); // node 2 is needed, and knows of everything
         QVERIFY_RUN(produce(cluster, "orders-3", numbered(1, 2)));
     }
