@@ -216,7 +216,8 @@ private slots:
             const auto listed = ProcessCluster::run({"kcat", "-L", "-b", cluster.bootstrap(), "-t", "orders-3"});
             return QString::fromStdString(listed.out).section(QStringLiteral("isrs: "), 1).count(u',') >= 2;
         };
-        QVERIFY(QTest::qWaitFor([&areAllInSync, seen = false]() mutable { return seen = seen || areAllInSync(); }, 60000));
+        QVERIFY(
+            QTest::qWaitFor([&areAllInSync, seen = false]() mutable { return seen = seen || areAllInSync(); }, 60000));
         cluster.killNode(1); // node 2 is needed, and knows of everything
         QVERIFY_RUN(produce(cluster, "orders-3", numbered(1, 2)));
     }
