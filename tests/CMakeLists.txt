@@ -60,6 +60,8 @@ function(samsa_test NAME)
   set_tests_properties(${NAME} PROPERTIES LABELS "${ARG_LABEL}" ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")
   if(ARG_TIMEOUT)
     set_tests_properties(${NAME} PROPERTIES TIMEOUT ${ARG_TIMEOUT})
+    # Qt Test would otherwise end any function after five minutes.
+    set_property(TEST ${NAME} APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000")
   endif()
 endfunction()
 
