@@ -266,7 +266,11 @@ private:
             TRY(connections::storeClusterId(*database, own.id, identity.id).result());
         }
 
-        auto locks = connections::locksOn(*saved, identity);
+        // A settings file can name a cluster at its provider, too. It counts as the connection without an ID.
+        auto candidates = *saved;
+        if (own.id.isEmpty())
+            candidates.emplaceBack().config = config;
+        auto locks = connections::locksOn(candidates, identity);
         if (worker != nullptr && hasStrongerThan(locks.isEmpty() ? Access::Writable : locks.first().access()))
             TRY(addWorkerLocks(locks, *saved, *worker, identity.route));
         if (const auto servers = ksqlServersOf(config); m_resolved.connect && !servers.urls.isEmpty()) {

@@ -178,6 +178,22 @@ private slots:
         QCOMPARE(rulesOfOperations(), 2);
     }
 
+    void aFileThatNamesALockedClusterAtItsProviderIsLocked() {
+        connections::ConnectionProfile profile;
+        profile.id = profile.name = u"c-prod"_s;
+        profile.production = true;
+        profile.config = {
+            u"127.0.0.1:1"_s, {{u"provider.name"_s, u"aiven"_s}, {u"provider.cluster"_s, u"orders"_s}}, {}};
+        QVERIFY(connections::storeProfile(*store::Database::open(store::databasePath()).value(), profile).result());
+        QFile file(m_home->path() + u"/provider.properties"_s);
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write("provider.name=aiven\nprovider.cluster=orders\nprovider.url=http://127.0.0.1:1\n");
+        file.close();
+        Bench bench;
+        const auto cluster = bench.open({.servers = disguised(0), .settingsFile = file.fileName()}).value();
+        QVERIFY(cluster->pipeline().value().setup().locked.has_value());
+    }
+
     void theLockIsReadForEachPipeline() {
         Bench bench;
         const auto cluster = bench.open({.servers = disguised(0)}).value();
