@@ -19906,7 +19906,7 @@
     <translation>Cluster</translation></message>
   <message><source>How to split the charts</source>
     <translation>Aufteilung der Diagramme</translation></message>
-  <message><source>Kafka's protocol does not tell bytes in and out, request latency or idle handlers. If Prometheus watches this cluster, Samsa can chart them.</source>
+  <message><source>Kafka's protocol does not report bytes in and out, request latency or idle handlers. If Prometheus watches this cluster, Samsa can chart them.</source>
     <translation>Kafkas Protokoll verrät weder ein- und ausgehende Bytes noch Anfragelatenz oder Handler-Leerlauf. Wenn Prometheus diesen Cluster überwacht, kann Samsa sie darstellen.</translation></message>
   <message><source>Metrics</source>
     <translation>Metriken</translation></message>

@@ -19906,7 +19906,7 @@
     <translation>集群</translation></message>
   <message><source>How to split the charts</source>
     <translation>图表的拆分方式</translation></message>
-  <message><source>Kafka's protocol does not tell bytes in and out, request latency or idle handlers. If Prometheus watches this cluster, Samsa can chart them.</source>
+  <message><source>Kafka's protocol does not report bytes in and out, request latency or idle handlers. If Prometheus watches this cluster, Samsa can chart them.</source>
     <translation>Kafka 协议不提供流入和流出字节数、请求延迟或处理线程空闲率。如果 Prometheus 在监控此集群，Samsa 可以绘制这些指标。</translation></message>
   <message><source>Metrics</source>
     <translation>指标</translation></message>

@@ -206,7 +206,7 @@ void MetricsPage::readAgain() {
         m_stack->showContent();
     } else {
         m_stack->state()->showEmpty(tr("No Prometheus server"),
-                                    tr("Kafka's protocol does not tell bytes in and out, request latency or idle "
+                                    tr("Kafka's protocol does not report bytes in and out, request latency or idle "
                                        "handlers. If Prometheus watches this cluster, Samsa can chart them."),
                                     m_setUp, u"activity"_s);
         m_stack->showState();
