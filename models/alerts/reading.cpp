@@ -4,6 +4,7 @@
 #include "models/alerts/group_reading.h"
 #include "models/alerts/text.h"
 #include "models/base/format.h"
+#include "models/base/reason.h"
 #include "models/base/time_zone.h"
 #include "models/session/cluster_health.h"
 #include "models/session/cluster_session.h"
@@ -46,7 +47,7 @@ QString brokerGap(const QString& broker, const Error& error) {
     QString why = error.why;
     if (error.code == ErrorCode::NotAuthorized)
         why = Text::tr("this login needs the Describe permission on the cluster");
-    else if (error.kafkaCode != 0 && !why.contains(u' '))
+    else if (error.kafkaCode != 0 && !Reason::inEnglish(why).contains(u' '))
         why = Text::tr("it refused the request (%1)").arg(why.toLower().replace(u'_', u' '));
     return Text::tr("Cannot check broker %1: %2").arg(broker, why);
 }

@@ -58,7 +58,16 @@ bool Reason::mentions(const QString& text, QLatin1String words) {
 QString Reason::inEnglish(const QString& text) {
     auto& all = translatedReasons();
     const std::scoped_lock lock(all.mutex);
-    return all.toEnglish.reworded(text, [](const char* source) { return QString::fromUtf8(source); });
+    const auto english = [&all](const QString& one) {
+        return all.toEnglish.reworded(one, [](const char* source) { return QString::fromUtf8(source); });
+    };
+    QString result = english(text);
+    if (result != text || text.isEmpty() || !text.front().isUpper())
+        return result;
+    // A reason that is shown as a sentence has got a capital.
+    const QString lower = text.front().toLower() + text.sliced(1);
+    result = english(lower);
+    return result == lower ? text : result.front().toUpper() + result.sliced(1);
 }
 
 } // namespace models

@@ -1,6 +1,7 @@
 #include "models/changes/pipeline.h"
 
 #include "models/base/language.h"
+#include "models/base/reason.h"
 #include "models/changes/command_notes.h"
 #include "models/changes/operator_check.h"
 #include "models/changes/principal.h"
@@ -107,7 +108,7 @@ std::unexpected<Error> refuse(const Pipeline::Setup& setup, const Plan& plan, co
         auto entry = entryFor(setup, plan);
         entry.endedMs = entry.startedMs;
         entry.outcome = audit::Outcome::Refused;
-        entry.detail = reason.why;
+        entry.detail = Reason::inEnglish(reason.why);
         entry.undo.clear();
         setup.audit->record({entry}).waitForFinished();
     }
@@ -138,7 +139,7 @@ Applied verifyChange(const Pipeline::Setup& setup, const Plan& plan) {
 QString auditDetail(const Pipeline::Setup& setup, const Plan& recorded, const Applied& applied, bool isReported) {
     const bool isTranslated = language::differsFromEnglish() && !isReported;
     const language::InEnglish english;
-    QString detail = applied.verified;
+    QString detail = isTranslated ? Reason::inEnglish(applied.verified) : applied.verified;
     if (isTranslated) {
         Context context(setup.cluster, setup.backends);
         if (const auto verified = recorded.change->verify(recorded, context);
@@ -228,7 +229,8 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     if (!report) {
         const Error& error = report.error();
         // A request without an answer may have been carried out.
-        log.close(*row, hadNoAnswer(error) ? audit::Outcome::Unknown : audit::Outcome::Failed, {}, error.why)
+        log.close(*row, hadNoAnswer(error) ? audit::Outcome::Unknown : audit::Outcome::Failed, {},
+                  Reason::inEnglish(error.why))
             .waitForFinished();
         return fail(error.code, plan.title, error.why, error.kafkaCode);
     }

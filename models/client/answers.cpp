@@ -1,5 +1,7 @@
 #include "models/client/answers.h"
 
+#include "models/base/reason.h"
+
 #include <algorithm>
 
 namespace models::client::answers {
@@ -162,7 +164,7 @@ Result<GroupListings> groupListings(rd_kafka_event_t* event) {
     // One broker that does not answer must not hide the groups of the others; nothing at all is an error.
     std::optional<Error> partial;
     if (errors > 0)
-        partial = native::makeError(QStringLiteral("list groups"), failures[0]);
+        partial = native::makeError(Attempt::tr("list groups"), failures[0]);
     if (all.isEmpty() && partial)
         return std::unexpected(*partial);
     std::sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
@@ -203,7 +205,7 @@ Result<QList<GroupDescription>> groups(rd_kafka_event_t* event) {
 
 Result<QList<CommittedOffset>> committed(const rd_kafka_group_result_t* const* results, std::size_t count, const QString& what) {
     if (count == 0)
-        return fail(ErrorCode::Internal, what, QStringLiteral("an empty response"));
+        return fail(ErrorCode::Internal, what, Reason::tr("an empty response"));
     if (const auto error = errorOf(what, rd_kafka_group_result_error(results[0])))
         return std::unexpected(*error);
     QList<CommittedOffset> all;
@@ -243,7 +245,7 @@ Result<QList<ConfigEntry>> configs(rd_kafka_event_t* event, const QString& what)
     std::size_t count = 0;
     const auto** resources = rd_kafka_DescribeConfigs_result_resources(rd_kafka_event_DescribeConfigs_result(event), &count);
     if (count == 0)
-        return fail(ErrorCode::Internal, what, QStringLiteral("an empty response"));
+        return fail(ErrorCode::Internal, what, Reason::tr("an empty response"));
     if (const auto error = rd_kafka_ConfigResource_error(resources[0]); error != RD_KAFKA_RESP_ERR_NO_ERROR)
         return std::unexpected(native::makeError(what, error, rd_kafka_ConfigResource_error_string(resources[0])));
     std::size_t entries = 0;

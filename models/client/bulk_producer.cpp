@@ -1,5 +1,6 @@
 #include "models/client/bulk_producer.h"
 
+#include "models/base/reason.h"
 #include "models/client/native.h"
 
 #include <algorithm>
@@ -92,8 +93,8 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan&, co
     const bool named = d->topic != nullptr;
     auto made = std::unique_ptr<BulkProducer>(new BulkProducer(std::move(d)));
     if (!named)
-        return fail(ErrorCode::Invalid, QStringLiteral("send to %1").arg(options.topic),
-                    QStringLiteral("this is not a valid topic name"));
+        return fail(ErrorCode::Invalid, Attempt::tr("send to %1").arg(options.topic),
+                    Reason::tr("this is not a valid topic name"));
     return made;
 }
 
@@ -121,7 +122,7 @@ bool BulkProducer::transactional() const {
 
 Result<void> BulkProducer::initTransactions(std::chrono::milliseconds timeout) {
     if (auto* error = rd_kafka_init_transactions(d->handle, static_cast<int>(timeout.count()))) {
-        return std::unexpected(native::takeStartError(QStringLiteral("start transactions"), error));
+        return std::unexpected(native::takeStartError(Attempt::tr("start transactions"), error));
     }
     return {};
 }
@@ -133,22 +134,21 @@ Result<void> BulkProducer::begin() {
     }
     if (d->transactional)
         if (auto* error = rd_kafka_begin_transaction(d->handle))
-            return d->take(QStringLiteral("begin a transaction"), error);
+            return d->take(Attempt::tr("begin a transaction"), error);
     return {};
 }
 
 std::optional<Error> BulkProducer::cannotSend(const Record& record) {
-    const auto what = [&record] { return QStringLiteral("message %1-%2").arg(record.partition).arg(record.offset); };
+    const auto what = [&record] { return Attempt::tr("message %1-%2").arg(record.partition).arg(record.offset); };
     // librdkafka's own limits: it takes 0 for "now", and hands names on as C strings.
     if (record.timestampMs == 0)
         return Error{ErrorCode::Unsupported, what(),
-                     QStringLiteral("its timestamp is 0, which the client library would replace with the current time"),
-                     0};
+                     Reason::tr("its timestamp is 0, which the client library would replace with the current time"), 0};
     for (const auto& header : record.headers)
         if (header.name.contains('\0'))
-            return Error{
-                ErrorCode::Unsupported, what(),
-                QStringLiteral("a header name contains a zero byte, where the client library would truncate it"), 0};
+            return Error{ErrorCode::Unsupported, what(),
+                         Reason::tr("a header name contains a zero byte, where the client library would truncate it"),
+                         0};
     return std::nullopt;
 }
 
@@ -158,8 +158,8 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
         return std::unexpected(*error);
     auto* const to = d->topicOf(topic);
     if (to == nullptr)
-        return fail(ErrorCode::Invalid, QStringLiteral("send to %1").arg(topic),
-                    QStringLiteral("this is not a valid topic name"));
+        return fail(ErrorCode::Invalid, Attempt::tr("send to %1").arg(topic),
+                    Reason::tr("this is not a valid topic name"));
     const auto pointer = [](const std::optional<QByteArray>& bytes) { return bytes ? const_cast<char*>(bytes->constData()) : nullptr; };
     const auto size = [](const std::optional<QByteArray>& bytes) { return bytes ? static_cast<std::size_t>(bytes->size()) : 0; };
     for (;;) {
@@ -192,14 +192,14 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
         if (headers != nullptr)
             rd_kafka_headers_destroy(headers);
         if (rd_kafka_error_code(error) != RD_KAFKA_RESP_ERR__QUEUE_FULL)
-            return d->take(QStringLiteral("send message %1-%2 to %3")
+            return d->take(Attempt::tr("send message %1-%2 to %3")
                                .arg(record.partition)
                                .arg(record.offset)
                                .arg(topic.isEmpty() ? d->topicName : topic),
                            error);
         rd_kafka_error_destroy(error);
         if (keepWaiting && !keepWaiting())
-            return fail(ErrorCode::Cancelled, QStringLiteral("send to %1").arg(d->topicName), QStringLiteral("cancelled"));
+            return fail(ErrorCode::Cancelled, Attempt::tr("send to %1").arg(d->topicName), Reason::tr("cancelled"));
         rd_kafka_poll(d->handle, 50);
     }
 }
@@ -211,7 +211,7 @@ Result<void> BulkProducer::commit(const QString& group, const QList<CommittedOff
         if (const auto failure = d->firstFailure())
             return std::unexpected(*failure);
         if (error != RD_KAFKA_RESP_ERR_NO_ERROR)
-            return std::unexpected(native::makeError(QStringLiteral("send to %1").arg(d->topicName), error, nullptr));
+            return std::unexpected(native::makeError(Attempt::tr("send to %1").arg(d->topicName), error, nullptr));
         return {};
     }
     const native::ListPtr list(rd_kafka_topic_partition_list_new(static_cast<int>(offsets.size())));
@@ -227,14 +227,14 @@ Result<void> BulkProducer::commit(const QString& group, const QList<CommittedOff
     auto* error = rd_kafka_send_offsets_to_transaction(d->handle, list.get(), member, ms);
     rd_kafka_consumer_group_metadata_destroy(member);
     if (error != nullptr)
-        return d->take(QStringLiteral("commit offsets of %1").arg(group), error);
+        return d->take(Attempt::tr("commit offsets of %1").arg(group), error);
     // Flushes too. A time-out may be asked again: the outcome is the same one.
     for (int attempt = 0;; ++attempt) {
         error = rd_kafka_commit_transaction(d->handle, ms);
         if (error == nullptr)
             break;
         if (rd_kafka_error_is_retriable(error) == 0 || attempt >= 2)
-            return d->take(QStringLiteral("commit a transaction"), error);
+            return d->take(Attempt::tr("commit a transaction"), error);
         rd_kafka_error_destroy(error);
     }
     return {};
@@ -251,7 +251,7 @@ Result<void> BulkProducer::abort(std::chrono::milliseconds timeout) {
         if (error == nullptr)
             return {};
         if (rd_kafka_error_is_retriable(error) == 0 || attempt >= 2)
-            return d->take(QStringLiteral("abort a transaction"), error);
+            return d->take(Attempt::tr("abort a transaction"), error);
         rd_kafka_error_destroy(error);
     }
 }

@@ -1,5 +1,6 @@
 #include "models/client/client_config.h"
 
+#include "models/base/reason.h"
 #include "models/client/native.h"
 #include "models/client/platform_settings.h"
 #include "models/client/route_settings.h"
@@ -75,7 +76,8 @@ Result<void> ClientConfig::check() const {
             ok = ok && port > 0 && port < 65536;
         }
         if (!ok || server.contains(u' '))
-            return fail(ErrorCode::Invalid, QStringLiteral("bootstrap.servers"), QStringLiteral("'%1' is not host:port").arg(server));
+            return fail(ErrorCode::Invalid, QStringLiteral("bootstrap.servers"),
+                        Reason::tr("'%1' is not host:port").arg(server));
     }
     return {};
 }

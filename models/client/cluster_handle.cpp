@@ -1,5 +1,6 @@
 #include "models/client/cluster_handle.h"
 
+#include "models/base/reason.h"
 #include "models/client/answers.h"
 #include "models/client/handle_core.h"
 
@@ -112,7 +113,7 @@ const ClientConfig& ClusterHandle::config() const {
 }
 
 Answer<ClusterMetadata> ClusterHandle::metadata() {
-    const QString what = QStringLiteral("metadata");
+    const QString what = Attempt::tr("metadata");
     const auto core = d->core(HandleCore::Kind::Admin);
     if (!core)
         return ready<ClusterMetadata>(std::unexpected(core.error()));
@@ -133,7 +134,7 @@ Answer<ClusterDescription> ClusterHandle::describeCluster() {
     if (!core)
         return ready<ClusterDescription>(std::unexpected(core.error()));
     return (*core)->ask<ClusterDescription>(
-        QStringLiteral("describe cluster"), RD_KAFKA_ADMIN_OP_DESCRIBECLUSTER,
+        Attempt::tr("describe cluster"), RD_KAFKA_ADMIN_OP_DESCRIBECLUSTER,
         [](rd_kafka_t* handle, const rd_kafka_AdminOptions_t* options, rd_kafka_queue_t* queue) {
             rd_kafka_DescribeCluster(handle, options, queue);
         },
@@ -147,7 +148,7 @@ Answer<QList<TopicState>> ClusterHandle::describeTopics(const QStringList& topic
     if (!core)
         return ready<QList<TopicState>>(std::unexpected(core.error()));
     return (*core)->ask<QList<TopicState>>(
-        QStringLiteral("describe topics"), RD_KAFKA_ADMIN_OP_DESCRIBETOPICS,
+        Attempt::tr("describe topics"), RD_KAFKA_ADMIN_OP_DESCRIBETOPICS,
         [topics](rd_kafka_t* handle, const rd_kafka_AdminOptions_t* options, rd_kafka_queue_t* queue) {
             const auto names = bytesOf(topics);
             auto pointers = pointersOf(names);
@@ -165,7 +166,7 @@ Answer<QList<OffsetResult>> ClusterHandle::listOffsets(const QList<OffsetQuery>&
     if (!core)
         return ready<QList<OffsetResult>>(std::unexpected(core.error()));
     return (*core)->ask<QList<OffsetResult>>(
-        QStringLiteral("list offsets"), RD_KAFKA_ADMIN_OP_LISTOFFSETS,
+        Attempt::tr("list offsets"), RD_KAFKA_ADMIN_OP_LISTOFFSETS,
         [queries](rd_kafka_t* handle, const rd_kafka_AdminOptions_t* options, rd_kafka_queue_t* queue) {
             const auto list = listOf(queries.size());
             for (const auto& query : queries) {
@@ -199,7 +200,7 @@ Answer<GroupListings> ClusterHandle::listGroups() {
     if (!core)
         return ready<GroupListings>(std::unexpected(core.error()));
     return (*core)->ask<GroupListings>(
-        QStringLiteral("list groups"), RD_KAFKA_ADMIN_OP_LISTCONSUMERGROUPS,
+        Attempt::tr("list groups"), RD_KAFKA_ADMIN_OP_LISTCONSUMERGROUPS,
         [](rd_kafka_t* handle, const rd_kafka_AdminOptions_t* options, rd_kafka_queue_t* queue) {
             rd_kafka_ListConsumerGroups(handle, options, queue);
         },
@@ -213,7 +214,7 @@ Answer<QList<GroupDescription>> ClusterHandle::describeGroups(const QStringList&
     if (!core)
         return ready<QList<GroupDescription>>(std::unexpected(core.error()));
     return (*core)->askCoordinator<QList<GroupDescription>>(
-        QStringLiteral("describe groups"), RD_KAFKA_ADMIN_OP_DESCRIBECONSUMERGROUPS,
+        Attempt::tr("describe groups"), RD_KAFKA_ADMIN_OP_DESCRIBECONSUMERGROUPS,
         [groups](rd_kafka_t* handle, const rd_kafka_AdminOptions_t* options, rd_kafka_queue_t* queue) {
             const auto names = bytesOf(groups);
             auto pointers = pointersOf(names);
@@ -223,7 +224,7 @@ Answer<QList<GroupDescription>> ClusterHandle::describeGroups(const QStringList&
 }
 
 Answer<QList<CommittedOffset>> ClusterHandle::committedOffsets(const QString& group, bool stable) {
-    const QString what = QStringLiteral("committed offsets of group %1").arg(group);
+    const QString what = Attempt::tr("committed offsets of group %1").arg(group);
     const auto core = d->core(HandleCore::Kind::Groups);
     if (!core)
         return ready<QList<CommittedOffset>>(std::unexpected(core.error()));
@@ -246,7 +247,7 @@ Answer<QList<CommittedOffset>> ClusterHandle::committedOffsets(const QString& gr
 }
 
 Answer<QList<ConfigEntry>> ClusterHandle::describeConfigs(const ConfigResource& resource) {
-    const QString what = QStringLiteral("settings of %1").arg(resource.name);
+    const QString what = Attempt::tr("settings of %1").arg(resource.name);
     const auto core = d->core(HandleCore::Kind::Admin);
     if (!core)
         return ready<QList<ConfigEntry>>(std::unexpected(core.error()));
@@ -268,7 +269,7 @@ Answer<QHash<QString, QList<ConfigEntry>>> ClusterHandle::describeTopicConfigs(c
     if (!core)
         return ready<All>(std::unexpected(core.error()));
     return (*core)->ask<All>(
-        QStringLiteral("topic settings"), RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS,
+        Attempt::tr("topic settings"), RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS,
         [topics](rd_kafka_t* handle, const rd_kafka_AdminOptions_t* options, rd_kafka_queue_t* queue) {
             std::vector<rd_kafka_ConfigResource_t*> requests;
             for (const auto& topic : topics)
@@ -283,7 +284,7 @@ Answer<QList<NamedOutcome>> ClusterHandle::createTopics(const ApprovedPlan&, con
     const auto core = d->core(HandleCore::Kind::Admin);
     if (!core)
         return ready<QList<NamedOutcome>>(std::unexpected(core.error()));
-    const QString what = QStringLiteral("create topic %1").arg(topics.value(0).name);
+    const QString what = Attempt::tr("create topic %1").arg(topics.value(0).name);
     std::vector<rd_kafka_NewTopic_t*> requests;
     const auto release = [&requests] { rd_kafka_NewTopic_destroy_array(requests.data(), requests.size()); };
     for (const auto& topic : topics) {
@@ -317,7 +318,7 @@ Answer<QList<NamedOutcome>> ClusterHandle::createTopics(const ApprovedPlan&, con
 }
 
 Answer<QList<NamedOutcome>> ClusterHandle::deleteTopics(const ApprovedPlan&, const QStringList& topics) {
-    const QString what = QStringLiteral("delete topic %1").arg(topics.value(0));
+    const QString what = Attempt::tr("delete topic %1").arg(topics.value(0));
     const auto core = d->core(HandleCore::Kind::Admin);
     if (!core)
         return ready<QList<NamedOutcome>>(std::unexpected(core.error()));
@@ -341,7 +342,7 @@ Answer<NamedOutcome> ClusterHandle::createPartitions(const ApprovedPlan&, const 
     const auto core = d->core(HandleCore::Kind::Admin);
     if (!core)
         return ready<NamedOutcome>(std::unexpected(core.error()));
-    const QString what = QStringLiteral("add partitions to %1").arg(topic);
+    const QString what = Attempt::tr("add partitions to %1").arg(topic);
     char reason[512] = "";
     auto* request = rd_kafka_NewPartitions_new(topic.toUtf8().constData(), static_cast<std::size_t>(std::max(totalCount, 0)), reason, sizeof reason);
     if (request == nullptr)
@@ -365,7 +366,7 @@ Answer<NamedOutcome> ClusterHandle::alterConfigs(const ApprovedPlan&, const Conf
     const auto core = d->core(HandleCore::Kind::Admin);
     if (!core)
         return ready<NamedOutcome>(std::unexpected(core.error()));
-    const QString what = QStringLiteral("configure %1").arg(resource.name);
+    const QString what = Attempt::tr("configure %1").arg(resource.name);
     auto* request = rd_kafka_ConfigResource_new(nativeKind(resource.kind), resource.name.toUtf8().constData());
     for (const auto& change : changes) {
         auto operation = RD_KAFKA_ALTER_CONFIG_OP_TYPE_SET;
@@ -392,7 +393,7 @@ Answer<NamedOutcome> ClusterHandle::alterConfigs(const ApprovedPlan&, const Conf
             std::size_t count = 0;
             const auto** results = rd_kafka_IncrementalAlterConfigs_result_resources(rd_kafka_event_IncrementalAlterConfigs_result(event), &count);
             if (count == 0)
-                return fail(ErrorCode::Internal, what, QStringLiteral("an empty response"));
+                return fail(ErrorCode::Internal, what, Reason::tr("an empty response"));
             NamedOutcome outcome{native::text(rd_kafka_ConfigResource_name(results[0])), std::nullopt};
             if (const auto error = rd_kafka_ConfigResource_error(results[0]); error != RD_KAFKA_RESP_ERR_NO_ERROR)
                 outcome.error = native::makeError(what, error, rd_kafka_ConfigResource_error_string(results[0]));
@@ -407,7 +408,7 @@ Answer<QList<OffsetResult>> ClusterHandle::deleteRecords(const ApprovedPlan&, co
     if (!core)
         return ready<QList<OffsetResult>>(std::unexpected(core.error()));
     return (*core)->ask<QList<OffsetResult>>(
-        QStringLiteral("delete messages"), RD_KAFKA_ADMIN_OP_DELETERECORDS,
+        Attempt::tr("delete messages"), RD_KAFKA_ADMIN_OP_DELETERECORDS,
         [cuts](rd_kafka_t* handle, const rd_kafka_AdminOptions_t* options, rd_kafka_queue_t* queue) {
             const auto list = listOf(cuts.size());
             for (const auto& cut : cuts)
@@ -424,7 +425,7 @@ Answer<QList<OffsetResult>> ClusterHandle::deleteRecords(const ApprovedPlan&, co
                 OffsetResult answer;
                 answer.partition = {native::text(list->elems[i].topic), list->elems[i].partition};
                 if (list->elems[i].err != RD_KAFKA_RESP_ERR_NO_ERROR)
-                    answer.error = native::makeError(QStringLiteral("delete messages"), list->elems[i].err, nullptr);
+                    answer.error = native::makeError(Attempt::tr("delete messages"), list->elems[i].err, nullptr);
                 else
                     answer.offset = list->elems[i].offset;
                 all.append(std::move(answer));
@@ -434,7 +435,7 @@ Answer<QList<OffsetResult>> ClusterHandle::deleteRecords(const ApprovedPlan&, co
 }
 
 Answer<QList<NamedOutcome>> ClusterHandle::deleteGroups(const ApprovedPlan&, const QStringList& groups) {
-    const QString what = QStringLiteral("delete group %1").arg(groups.value(0));
+    const QString what = Attempt::tr("delete group %1").arg(groups.value(0));
     const auto core = d->core(HandleCore::Kind::Admin);
     if (!core)
         return ready<QList<NamedOutcome>>(std::unexpected(core.error()));
@@ -462,7 +463,7 @@ Answer<QList<NamedOutcome>> ClusterHandle::deleteGroups(const ApprovedPlan&, con
 }
 
 Answer<QList<CommittedOffset>> ClusterHandle::alterCommittedOffsets(const ApprovedPlan&, const QString& group, const QList<CommittedOffset>& offsets) {
-    const QString what = QStringLiteral("set offsets of group %1").arg(group);
+    const QString what = Attempt::tr("set offsets of group %1").arg(group);
     const auto core = d->core(HandleCore::Kind::Groups);
     if (!core)
         return ready<QList<CommittedOffset>>(std::unexpected(core.error()));
@@ -492,7 +493,7 @@ Answer<QList<CommittedOffset>> ClusterHandle::alterCommittedOffsets(const Approv
 }
 
 Answer<QList<CommittedOffset>> ClusterHandle::deleteCommittedOffsets(const ApprovedPlan&, const QString& group, const QList<CommittedOffset>& offsets) {
-    const QString what = QStringLiteral("delete offsets of group %1").arg(group);
+    const QString what = Attempt::tr("delete offsets of group %1").arg(group);
     const auto core = d->core(HandleCore::Kind::Groups);
     if (!core)
         return ready<QList<CommittedOffset>>(std::unexpected(core.error()));

@@ -2,6 +2,7 @@
 // Inside models/client only: the native admin handle, the thread that serves its events, the thread for calls that block, and the requests that wait
 // for an answer. Kept alive by its threads until the native handle is destroyed.
 
+#include "models/base/reason.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/native.h"
 
@@ -96,7 +97,9 @@ public:
         return future;
     }
 
-    static std::unexpected<Error> cancelled(const QString& what) { return fail(ErrorCode::Cancelled, what, QStringLiteral("the connection was closed")); }
+    static std::unexpected<Error> cancelled(const QString& what) {
+        return fail(ErrorCode::Cancelled, what, Reason::tr("the connection was closed"));
+    }
     [[nodiscard]] int timeoutMs() const { return m_timeoutMs.load(); }
     void setTimeout(int ms) { m_timeoutMs.store(ms); }
     [[nodiscard]] Error lastError() const;

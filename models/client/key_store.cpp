@@ -1,5 +1,7 @@
 #include "models/client/key_store.h"
 
+#include "models/base/reason.h"
+
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -47,7 +49,7 @@ Result<QString> certificatesOf(const QString& path, const QString& password, boo
     const BioPtr in(::BIO_new_mem_buf(bytes.constData(), static_cast<int>(bytes.size())), ::BIO_free);
     const std::unique_ptr<PKCS12, decltype(&::PKCS12_free)> store(::d2i_PKCS12_bio(in.get(), nullptr), ::PKCS12_free);
     if (!store)
-        return fail(ErrorCode::TlsFailed, path, QStringLiteral("this is not a PKCS#12 store: %1").arg(lastError()));
+        return fail(ErrorCode::TlsFailed, path, Reason::tr("this is not a PKCS#12 store: %1").arg(lastError()));
     EVP_PKEY* key = nullptr;
     X509* own = nullptr;
     STACK_OF(X509)* others = nullptr;
@@ -65,11 +67,11 @@ Result<QString> certificatesOf(const QString& path, const QString& password, boo
     sk_X509_pop_free(others, ::X509_free);
     if (!opened)
         return fail(ErrorCode::TlsFailed, path,
-                    QStringLiteral("the store cannot be opened with this password: %1").arg(why));
+                    Reason::tr("the store cannot be opened with this password: %1").arg(why));
     char* text = nullptr;
     const auto size = ::BIO_get_mem_data(out.get(), &text);
     if (size <= 0)
-        return fail(ErrorCode::TlsFailed, path, QStringLiteral("the store has no certificate"));
+        return fail(ErrorCode::TlsFailed, path, Reason::tr("the store has no certificate"));
     return QString::fromLatin1(text, static_cast<qsizetype>(size));
 }
 

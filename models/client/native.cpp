@@ -1,6 +1,7 @@
 #include "models/client/native.h"
 
 #include "embedded-broker/base/host_paths.h"
+#include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/platform_settings.h"
@@ -205,7 +206,7 @@ Error withRouteReason(rd_kafka_t* handle, Error error) {
 }
 
 Error sendError(rd_kafka_t* handle, const rd_kafka_message_t& message) {
-    return withFatalReason(handle, makeError(QStringLiteral("send to %1").arg(text(rd_kafka_topic_name(message.rkt))),
+    return withFatalReason(handle, makeError(Attempt::tr("send to %1").arg(text(rd_kafka_topic_name(message.rkt))),
                                              message.err, rd_kafka_message_errstr(&message)));
 }
 
@@ -238,11 +239,11 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
         if (rd_kafka_conf_set(conf.get(), name.toUtf8().constData(), value.toUtf8().constData(), reason, sizeof reason) == RD_KAFKA_CONF_OK)
             return {};
         // librdkafka may quote the value: never of a secret.
-        const QString why = ClientConfig::isSecretName(name) ? QStringLiteral("the value is not accepted") : text(reason);
+        const QString why = ClientConfig::isSecretName(name) ? Reason::tr("the value is not accepted") : text(reason);
         return fail(ErrorCode::Invalid, name, why);
     };
     if (config.bootstrapServers.trimmed().isEmpty())
-        return fail(ErrorCode::Invalid, QStringLiteral("bootstrap.servers"), QStringLiteral("no bootstrap servers"));
+        return fail(ErrorCode::Invalid, QStringLiteral("bootstrap.servers"), Reason::tr("no bootstrap servers"));
     TRY(set(QStringLiteral("bootstrap.servers"), config.servers().join(u',')));
     for (const auto* properties : {&config.properties, &config.secrets, &extra})
         for (auto it = properties->cbegin(); it != properties->cend(); ++it) {
@@ -255,7 +256,7 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
             if (!ClientConfig::isSafeForKinit(it.key(), it.value()))
                 return fail(
                     ErrorCode::Invalid, it.key(),
-                    QStringLiteral(
+                    Reason::tr(
                         "it can contain only letters, digits and . _ / @ : + - because it is passed to a shell"));
             TRY(set(it.key(), it.value()));
         }
@@ -295,7 +296,7 @@ Result<rd_kafka_t*> makeHandle(rd_kafka_type_t type, Conf conf) {
     char reason[512] = "";
     rd_kafka_t* handle = rd_kafka_new(type, conf.get(), reason, sizeof reason);
     if (handle == nullptr)
-        return fail(ErrorCode::Invalid, QStringLiteral("connection settings"), text(reason), rd_kafka_last_error());
+        return fail(ErrorCode::Invalid, Attempt::tr("connection settings"), text(reason), rd_kafka_last_error());
     conf.release(); // the handle owns it now
     const auto* companion = conf.companion.release(); // until destroyElsewhere
     if (companion->tokens) {
@@ -303,7 +304,7 @@ Result<rd_kafka_t*> makeHandle(rd_kafka_type_t type, Conf conf) {
         if (rd_kafka_error_t* error = rd_kafka_sasl_background_callbacks_enable(handle); error != nullptr) {
             announceDeparture();
             destroyElsewhere(handle);
-            return std::unexpected(takeError(QStringLiteral("connection settings"), error));
+            return std::unexpected(takeError(Attempt::tr("connection settings"), error));
         }
     }
     return handle;

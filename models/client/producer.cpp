@@ -1,5 +1,6 @@
 #include "models/client/producer.h"
 
+#include "models/base/reason.h"
 #include "models/client/native.h"
 
 #include <QPromise>
@@ -84,7 +85,7 @@ QFuture<Result<Delivery>> Producer::send(const OutgoingMessage& message) {
     }
     rd_kafka_headers_destroy(headers);
     waiting->addResult(Result<Delivery>(std::unexpected(native::withFatalReason(
-        d->handle, native::makeError(QStringLiteral("send to %1").arg(message.topic), error, nullptr)))));
+        d->handle, native::makeError(Attempt::tr("send to %1").arg(message.topic), error, nullptr)))));
     waiting->finish();
     return future;
 }

@@ -2,6 +2,8 @@
 
 #include "embedded-broker/base/jaas.h"
 #include "embedded-broker/base/java_properties.h"
+#include "models/base/engine_errors.h"
+#include "models/base/reason.h"
 #include "models/client/google_settings.h"
 #include "models/client/key_store.h"
 #include "models/client/native.h"
@@ -73,14 +75,14 @@ public:
                  broker::utf8OfProperties({utf8.constData(), static_cast<std::size_t>(utf8.size())}))) {
             const QString name = withoutSpring(text(property.name).trimmed());
             if (!property.separated && !isKnown(name)) {
-                m_read.ignored.append(QStringLiteral("line %1").arg(property.line));
+                m_read.ignored.append(Attempt::tr("line %1").arg(property.line));
                 continue;
             }
             if (!property.valid && !isLibrdkafkas(name)) {
-                problem(name,
-                        QStringLiteral(
-                            "line %1 has a \\u without four hexadecimal digits after it; write a backslash as \\\\")
-                            .arg(property.line));
+                problem(
+                    name,
+                    Reason::tr("line %1 has a \\u without four hexadecimal digits after it; write a backslash as \\\\")
+                        .arg(property.line));
                 continue;
             }
             m_java.insert(name, text(isLibrdkafkas(name) ? property.written : property.value).trimmed());
@@ -135,7 +137,7 @@ private:
             } else if (providers && it.value().contains(QLatin1String("${"))) {
                 problem(
                     it.key(),
-                    QStringLiteral(
+                    Reason::tr(
                         "it contains a ${...} for Java's configuration providers: replace it with the actual value"),
                     ErrorCode::Unsupported);
                 it = m_java.erase(it);
@@ -146,7 +148,7 @@ private:
                     ignore(it.key());
                 else
                     problem(it.key(),
-                            QStringLiteral("replace the placeholder %1 with the real value").arg(blank.captured()));
+                            Reason::tr("replace the placeholder %1 with the real value").arg(blank.captured()));
                 it = m_java.erase(it);
             } else {
                 ++it;
@@ -164,14 +166,14 @@ private:
                     broker::parseJaas(m_writtenJaas)) // copied from where a file has no escapes: password="a\"b"
                 parsed = std::move(written);
         if (!parsed) {
-            problem(QStringLiteral("sasl.jaas.config"), text(parsed.error().message));
+            problem(QStringLiteral("sasl.jaas.config"), translatedLibraryMessage(parsed.error().message));
             return;
         }
         const auto option = [&parsed](const char* name) { return text(parsed->option(name)); };
         if (!option("awsRoleArn").isEmpty())
             problem(QStringLiteral("awsRoleArn"),
-                    QStringLiteral("to assume a role, add a profile with this role_arn to ~/.aws/config and name it as "
-                                   "awsProfileName"),
+                    Reason::tr("to assume a role, add a profile with this role_arn to ~/.aws/config and name it as "
+                               "awsProfileName"),
                     ErrorCode::Unsupported);
         if (text(parsed->module).endsWith(QLatin1String("Krb5LoginModule"))) {
             set("sasl.kerberos.principal", option("principal"));
@@ -201,7 +203,7 @@ private:
             if (const auto pem = certificatesOf(trustStore, option("ssl.truststore.password")))
                 set("https.ca.pem", *pem);
             else // the system's store or the brokers' CA may still be enough
-                m_read.ignored.append(QStringLiteral("ssl.truststore.location in sasl.jaas.config"));
+                m_read.ignored.append(Attempt::tr("ssl.truststore.location in sasl.jaas.config"));
         }
     }
 
@@ -240,8 +242,8 @@ private:
         if (kind == StoreKind::Jks || kind == StoreKind::Other) {
             const QString file = location.section(u'/', -1);
             problem(prefix + QStringLiteral("location"),
-                    QStringLiteral("%1 is a key store that only Java reads. Convert it to PKCS#12 and use that file: "
-                                   "keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12")
+                    Reason::tr("%1 is a key store that only Java reads. Convert it to PKCS#12 and use that file: "
+                               "keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12")
                         .arg(location, quoted(location),
                              quoted((file.contains(u'.') ? file.section(u'.', 0, -2) : file) + QStringLiteral(".p12"))),
                     ErrorCode::Unsupported);
@@ -329,7 +331,7 @@ private:
         static const QRegularExpression likeOne(QStringLiteral("^[a-z][A-Za-z0-9_-]*(?:\\.[A-Za-z0-9_-]+)+$"));
         m_read.ignored.append(name.size() < 100 && likeOne.match(name).hasMatch()
                                   ? name
-                                  : QStringLiteral("line %1").arg(m_lines.value(name)));
+                                  : Attempt::tr("line %1").arg(m_lines.value(name)));
     }
 
     PropertiesRead m_read;
@@ -359,7 +361,7 @@ Result<ClientConfig> readPropertiesFile(const QString& path) {
         return fail(file.exists() ? ErrorCode::Invalid : ErrorCode::NotFound, path, file.errorString());
     const QByteArray bytes = file.read(kFileBytesMax + 1);
     if (bytes.size() > kFileBytesMax)
-        return fail(ErrorCode::Invalid, path, QStringLiteral("this is too large to be client settings"));
+        return fail(ErrorCode::Invalid, path, Reason::tr("this is too large to be client settings"));
     return parseProperties(
         QString::fromStdString(broker::utf8OfProperties({bytes.constData(), static_cast<std::size_t>(bytes.size())})),
         path);

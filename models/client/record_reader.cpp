@@ -1,5 +1,6 @@
 #include "models/client/record_reader.h"
 
+#include "models/base/reason.h"
 #include "models/client/answers.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/native.h"
@@ -117,7 +118,7 @@ Result<std::unique_ptr<RecordReader>> RecordReader::open(const ClientConfig& con
     consumer->name = topic;
     consumer->topic = rd_kafka_topic_new(consumer->handle, topic.toUtf8().constData(), nullptr);
     if (consumer->topic == nullptr) {
-        const auto error = native::makeError(QStringLiteral("read %1").arg(topic), rd_kafka_last_error(), nullptr);
+        const auto error = native::makeError(Attempt::tr("read %1").arg(topic), rd_kafka_last_error(), nullptr);
         native::announceDeparture();
         native::destroyElsewhere(consumer->handle, [throttle = consumer->throttle] {});
         return std::unexpected(error);
@@ -138,7 +139,7 @@ LibraryReader::~LibraryReader() {
 }
 
 Result<TopicState> LibraryReader::topicState(std::chrono::milliseconds timeout) {
-    const QString what = QStringLiteral("read %1").arg(m_consumer->name);
+    const QString what = Attempt::tr("read %1").arg(m_consumer->name);
     const struct rd_kafka_metadata* found = nullptr;
     if (const auto error =
             rd_kafka_metadata(m_consumer->handle, 0, m_consumer->topic, &found, static_cast<int>(timeout.count()));
@@ -153,7 +154,7 @@ Result<TopicState> LibraryReader::topicState(std::chrono::milliseconds timeout) 
             return std::unexpected(*topic.error);
         return topic;
     }
-    return fail(ErrorCode::NotFound, what, QStringLiteral("there is no such topic"));
+    return fail(ErrorCode::NotFound, what, Reason::tr("there is no such topic"));
 }
 
 Result<std::pair<qint64, qint64>> LibraryReader::extent(int partition, std::chrono::milliseconds timeout) {
@@ -162,7 +163,7 @@ Result<std::pair<qint64, qint64>> LibraryReader::extent(int partition, std::chro
                                                         partition, &first, &end, static_cast<int>(timeout.count()));
     if (error != RD_KAFKA_RESP_ERR_NO_ERROR)
         return std::unexpected(
-            native::makeError(QStringLiteral("read %1-%2").arg(m_consumer->name).arg(partition), error, nullptr));
+            native::makeError(Attempt::tr("read %1-%2").arg(m_consumer->name).arg(partition), error, nullptr));
     return std::pair<qint64, qint64>(first, end);
 }
 
@@ -170,9 +171,8 @@ Result<void> LibraryReader::assign(const QList<Start>& starts) {
     m_consumer->stopAll();
     for (const auto& start : starts) {
         if (rd_kafka_consume_start_queue(m_consumer->topic, start.partition, start.offset, m_consumer->queue) != 0)
-            return std::unexpected(
-                native::makeError(QStringLiteral("read %1-%2").arg(m_consumer->name).arg(start.partition),
-                                  rd_kafka_last_error(), nullptr));
+            return std::unexpected(native::makeError(
+                Attempt::tr("read %1-%2").arg(m_consumer->name).arg(start.partition), rd_kafka_last_error(), nullptr));
         m_consumer->started.insert(start.partition);
     }
     return {};
@@ -181,8 +181,8 @@ Result<void> LibraryReader::assign(const QList<Start>& starts) {
 Result<void> LibraryReader::restart(const Start& start) {
     drop(start.partition);
     if (rd_kafka_consume_start_queue(m_consumer->topic, start.partition, start.offset, m_consumer->queue) != 0)
-        return std::unexpected(native::makeError(
-            QStringLiteral("read %1-%2").arg(m_consumer->name).arg(start.partition), rd_kafka_last_error(), nullptr));
+        return std::unexpected(native::makeError(Attempt::tr("read %1-%2").arg(m_consumer->name).arg(start.partition),
+                                                 rd_kafka_last_error(), nullptr));
     m_consumer->started.insert(start.partition);
     return {};
 }
@@ -228,7 +228,7 @@ Result<RecordReader::Batch> LibraryReader::poll(int recordsMax, qint64 bytesMax,
             } else {
                 batch.failed.insert(
                     message.partition,
-                    native::makeError(QStringLiteral("read %1-%2").arg(m_consumer->name).arg(message.partition),
+                    native::makeError(Attempt::tr("read %1-%2").arg(m_consumer->name).arg(message.partition),
                                       message.err, rd_kafka_message_errstr(&message)));
             }
             rd_kafka_message_destroy(messages[static_cast<std::size_t>(i)]);

@@ -1,5 +1,7 @@
 #include "models/client/route_settings.h"
 
+#include "models/base/reason.h"
+
 namespace models::client {
 
 Result<network::Route> routeOf(const ClientConfig& config) {
@@ -9,13 +11,13 @@ Result<network::Route> routeOf(const ClientConfig& config) {
         return route;
     if (route->kind == network::Route::Kind::Ssh)
         return fail(ErrorCode::Invalid, kRoutePassword,
-                    QStringLiteral("ssh passwords are not supported: it logs in with your keys or your agent"));
+                    Reason::tr("ssh passwords are not supported: it logs in with your keys or your agent"));
     if (route->kind == network::Route::Kind::Kubernetes)
         return fail(ErrorCode::Invalid, kRoutePassword,
-                    QStringLiteral("a Kubernetes route takes no password: kubectl logs in as your kubeconfig says"));
+                    Reason::tr("a Kubernetes route takes no password: kubectl logs in as your kubeconfig says"));
     if (route->user.isEmpty() || password.toUtf8().size() > 255)
         return fail(ErrorCode::Invalid, kRoutePassword,
-                    QStringLiteral("a password needs a user name and can be at most 255 bytes long"));
+                    Reason::tr("a password needs a user name and can be at most 255 bytes long"));
     route->password = password;
     return route;
 }

@@ -1,5 +1,6 @@
 #include "models/client/stable_offsets.h"
 
+#include "models/base/reason.h"
 #include "models/client/answers.h"
 #include "models/client/handle_core.h"
 
@@ -43,7 +44,7 @@ Result<QList<CommittedOffset>> askOnce(HandleCore& core, const QString& what, co
 Result<QList<CommittedOffset>> stableOffsets(const ClientConfig& config, const QString& group,
                                              const QList<TopicPartition>& partitions,
                                              std::chrono::milliseconds timeout) {
-    const QString what = QStringLiteral("committed offsets of group %1").arg(group);
+    const QString what = Attempt::tr("committed offsets of group %1").arg(group);
     const auto core = TRY(HandleCore::open(config, HandleCore::Kind::Groups, {}));
     core->setTimeout(static_cast<int>(timeout.count()));
     const auto until = std::chrono::steady_clock::now() + timeout;
@@ -60,7 +61,7 @@ Result<QList<CommittedOffset>> stableOffsets(const ClientConfig& config, const Q
     }
     core->close();
     if (waits())
-        return fail(ErrorCode::Busy, what, QStringLiteral("a transaction is still open"), kUnstable);
+        return fail(ErrorCode::Busy, what, Reason::tr("a transaction is still open"), kUnstable);
     return offsets;
 }
 

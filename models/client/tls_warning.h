@@ -1,6 +1,7 @@
 #pragma once
 // The warning that every command prints when its client settings turn off the check of the brokers' certificates.
 
+#include "models/base/reason.h"
 #include "models/client/client_config.h"
 
 #include <optional>
@@ -13,9 +14,9 @@ inline std::optional<QString> tlsWarning(const ClientConfig& config, const QStri
         config.properties.value(QStringLiteral("enable.ssl.certificate.verification")).trimmed().toLower();
     if (value != u"false" && value != u"f" && value != u"0") // librdkafka accepts all three
         return std::nullopt;
-    return QStringLiteral("Warning: %1 turns off certificate verification (enable.ssl.certificate.verification), so "
-                          "anyone on the network can pose as a broker. Name the cluster's CA in ssl.ca.location "
-                          "instead.")
+    return Reason::tr("Warning: %1 turns off certificate verification (enable.ssl.certificate.verification), so "
+                      "anyone on the network can pose as a broker. Name the cluster's CA in ssl.ca.location "
+                      "instead.")
         .arg(file);
 }
 

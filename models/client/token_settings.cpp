@@ -1,5 +1,6 @@
 #include "models/client/token_settings.h"
 
+#include "models/base/reason.h"
 #include "models/client/google_settings.h"
 #include "models/client/key_store.h"
 #include "models/client/route_settings.h"
@@ -60,14 +61,14 @@ Result<std::shared_ptr<tokens::TokenSource>> ofMsk(const ClientConfig& config, c
     const tokens::AwsCredentials given{setting("aws.access.key.id"), setting("aws.secret.access.key"), setting("aws.session.token"), {}};
     if (region.isEmpty())
         return fail(ErrorCode::Invalid, QStringLiteral("aws.region"),
-                    QStringLiteral("the AWS region cannot be determined from the bootstrap servers"));
+                    Reason::tr("the AWS region cannot be determined from the bootstrap servers"));
     return shared(
         config, region,
         [given, region, profile = setting("aws.profile")](const tokens::WaitLimit& patience) -> Result<tokens::Token> {
             // Not before it is needed: the secret may be in a vault that is locked while the settings are looked at.
             if (given.keyId.isEmpty() != given.secret.isEmpty())
                 return fail(ErrorCode::Invalid, QStringLiteral("aws.access.key.id"),
-                            QStringLiteral("an access key has two parts, its ID and its secret, and one is missing"));
+                            Reason::tr("an access key has two parts, its ID and its secret, and one is missing"));
             const auto credentials =
                 TRY(given.keyId.isEmpty() ? tokens::awsCredentials(profile, tokens::AwsEnvironment::here(), patience)
                                           : given);
@@ -98,8 +99,8 @@ std::shared_ptr<tokens::TokenSource> ofGoogle(const ClientConfig& config, const 
     if (!mayReceiveGoogleToken(config, setting))
         return std::make_shared<tokens::TokenSource>([](const tokens::WaitLimit&) -> Result<tokens::Token> {
             return fail(ErrorCode::Invalid, kGoogleIam,
-                        QStringLiteral("a Google login is sent only to *.managedkafka.*.cloud.goog, over SASL_SSL with "
-                                       "verified certificates and without ssl.ca.pem"));
+                        Reason::tr("a Google login is sent only to *.managedkafka.*.cloud.goog, over SASL_SSL with "
+                                   "verified certificates and without ssl.ca.pem"));
         });
     const tokens::GoogleLogin login{config.properties.value(kGoogleKeyFile).trimmed(),
                                     config.properties.value(kGooglePrincipal).trimmed()};
@@ -131,7 +132,7 @@ Result<http::Authorities> tokenAuthorities(const ClientConfig& config) {
     addAuthoritiesAt(setting("ssl.ca.location"), authorities); // the connection to the brokers reports a bad one
     if (!addAuthoritiesAt(setting("https.ca.location"), authorities))
         return fail(ErrorCode::TlsFailed, QStringLiteral("https.ca.location"),
-                    QStringLiteral("%1 is not a readable PEM file or a directory").arg(setting("https.ca.location")));
+                    Reason::tr("%1 is not a readable PEM file or a directory").arg(setting("https.ca.location")));
     for (const char* name : {"ssl.ca.pem", "https.ca.pem"})
         if (const QString pem = setting(name); !pem.isEmpty())
             authorities.pem += pemWithLines(pem).toUtf8() + '\n';
@@ -155,9 +156,10 @@ Result<std::shared_ptr<tokens::TokenSource>> ofOidc(const ClientConfig& config, 
                                     std::move(route)};
     if (!http::isSafeUrl(client.url))
         return fail(ErrorCode::Invalid, QStringLiteral("sasl.oauthbearer.token.endpoint.url"),
-                    QStringLiteral("the token endpoint URL must start with https://"));
+                    Reason::tr("the token endpoint URL must start with https://"));
     if (client.clientId.isEmpty())
-        return fail(ErrorCode::Invalid, QStringLiteral("sasl.oauthbearer.client.id"), QStringLiteral("the client ID is missing"));
+        return fail(ErrorCode::Invalid, QStringLiteral("sasl.oauthbearer.client.id"),
+                    Reason::tr("the client ID is missing"));
     ClientConfig trust;
     for (const auto& [name, value] : config.properties.asKeyValueRange())
         if (isTokenTrustSetting(name))
@@ -167,8 +169,9 @@ Result<std::shared_ptr<tokens::TokenSource>> ofOidc(const ClientConfig& config, 
         trusting.authorities = TRY(tokenAuthorities(trust));
         auto token = tokens::fetchToken(trusting, patience);
         if (!token && token.error().code == ErrorCode::TlsFailed)
-            token.error().why +=
-                QStringLiteral("; if the token endpoint has a private CA, name its PEM file as https.ca.location");
+            token.error().why =
+                Reason::tr("%1; if the token endpoint has a private CA, name its PEM file as https.ca.location")
+                    .arg(token.error().why);
         return token;
     });
 }

@@ -1,6 +1,7 @@
 #include "models/compaction/topic_survey.h"
 
 #include "models/base/format.h"
+#include "models/base/reason.h"
 #include "models/wire/topic_scan.h"
 
 #include <QCoreApplication>
@@ -30,8 +31,8 @@ public:
         records.fetch_add(batch.recordCount, std::memory_order_relaxed);
         if (!found->second.take(batch)) {
             found->second.incomplete();
-            return fail(ErrorCode::Corrupt, QStringLiteral("partition %1").arg(batch.partition),
-                        QStringLiteral("corrupt messages after offset %1").arg(batch.baseOffset));
+            return fail(ErrorCode::Corrupt, Attempt::tr("partition %1").arg(batch.partition),
+                        Reason::tr("corrupt messages after offset %1").arg(batch.baseOffset));
         }
         return {};
     }

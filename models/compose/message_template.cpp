@@ -1,6 +1,7 @@
 #include "models/compose/message_template.h"
 
 #include "models/compose/text.h"
+#include "models/serdes/json_problem.h"
 
 #include <algorithm>
 
@@ -15,17 +16,17 @@ std::string_view viewOfText(const QByteArray& text) {
 
 /// `problem` ends with "at byte 12".
 TemplateError jsonErrorOf(const QString& problem, const QByteArray& masked) {
-    const QString marker = QStringLiteral(" at byte ");
     if (masked.trimmed().isEmpty())
         return {0, masked.size(), Text::tr("The text is empty, but it must be JSON.")};
-    qsizetype at = std::clamp<qsizetype>(problem.section(marker, -1).toLongLong(), 0, masked.size() - 1);
+    const auto parts = serdes::splitJsonProblem(problem).value_or(serdes::JsonProblem{problem, 0});
+    qsizetype at = std::clamp<qsizetype>(parts.offset, 0, masked.size() - 1);
     const auto isInsideCharacter = [&masked](qsizetype i) { return i < masked.size() && (masked[i] & 0xC0) == 0x80; };
     while (at > 0 && isInsideCharacter(at))
         --at;
     qsizetype end = at + 1;
     while (isInsideCharacter(end))
         ++end;
-    return {at, end, Text::tr("This is not valid JSON: %1.").arg(problem.section(marker, 0, 0))};
+    return {at, end, Text::tr("This is not valid JSON: %1.").arg(parts.reason)};
 }
 
 } // namespace

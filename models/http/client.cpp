@@ -1,6 +1,7 @@
 #include "models/http/client.h"
 
 #include "embedded-broker/base/host_paths.h"
+#include "models/base/reason.h"
 #include "models/network/dial.h"
 
 #include <QFile>
@@ -70,7 +71,7 @@ std::unexpected<Error> transferError(CURLcode code, const char* reason) {
     case CURLE_SSL_CACERT_BADFILE:
         return fail(ErrorCode::TlsFailed, {}, why);
     case CURLE_WRITE_ERROR:
-        return fail(ErrorCode::Corrupt, {}, QStringLiteral("the response is too large"));
+        return fail(ErrorCode::Corrupt, {}, Reason::tr("the response is too large"));
     default:
         return fail(ErrorCode::Unreachable, {}, why);
     }
@@ -138,7 +139,7 @@ Result<void> setForward(CURL* easy, const Endpoint& endpoint, const QUrl& url, c
         connectTo.reset(
             ::curl_slist_append(nullptr, QByteArray("::127.0.0.1:" + QByteArray::number(port)).constData()));
         if (!connectTo)
-            return fail(ErrorCode::Internal, {}, QStringLiteral("out of memory"));
+            return fail(ErrorCode::Internal, {}, Reason::tr("out of memory"));
     }
     ::curl_easy_setopt(easy, CURLOPT_CONNECT_TO, connectTo.get());
     ::curl_easy_setopt(easy, CURLOPT_NOPROXY, port != 0 ? "*" : nullptr);
@@ -197,12 +198,12 @@ Result<CURLcode> runTransfer(CURLM* multi, const Limits& limits) {
         const auto left =
             std::chrono::duration_cast<std::chrono::milliseconds>(limits.deadline - std::chrono::steady_clock::now());
         if (left.count() <= 0)
-            return fail(ErrorCode::TimedOut, {}, QStringLiteral("timed out"));
+            return fail(ErrorCode::TimedOut, {}, Reason::tr("timed out"));
         curl_waitfd cancel{limits.cancelFd, CURL_WAIT_POLLIN, 0};
         ::curl_multi_poll(multi, &cancel, limits.cancelFd >= 0 ? 1 : 0,
                           static_cast<int>(std::min<qint64>(left.count(), kPollMsMax)), nullptr);
         if (cancel.revents != 0)
-            return fail(ErrorCode::Cancelled, {}, QStringLiteral("cancelled"));
+            return fail(ErrorCode::Cancelled, {}, Reason::tr("cancelled"));
     }
 }
 
@@ -253,9 +254,9 @@ Client::~Client() = default;
 Result<Response> Client::send(const Request& request, const Limits& limits) {
     const QUrl url(request.url);
     if (!m_curl->easy || !m_curl->multi)
-        return fail(ErrorCode::Internal, url.host(), QStringLiteral("libcurl could not be initialized"));
+        return fail(ErrorCode::Internal, url.host(), Reason::tr("libcurl could not be initialized"));
     if (m_endpoint.confidential && !isSafeUrl(request.url))
-        return fail(ErrorCode::Invalid, url.host(), QStringLiteral("the URL must start with https://"));
+        return fail(ErrorCode::Invalid, url.host(), Reason::tr("the URL must start with https://"));
     if (!m_endpoint.tls.problem.isEmpty() && url.scheme() == u"https")
         return fail(ErrorCode::TlsFailed, url.host(), m_endpoint.tls.problem);
     if (!m_endpoint.fetchToken)
@@ -296,7 +297,7 @@ Result<Response> Client::sendOnce(const Request& request, const Limits& limits) 
     ::curl_multi_add_handle(multi, easy);
     auto response = [&]() -> Result<Response> {
         if (const auto code = TRY(runTransfer(multi, limits)); code != CURLE_OK)
-            return body.wasStopped ? fail(ErrorCode::Cancelled, {}, QStringLiteral("cancelled"))
+            return body.wasStopped ? fail(ErrorCode::Cancelled, {}, Reason::tr("cancelled"))
                                    : transferError(code, reason);
         return responseOf(easy, body.bytes, headers);
     }();

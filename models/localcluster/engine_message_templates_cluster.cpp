@@ -27,34 +27,12 @@ std::span<const MessageTemplate> clusterMessageTemplates() {
         {QT_TRANSLATE_NOOP("models::Reason", "%1. Stop that program (find it with 'ss -ltnp sport = :%2'), or run "
                                              "'samsa cluster up %3 --registry-port PORT' with a different port"),
          "1"},
-        {QT_TRANSLATE_NOOP(
-            "models::Reason",
-            "%1 belongs to another user, who could change its contents; set SAMSA_HOME to a directory of your own")},
         {QT_TRANSLATE_NOOP("models::Reason",
                            "the path of the folder for clusters contains a control character or is not valid UTF-8, so "
                            "brokers cannot be configured with it; set SAMSA_HOME to another folder")},
         {QT_TRANSLATE_NOOP("models::Reason", "%1 exceeds the limit of %2 bytes")},
         {QT_TRANSLATE_NOOP("models::Reason", "%1 is locked by another process")},
         {QT_TRANSLATE_NOOP("models::Reason", "%1 is still locked by another process")},
-
-        // System calls. The reason after the colon is the system's.
-        {QT_TRANSLATE_NOOP("models::Reason", "copy to %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "create %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "create directory %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "create a directory in %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "inspect %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "list %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "listen on %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "listen on port %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "lock %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "open %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "read %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "remove %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "rename %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "start %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "sync %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "write %1: %2"), "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "%1 (raise the limit with 'ulimit -n' before starting the cluster)")},
 
         // Programs.
         {QT_TRANSLATE_NOOP("models::Reason",

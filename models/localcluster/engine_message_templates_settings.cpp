@@ -121,14 +121,6 @@ std::span<const MessageTemplate> settingMessageTemplates() {
         {QT_TRANSLATE_NOOP("models::Reason",
                            "ssl.client.auth is %1 for the listener %2, but neither ssl.truststore.location nor "
                            "ssl.truststore.certificates is set to verify clients.")},
-
-        // Why sasl.jaas.config cannot be used.
-        {QT_TRANSLATE_NOOP("models::Reason", "it does not begin with a login module")},
-        {QT_TRANSLATE_NOOP("models::Reason", "the login module is not followed by 'required'")},
-        {QT_TRANSLATE_NOOP("models::Reason", "it does not end with a semicolon")},
-        {QT_TRANSLATE_NOOP("models::Reason", "an option is not of the form name=\"value\"")},
-        {QT_TRANSLATE_NOOP("models::Reason", "a value that begins with a digit, a dot or a minus sign must be quoted")},
-        {QT_TRANSLATE_NOOP("models::Reason", "it has more than one login module")},
     };
     return kAll;
 }

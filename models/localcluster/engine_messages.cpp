@@ -2,7 +2,6 @@
 
 #include "models/base/language.h"
 #include "models/base/reason.h"
-#include "models/base/sentence_pattern.h"
 #include "models/localcluster/engine_message_templates.h"
 
 namespace models::localcluster {
@@ -10,13 +9,8 @@ namespace models::localcluster {
 QString translatedMessage(const QString& english) {
     if (!language::isTranslated())
         return english;
-    static const SentenceTable table = [] {
-        SentenceTable all;
-        for (const auto& templates : {clusterMessageTemplates(), settingMessageTemplates()})
-            for (const auto& each : templates)
-                all.add(QString::fromUtf8(each.source), each.source, each.nested);
-        return all;
-    }();
+    static const SentenceTable table =
+        messageTableOf({libraryMessageTemplates(), clusterMessageTemplates(), settingMessageTemplates()});
     QStringList lines = english.split(u'\n');
     for (QString& line : lines) {
         const bool quotesLog = line.endsWith(u"The end of its log:");

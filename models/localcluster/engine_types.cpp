@@ -1,6 +1,6 @@
 #include "models/localcluster/engine_types.h"
 
-#include <QCoreApplication>
+#include "models/localcluster/engine_messages.h"
 
 namespace models::localcluster {
 
@@ -42,7 +42,8 @@ LocalCluster clusterOf(const door::ClusterStatus& status) {
     cluster.secure = status.secure;
     for (const auto& node : status.nodes) {
         cluster.nodes.append({node.id, node.pid, node.port, stateOf(node.state), node.controller,
-                              text(node.logDirectory), text(node.logFile), moment(node.sinceMs), text(node.lastExit)});
+                              text(node.logDirectory), text(node.logFile), moment(node.sinceMs),
+                              messageText(node.lastExit)});
         for (const auto& directory : node.logDirectories)
             cluster.nodes.last().logDirectories.append(text(directory));
     }
@@ -51,23 +52,28 @@ LocalCluster clusterOf(const door::ClusterStatus& status) {
             {text(status.listeners[i].name), text(status.listeners[i].bootstrapServers), status.listeners[i].port});
     if (status.registry)
         cluster.registry = LocalRegistry{text(status.registry->url), stateOf(status.registry->state),
-                                         text(status.registry->lastExit), text(status.registry->logFile)};
+                                         messageText(status.registry->lastExit), text(status.registry->logFile)};
     return cluster;
+}
+
+QString messageText(const std::string& message) {
+    return translatedMessage(text(message));
 }
 
 QString forWindow(const std::string& message) {
     QString sentence = text(message);
-    static const std::pair<QString, const char*> wordings[] = {
+    static const std::pair<QString, QString> wordings[] = {
         {u"Create it with --secure, or pass --listen-without-password if this is intended"_s,
-         QT_TRANSLATE_NOOP("LocalCluster", "Create a secure cluster, or explicitly allow access without a password.")},
+         u"Create a secure cluster, or explicitly allow access without a password."_s},
         {u"; choose another with --port, or omit --port to use a free one"_s,
-         QT_TRANSLATE_NOOP("LocalCluster", "; choose another port, or leave it empty to use a free one")},
-        {u"use --advertise to specify how"_s, QT_TRANSLATE_NOOP("LocalCluster", "specify after the address how")},
-        {u"--listen takes"_s, QT_TRANSLATE_NOOP("LocalCluster", "a line takes")},
-        {u"--advertise takes"_s, QT_TRANSLATE_NOOP("LocalCluster", "the address must be followed by")},
-        {u"--listen: "_s, ""}};
+         u"; choose another port, or leave it empty to use a free one"_s},
+        {u"use --advertise to specify how"_s, u"specify after the address how"_s},
+        {u"--listen takes"_s, u"a line takes"_s},
+        {u"--advertise takes"_s, u"the address must be followed by"_s},
+        {u"--listen: "_s, {}}};
     for (const auto& [option, words] : wordings)
-        sentence.replace(option, *words == '\0' ? QString() : QCoreApplication::translate("LocalCluster", words));
+        sentence.replace(option, words);
+    sentence = translatedMessage(sentence);
     if (!sentence.isEmpty())
         sentence[0] = sentence[0].toUpper();
     return sentence;
@@ -103,7 +109,7 @@ Error errorOf(const QString& cluster, const broker::Error& error) {
     const auto code = error.code == broker::ErrorCode::NoSuchCluster ? ErrorCode::NotFound
                       : error.code == broker::ErrorCode::TimedOut    ? ErrorCode::TimedOut
                                                                      : ErrorCode::Refused;
-    return {code, cluster, text(error.message), 0};
+    return {code, cluster, messageText(error.message), 0};
 }
 
 } // namespace models::localcluster

@@ -21,6 +21,8 @@ inline QDateTime moment(broker::WallMs ms) {
 
 LocalCluster clusterOf(const door::ClusterStatus& status);
 door::ClusterSpec specOf(const StartOptions& options);
+/// Returns an error or an exit reason of the engine in the user's language.
+QString messageText(const std::string& message);
 /// The engine's messages name command-line options. This rewords them for the window, which has fields instead.
 QString forWindow(const std::string& message);
 Error errorOf(const QString& cluster, const broker::Error& error);

@@ -79,7 +79,7 @@ public:
         if (id)
             connection->waiting.emplace(*id, std::move(done));
         else
-            later(std::move(done), text(id.error().message));
+            later(std::move(done), messageText(id.error().message));
     }
 
     void onCluster(const QString& name, const door::Request& what, Done done) {
@@ -98,7 +98,7 @@ public:
     void read(Connection* connection) {
         auto messages = connection->client.receive();
         if (!messages) {
-            ended(connection, text(messages.error().message));
+            ended(connection, messageText(messages.error().message));
             return;
         }
         // The callbacks may start and stop clusters: what this connection needs is taken out before each.
@@ -126,7 +126,7 @@ public:
             if (reply.result)
                 newest = clusterOf(*reply.result);
             else
-                outcome = text(reply.result.error().message);
+                outcome = messageText(reply.result.error().message);
             if (const auto it = connection->waiting.find(reply.id); it != connection->waiting.end()) {
                 answers.emplace_back(std::move(it->second), std::move(outcome));
                 connection->waiting.erase(it);

@@ -1,5 +1,6 @@
 #include "models/maintenance/broker_report.h"
 
+#include "models/base/reason.h"
 #include "models/maintenance/cluster_lookup.h"
 #include "models/maintenance/text.h"
 #include "models/wire/maintenance_client.h"
@@ -17,7 +18,7 @@ BrokerReport reportBrokers(wire::MaintenanceClient& cluster, const client::Clust
     QMap<int, Result<client::FeatureLevels>> features;
     wire::MaintenanceClient::Configs configs;
     const std::unexpected noQuorum(
-        Error{ErrorCode::Unreachable, u"controller quorum"_s, Text::tr("the cluster has no quorum"), 0});
+        Error{ErrorCode::Unreachable, Attempt::tr("controller quorum"), Text::tr("the cluster has no quorum"), 0});
     const std::array pending{
         start([&] { report.directories = cluster.logDirectories(metadata.brokers, std::nullopt); }),
         start([&] { features = cluster.features(metadata.brokers); }), start([&] {

@@ -1,5 +1,6 @@
 #include "models/messages/message_reader.h"
 
+#include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/wire/fetch_reader.h"
 
@@ -146,7 +147,7 @@ Result<QMap<int, OffsetSpan>> MessageReader::spansNow(const QList<int>& partitio
 }
 
 Result<Opened> MessageReader::openNow(quint64 number, OpenAt at, double fraction, const QSet<int>& partitions) {
-    const QString what = QStringLiteral("read %1").arg(m_topic);
+    const QString what = Attempt::tr("read %1").arg(m_topic);
     TRY(connected());
     const auto topic = TRY(m_reader->topicState(6s));
     Opened opened;
@@ -155,18 +156,20 @@ Result<Opened> MessageReader::openNow(quint64 number, OpenAt at, double fraction
         if (!partitions.isEmpty() && !partitions.contains(partition.partition))
             continue;
         if (partition.leader < 0)
-            opened.partitionErrors.insert(partition.partition, {ErrorCode::Unreachable, what, QStringLiteral("partition %1 has no leader").arg(partition.partition), 0});
+            opened.partitionErrors.insert(
+                partition.partition,
+                {ErrorCode::Unreachable, what, Reason::tr("partition %1 has no leader").arg(partition.partition), 0});
         else
             m_partitions.append(partition.partition);
     }
     auto spans = TRY(spansNow(m_partitions));
     if (spans.isEmpty())
-        return fail(ErrorCode::Unreachable, what, QStringLiteral("no partition can be read"));
+        return fail(ErrorCode::Unreachable, what, Reason::tr("no partition can be read"));
     opened.spans = spans;
     for (const int partition : std::as_const(m_partitions))
         if (!spans.contains(partition))
             opened.partitionErrors.insert(
-                partition, {ErrorCode::Unreachable, what, QStringLiteral("its leader is not responding"), 0});
+                partition, {ErrorCode::Unreachable, what, Reason::tr("its leader is not responding"), 0});
     m_partitions = spans.keys(); // one that turned up later would count as new, with all its history
     if (fraction >= 0) {
         // That share of the longest partition; the others at the time of the record found there, so that the merged order has no seam.
@@ -338,8 +341,8 @@ QList<Piece> MessageReader::readNow(quint64 number, const QList<Range>& ranges) 
             QHash<int, Error> lost;
             for (auto it = open.begin(); it != open.end(); ++it)
                 lost.insert(it.key(), failures.value(it.key(), {ErrorCode::TimedOut,
-                                                                QStringLiteral("read %1-%2").arg(m_topic).arg(it.key()),
-                                                                QStringLiteral("its leader is not responding"), 0}));
+                                                                Attempt::tr("read %1-%2").arg(m_topic).arg(it.key()),
+                                                                Reason::tr("its leader is not responding"), 0}));
             for (auto& piece : open) {
                 piece.error = lost.value(piece.range.partition);
                 done.append(std::move(piece));

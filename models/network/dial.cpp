@@ -1,5 +1,6 @@
 #include "models/network/dial.h"
 
+#include "models/base/reason.h"
 #include "models/network/kubernetes_lease.h"
 #include "models/network/name_lookup.h"
 #include "models/network/socks5.h"
@@ -125,7 +126,7 @@ Result<Descriptor> dialAny(const QStringList& addresses, int port, const QString
         if (::poll(fds.data(), fds.size(), wait) < 0 && errno != EINTR)
             return failed(peer, errno);
         if (fds[0].revents != 0)
-            return fail(ErrorCode::Cancelled, peer, QStringLiteral("cancelled"));
+            return fail(ErrorCode::Cancelled, peer, Reason::tr("cancelled"));
         for (std::size_t i = begun.size(); i-- > 0;) {
             if (fds[i + 1].revents == 0)
                 continue;
@@ -140,7 +141,7 @@ Result<Descriptor> dialAny(const QStringList& addresses, int port, const QString
 
 Result<Descriptor> dial(const Route& route, const QString& host, int port, Deadline deadline, int cancelFd) {
     if (port < 1 || port > 65535)
-        return fail(ErrorCode::Invalid, peerOf(host.left(255), port), QStringLiteral("%1 is not a port").arg(port));
+        return fail(ErrorCode::Invalid, peerOf(host.left(255), port), Reason::tr("%1 is not a port").arg(port));
     if (route.isDirect())
         return direct(host, port, deadline, cancelFd);
     if (route.kubernetes)
@@ -175,7 +176,7 @@ Error explained(Error error, const Route& route, Clock::time_point since, const 
             return {ErrorCode::Unreachable, error.what, complaint, error.kafkaCode};
     } else if (const QString complaint = lastSshError(route, since); !complaint.isEmpty()) {
         error.code = ErrorCode::Unreachable;
-        error.why = QStringLiteral("%1 (reported by %2)").arg(complaint, route.name());
+        error.why = Reason::tr("%1 (reported by %2)").arg(complaint, route.name());
     }
     return error;
 }
@@ -194,7 +195,7 @@ Result<HttpProxy> httpProxy(const Route& route, Deadline deadline, int cancelFd)
     case Route::Kind::Direct:
         break;
     case Route::Kind::Kubernetes:
-        return fail(ErrorCode::Unsupported, route.name(), QStringLiteral("a port-forward is not a proxy"));
+        return fail(ErrorCode::Unsupported, route.name(), Reason::tr("a port-forward is not a proxy"));
     case Route::Kind::Socks5:
         proxy.url = QStringLiteral("socks5h://%1").arg(peerOf(route.host, route.port)).toUtf8();
         proxy.user = route.user.toUtf8();

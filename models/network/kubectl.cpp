@@ -1,5 +1,6 @@
 #include "models/network/kubectl.h"
 
+#include "models/base/reason.h"
 #include "models/network/kubectl_process.h"
 #include "models/network/waiting.h"
 
@@ -52,7 +53,7 @@ Result<QJsonObject> Kubectl::json(const QStringList& arguments) const {
     const auto process = TRY(KubectlProcess::start(m_context, arguments));
     while (!process->hasEnded()) {
         if (isReadable(m_limits.cancelFd))
-            return fail(ErrorCode::Cancelled, kubectlName(m_context), u"cancelled"_s);
+            return fail(ErrorCode::Cancelled, kubectlName(m_context), Reason::tr("cancelled"));
         const int left = millisLeft(m_limits.deadline);
         if (left == 0)
             return std::unexpected(kubectlTimeout(m_context, process->lastWords()));

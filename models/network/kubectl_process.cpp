@@ -1,5 +1,7 @@
 #include "models/network/kubectl_process.h"
 
+#include "models/base/reason.h"
+
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <algorithm>
@@ -186,8 +188,8 @@ QString KubectlProcess::lastWords() const {
         return u"Please enter Username"_s;
     if (!words.trimmed().isEmpty() || !m_hasEnded)
         return QString::fromUtf8(words);
-    return WIFEXITED(m_status) ? u"exit status %1"_s.arg(WEXITSTATUS(m_status))
-                               : u"terminated by signal %1"_s.arg(WTERMSIG(m_status));
+    return WIFEXITED(m_status) ? Reason::tr("exit status %1").arg(WEXITSTATUS(m_status))
+                               : Reason::tr("terminated by signal %1").arg(WTERMSIG(m_status));
 }
 
 Descriptor KubectlProcess::endSignal() const {
@@ -195,7 +197,7 @@ Descriptor KubectlProcess::endSignal() const {
 }
 
 QString kubectlName(const QString& context) {
-    return context.isEmpty() ? u"kubectl config"_s : u"kubectl (context %1)"_s.arg(context);
+    return context.isEmpty() ? u"kubectl config"_s : Attempt::tr("kubectl (context %1)").arg(context);
 }
 
 QString kubectlCommand(const QString& context, const QString& nameSpace, const QString& arguments) {

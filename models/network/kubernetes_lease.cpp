@@ -1,5 +1,6 @@
 #include "models/network/kubernetes_lease.h"
 
+#include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/network/kubectl_process.h"
 #include "models/network/port_forward.h"
@@ -150,7 +151,7 @@ Result<PodAnswer> ForwardPool::locate(const PodQuestion& question, Deadline dead
         if (!lookup.isRunning)
             return std::unexpected(*lookup.error);
         if (isReadable(cancelFd))
-            return fail(ErrorCode::Cancelled, kubectlName(m_context), u"cancelled"_s);
+            return fail(ErrorCode::Cancelled, kubectlName(m_context), Reason::tr("cancelled"));
         if (Deadline::clock::now() >= deadline)
             return std::unexpected(lookup.error && lookup.error->code == ErrorCode::TimedOut
                                        ? *lookup.error

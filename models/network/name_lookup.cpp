@@ -1,5 +1,6 @@
 #include "models/network/name_lookup.h"
 
+#include "models/base/reason.h"
 #include "models/base/task.h"
 
 #include <QHostAddress>
@@ -70,7 +71,7 @@ Result<QStringList> lookUp(const QString& host, std::chrono::steady_clock::time_
         return QStringList{host};
     // Kafka takes names of 255 characters at most; what a broker advertises may be anything.
     if (host.isEmpty() || host.size() > 255 || host.contains(QChar(u'\0')))
-        return fail(ErrorCode::NotFound, host.left(255), QStringLiteral("this is not a valid host name"));
+        return fail(ErrorCode::NotFound, host.left(255), Reason::tr("this is not a valid host name"));
     auto question = std::make_shared<DnsQuery>();
     question->host = host.toStdString();
     task::startThread("name-lookup", [question] { ask(question); });
@@ -78,12 +79,12 @@ Result<QStringList> lookUp(const QString& host, std::chrono::steady_clock::time_
         const auto left =
             std::chrono::duration_cast<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now()).count();
         if (left <= 0)
-            return fail(ErrorCode::TimedOut, host, QStringLiteral("the host name lookup timed out"));
+            return fail(ErrorCode::TimedOut, host, Reason::tr("the host name lookup timed out"));
         pollfd fds[2] = {{question->doneFd, POLLIN, 0}, {cancelFd, POLLIN, 0}};
         if (::poll(fds, 2, static_cast<int>(std::min<long long>(left, 60'000))) <= 0)
             continue;
         if (fds[1].revents != 0)
-            return fail(ErrorCode::Cancelled, host, QStringLiteral("cancelled"));
+            return fail(ErrorCode::Cancelled, host, Reason::tr("cancelled"));
         break;
     }
     const std::lock_guard lock(question->mutex);

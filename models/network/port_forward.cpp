@@ -1,5 +1,6 @@
 #include "models/network/port_forward.h"
 
+#include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/network/kubectl_process.h"
 #include "models/network/waiting.h"
@@ -62,7 +63,7 @@ Result<PortForward::Opened> PortForward::open(Deadline deadline, int cancelFd) {
         if (!m_isRunning && m_failures > 0 && (sawStart || Clock::now() < m_notBefore))
             return std::unexpected(m_failure);
         if (isReadable(cancelFd))
-            return fail(ErrorCode::Cancelled, kubectlName(m_context), u"cancelled"_s);
+            return fail(ErrorCode::Cancelled, kubectlName(m_context), Reason::tr("cancelled"));
         if (!m_isRunning && Clock::now() >= m_notBefore) {
             m_isRunning = true;
             m_words.clear();

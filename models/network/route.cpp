@@ -1,5 +1,6 @@
 #include "models/network/route.h"
 
+#include "models/base/reason.h"
 #include "models/network/kubectl.h"
 #include "models/network/kubectl_process.h"
 #include "models/network/kubernetes_lease.h"
@@ -76,7 +77,7 @@ Result<Route> parseKubernetes(const QString& text) {
     const auto slash = rest.lastIndexOf(u'/');
     const QString place = rest.mid(slash + 1);
     if (slash <= 0 || place.endsWith(kClusterOption))
-        return fail(ErrorCode::Invalid, what(), QStringLiteral("kubernetes:// must be followed by CONTEXT/NAMESPACE"));
+        return fail(ErrorCode::Invalid, what(), Reason::tr("kubernetes:// must be followed by CONTEXT/NAMESPACE"));
     return Route::toKubernetes(QUrl::fromPercentEncoding(rest.left(slash).toUtf8()),
                                place.section(kClusterOption, 0, 0), place.section(kClusterOption, 1));
 }
@@ -101,7 +102,7 @@ QString Route::name() const {
     case Kind::Direct:
         break;
     case Kind::Socks5:
-        return QStringLiteral("the SOCKS5 proxy %1:%2").arg(host).arg(port);
+        return Reason::tr("the SOCKS5 proxy %1:%2").arg(host).arg(port);
     case Kind::Ssh:
         return QStringLiteral("ssh %1").arg(user.isEmpty() ? host : user + u'@' + host);
     case Kind::Kubernetes:
@@ -120,21 +121,21 @@ Result<Route> Route::parse(const QString& given) {
     const auto parts = partsOf(text);
     const bool ssh = parts.scheme == QLatin1String("ssh");
     if (!ssh && parts.scheme != QLatin1String("socks5") && parts.scheme != QLatin1String("socks5h"))
-        return fail(ErrorCode::Invalid, what(),
-                    QStringLiteral(
-                        "specify the proxy as socks5://HOST:PORT, ssh://USER@HOST or kubernetes://CONTEXT/NAMESPACE"));
+        return fail(
+            ErrorCode::Invalid, what(),
+            Reason::tr("specify the proxy as socks5://HOST:PORT, ssh://USER@HOST or kubernetes://CONTEXT/NAMESPACE"));
     route.kind = ssh ? Kind::Ssh : Kind::Socks5;
     if (!parseHostPort(parts.place, route.host, route.port))
         return fail(ErrorCode::Invalid, what(),
-                    QStringLiteral("%1:// must be followed by HOST or HOST:PORT").arg(parts.scheme));
+                    Reason::tr("%1:// must be followed by HOST or HOST:PORT").arg(parts.scheme));
     route.user = parts.user;
     route.password = parts.password;
     if (!isPlainName(route.host) || route.host.contains(u'\\') || (ssh && !isPlainName(route.user)))
-        return fail(ErrorCode::Invalid, what(), QStringLiteral("this is not a valid host or user name"));
+        return fail(ErrorCode::Invalid, what(), Reason::tr("this is not a valid host or user name"));
     if (ssh) {
         if (parts.hasPassword)
             return fail(ErrorCode::Invalid, what(),
-                        QStringLiteral("ssh passwords are not supported: it logs in with your keys or your agent"));
+                        Reason::tr("ssh passwords are not supported: it logs in with your keys or your agent"));
         route.ssh = SshLease::of(route);
         return route;
     }
@@ -143,21 +144,21 @@ Result<Route> Route::parse(const QString& given) {
     // RFC 1929: each has one byte for its length.
     if (route.user.toUtf8().size() > 255 || route.password.toUtf8().size() > 255)
         return fail(ErrorCode::Invalid, what(),
-                    QStringLiteral("a SOCKS5 user name or password can be at most 255 bytes long"));
+                    Reason::tr("a SOCKS5 user name or password can be at most 255 bytes long"));
     if (route.user.isEmpty() && !route.password.isEmpty())
-        return fail(ErrorCode::Invalid, what(), QStringLiteral("a password without a user"));
+        return fail(ErrorCode::Invalid, what(), Reason::tr("a password without a user"));
     return route;
 }
 
 Result<Route> Route::toKubernetes(const QString& context, const QString& nameSpace, const QString& strimziCluster) {
     const auto isControl = [](QChar letter) { return letter.category() == QChar::Other_Control; };
     if (context.trimmed().isEmpty() || std::ranges::any_of(context, isControl))
-        return fail(ErrorCode::Invalid, what(), QStringLiteral("this is not the name of a kubectl context"));
+        return fail(ErrorCode::Invalid, what(), Reason::tr("this is not the name of a kubectl context"));
     if (!isKubernetesName(nameSpace) || nameSpace.contains(u'.'))
         return fail(ErrorCode::Invalid, what(),
-                    QStringLiteral("a Kubernetes namespace has only lower-case letters, digits and hyphens"));
+                    Reason::tr("a Kubernetes namespace has only lower-case letters, digits and hyphens"));
     if (!strimziCluster.isEmpty() && !isKubernetesName(strimziCluster))
-        return fail(ErrorCode::Invalid, what(), QStringLiteral("this is not the name of a Strimzi cluster"));
+        return fail(ErrorCode::Invalid, what(), Reason::tr("this is not the name of a Strimzi cluster"));
     Route route;
     route.kind = Kind::Kubernetes;
     route.context = context;

@@ -1,5 +1,6 @@
 #include "models/network/socks5.h"
 
+#include "models/base/reason.h"
 #include "models/network/waiting.h"
 
 #include <QHostAddress>
@@ -18,18 +19,18 @@ constexpr char kIPv4 = 1, kName = 3, kIPv6 = 4;
 constexpr qsizetype kNameBytesMax = 255;
 
 std::unexpected<Error> noProxy(const QString& socksSocket) {
-    return fail(ErrorCode::Unreachable, socksSocket, QStringLiteral("this is not a SOCKS5 proxy"));
+    return fail(ErrorCode::Unreachable, socksSocket, Reason::tr("this is not a SOCKS5 proxy"));
 }
 
 /// The proxy's word about a server that it did not reach. The words are the system's for the same, where it has some.
 Error refusal(int reply, const QString& server, const QString& socksSocket) {
     const auto by = [&](ErrorCode code, const QString& why) {
-        return Error{code, server, QStringLiteral("%1 (reported by %2)").arg(why, socksSocket), 0};
+        return Error{code, server, Reason::tr("%1 (reported by %2)").arg(why, socksSocket), 0};
     };
     const auto system = [](int error) { return QString::fromLocal8Bit(std::strerror(error)); };
     switch (reply) {
     case 2:
-        return by(ErrorCode::Unreachable, QStringLiteral("the proxy's rules forbid this server"));
+        return by(ErrorCode::Unreachable, Reason::tr("the proxy's rules forbid this server"));
     case 3:
         return by(ErrorCode::Unreachable, system(ENETUNREACH));
     case 4:
@@ -39,9 +40,9 @@ Error refusal(int reply, const QString& server, const QString& socksSocket) {
     case 6:
         return by(ErrorCode::TimedOut, system(ETIMEDOUT));
     case 8:
-        return by(ErrorCode::Unreachable, QStringLiteral("the proxy does not support this address type"));
+        return by(ErrorCode::Unreachable, Reason::tr("the proxy does not support this address type"));
     default:
-        return by(ErrorCode::Unreachable, QStringLiteral("the proxy could not reach it"));
+        return by(ErrorCode::Unreachable, Reason::tr("the proxy could not reach it"));
     }
 }
 
@@ -76,8 +77,8 @@ Result<void> greet(int fd, const Route& route, const QString& socksSocket, Deadl
         return {};
     if (way.at(1) != kByPassword || !login)
         return fail(ErrorCode::AuthenticationFailed, socksSocket,
-                    login ? QStringLiteral("the proxy does not support password authentication")
-                          : QStringLiteral("the proxy requires a user name and password"));
+                    login ? Reason::tr("the proxy does not support password authentication")
+                          : Reason::tr("the proxy requires a user name and password"));
     const QByteArray user = route.user.toUtf8(), password = route.password.toUtf8();
     QByteArray message{&kLoginVersion, 1};
     message += static_cast<char>(user.size()) + user + static_cast<char>(password.size()) + password;
@@ -91,7 +92,7 @@ Result<void> greet(int fd, const Route& route, const QString& socksSocket, Deadl
         return std::unexpected(verdict.error());
     if (!verdict || verdict->at(1) != 0)
         return fail(ErrorCode::AuthenticationFailed, socksSocket,
-                    QStringLiteral("the proxy rejected the user name or password"));
+                    Reason::tr("the proxy rejected the user name or password"));
     return {};
 }
 
@@ -100,7 +101,7 @@ Result<void> askFor(int fd, const QString& host, int port, const QString& socksS
     const QString server =
         QStringLiteral("%1:%2").arg(host.contains(u':') ? QStringLiteral("[%1]").arg(host) : host).arg(port);
     if (host.isEmpty() || host.toUtf8().size() > kNameBytesMax || host.contains(QChar(u'\0')))
-        return fail(ErrorCode::Unreachable, server.left(300), QStringLiteral("this is not a valid host name"));
+        return fail(ErrorCode::Unreachable, server.left(300), Reason::tr("this is not a valid host name"));
     QByteArray request{&kVersion, 1};
     request += kConnect;
     request += '\0';
@@ -112,7 +113,7 @@ Result<void> askFor(int fd, const QString& host, int port, const QString& socksS
     if (!head) {
         // The proxy is there: what it waits for is the server.
         if (head.error().code == ErrorCode::TimedOut)
-            return fail(ErrorCode::TimedOut, server, QStringLiteral("%1 could not reach it in time").arg(socksSocket));
+            return fail(ErrorCode::TimedOut, server, Reason::tr("%1 could not reach it in time").arg(socksSocket));
         return std::unexpected(head.error());
     }
     if (head->at(0) != kVersion)

@@ -1,5 +1,7 @@
 #include "models/network/ssh_process.h"
 
+#include "models/base/reason.h"
+
 #include <QStandardPaths>
 #include <algorithm>
 #include <cctype>
@@ -55,14 +57,14 @@ Result<QByteArray> privateFolder() {
         if (::mkdtemp(path.data()) != nullptr)
             return path;
     }
-    return fail(ErrorCode::Storage, QStringLiteral("ssh"), QStringLiteral("could not create a folder for its socket"));
+    return fail(ErrorCode::Storage, QStringLiteral("ssh"), Reason::tr("could not create a folder for its socket"));
 }
 
 Result<ChildProcess> startSsh(const SshTarget& place, const QByteArray& socksSocket) {
     const QString what = QStringLiteral("ssh");
     const QString program = QStandardPaths::findExecutable(what);
     if (program.isEmpty())
-        return fail(ErrorCode::NotFound, what, QStringLiteral("ssh is not installed: install the OpenSSH client"));
+        return fail(ErrorCode::NotFound, what, Reason::tr("ssh is not installed: install the OpenSSH client"));
     const bool asks = !qEnvironmentVariableIsEmpty("SSH_ASKPASS") && qgetenv("SSH_ASKPASS_REQUIRE") != "never";
     // The variable also reaches the ssh of a jump host.
     return startChild({.program = program,

@@ -1,5 +1,6 @@
 #include "models/network/ssh_tunnel.h"
 
+#include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/network/ssh_process.h"
 #include "models/network/waiting.h"
@@ -160,8 +161,8 @@ void SshTunnel::serve() {
     if (why.why.contains(QLatin1String("Permission denied")))
         why.code = ErrorCode::AuthenticationFailed;
     if (why.why.isEmpty())
-        why.why = WIFEXITED(status) ? QStringLiteral("it exited with status %1").arg(WEXITSTATUS(status))
-                                    : QStringLiteral("it was terminated by signal %1").arg(WTERMSIG(status));
+        why.why = WIFEXITED(status) ? Reason::tr("it exited with status %1").arg(WEXITSTATUS(status))
+                                    : Reason::tr("it was terminated by signal %1").arg(WTERMSIG(status));
     end(why, wasUp, began);
 }
 
@@ -264,7 +265,7 @@ void SshTunnel::end(const Error& why, bool wasUp, Clock::time_point began) {
 
 std::shared_ptr<const SshLease> SshLease::of(const Route& to) {
     const std::lock_guard lock(shared().mutex);
-    const QString name = to.port > 0 ? QStringLiteral("%1, port %2").arg(to.name()).arg(to.port) : to.name();
+    const QString name = to.port > 0 ? Attempt::tr("%1, port %2").arg(to.name()).arg(to.port) : to.name();
     auto& tunnel = shared().all[name];
     if (!tunnel) {
         tunnel = std::make_shared<SshTunnel>();
@@ -300,10 +301,10 @@ Result<Descriptor> SshLease::socksSocket(Deadline deadline, int cancelFd) const 
         }
         tried = tunnel.running && !tunnel.leaving;
         if (pollfd cancelled{cancelFd, POLLIN, 0}; ::poll(&cancelled, 1, 0) > 0)
-            return fail(ErrorCode::Cancelled, tunnel.name, QStringLiteral("cancelled"));
+            return fail(ErrorCode::Cancelled, tunnel.name, Reason::tr("cancelled"));
         if (Clock::now() >= deadline)
             return fail(ErrorCode::TimedOut, tunnel.name,
-                        tunnel.words.isEmpty() ? QStringLiteral("it is not connected yet") : tunnel.words.join(u' '));
+                        tunnel.words.isEmpty() ? Reason::tr("it is not connected yet") : tunnel.words.join(u' '));
         shared().changed.wait_for(lock, 50ms); // the cancel descriptor wakes nobody here
     }
 }

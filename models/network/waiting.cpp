@@ -1,5 +1,7 @@
 #include "models/network/waiting.h"
 
+#include "models/base/reason.h"
+
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
@@ -35,7 +37,7 @@ Result<void> waitFor(int fd, short events, const QString& peer, Deadline deadlin
         if (count <= 0)
             continue;
         if (fds[1].revents != 0)
-            return fail(ErrorCode::Cancelled, peer, QStringLiteral("cancelled"));
+            return fail(ErrorCode::Cancelled, peer, Reason::tr("cancelled"));
         return {};
     }
 }
@@ -62,7 +64,7 @@ Result<QByteArray> receive(int fd, qsizetype count, const QString& peer, Deadlin
         if (got > 0) {
             have += got;
         } else if (got == 0) {
-            return fail(ErrorCode::Unreachable, peer, QStringLiteral("it closed the connection"));
+            return fail(ErrorCode::Unreachable, peer, Reason::tr("it closed the connection"));
         } else if (errno == EAGAIN || errno == EINTR) {
             TRY(waitFor(fd, POLLIN, peer, deadline, cancelFd));
         } else {

@@ -1,6 +1,7 @@
 #include "models/replay/order.h"
 
 #include "models/base/moment.h"
+#include "models/base/reason.h"
 #include "models/replay/text.h"
 
 #include <QDateTime>
@@ -49,8 +50,8 @@ Result<void> checkReplayName(const QString& name) {
     static const QRegularExpression allowed(QStringLiteral("^[A-Za-z0-9._-]{1,100}$"));
     if (allowed.match(name).hasMatch())
         return {};
-    return fail(ErrorCode::Invalid, QStringLiteral("the name '%1'").arg(name.left(100)),
-                QStringLiteral("letters, digits, '.', '_' and '-' only, at most 100 of them"));
+    return fail(ErrorCode::Invalid, Attempt::tr("the name '%1'").arg(name.left(100)),
+                Reason::tr("letters, digits, '.', '_' and '-' only, at most 100 of them"));
 }
 
 QList<Range> joined(QList<Range> ranges) {

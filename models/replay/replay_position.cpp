@@ -1,5 +1,6 @@
 #include "models/replay/replay_position.h"
 
+#include "models/base/reason.h"
 #include "models/client/replay_group.h"
 
 #include <algorithm>
@@ -33,8 +34,9 @@ Result<QList<client::CommittedOffset>> toCommitted(const TargetPosition& positio
         if (it.key() == 0)
             offset.metadata += QStringLiteral(" sent=%1 bytes=%2").arg(position.tally.sent).arg(position.tally.bytes);
         if (offset.metadata.size() > kMetadataBytesMax)
-            return fail(ErrorCode::Invalid, QStringLiteral("replay to %1").arg(targetTopic),
-                QStringLiteral("the source has too many partitions for a target with %1: its position does not fit").arg(targetPartitions));
+            return fail(ErrorCode::Invalid, Attempt::tr("replay to %1").arg(targetTopic),
+                        Reason::tr("the source has too many partitions for a target with %1: its position does not fit")
+                            .arg(targetPartitions));
         offsets.append(offset);
     }
     return offsets;
@@ -47,7 +49,10 @@ Result<std::optional<TargetPosition>> fromCommitted(const QList<client::Committe
         if (offset.partition.topic != targetTopic || !offset.metadata.startsWith(client::kReplayPositionMark))
             continue;
         any = true;
-        const auto corrupt = [&] { return fail(ErrorCode::Corrupt, QStringLiteral("position of the replay"), QStringLiteral("'%1' was not written by this program").arg(offset.metadata.left(100))); };
+        const auto corrupt = [&] {
+            return fail(ErrorCode::Corrupt, Attempt::tr("position of the replay"),
+                        Reason::tr("'%1' was not written by this program").arg(offset.metadata.left(100)));
+        };
         const auto words = QStringView(offset.metadata).split(u' ');
         for (const auto& pair : words.value(1).split(u',', Qt::SkipEmptyParts)) {
             const auto colon = pair.indexOf(u':');

@@ -1,6 +1,7 @@
 #include "models/replay/replay_run.h"
 
 #include "models/base/format.h"
+#include "models/base/reason.h"
 #include "models/client/bulk_producer.h"
 #include "models/client/producer.h"
 #include "models/replay/copy_checks.h"
@@ -41,7 +42,7 @@ public:
         auto outcome = carryOut(plan);
         if (m_begun) {
             if (!outcome)
-                (void)m_store.setState(m_order.id, ReplayState::Failed, outcome.error().toString());
+                (void)m_store.setState(m_order.id, ReplayState::Failed, Reason::inEnglish(outcome.error().toString()));
             m_progress.phase = Progress::Phase::Over;
             tell();
         }

@@ -1,12 +1,15 @@
 #include "models/search/pattern.h"
 
+#include "models/base/reason.h"
+
 #include <re2/re2.h>
 
 namespace models::search {
 namespace {
 
 std::unexpected<Error> damaged(const wire::ScanBatch& batch, const QString& why) {
-    return fail(ErrorCode::Corrupt, QStringLiteral("the batch at offset %1 of partition %2").arg(batch.baseOffset).arg(batch.partition), why);
+    return fail(ErrorCode::Corrupt,
+                Attempt::tr("the batch at offset %1 of partition %2").arg(batch.baseOffset).arg(batch.partition), why);
 }
 
 bool holds(const EscapedTextFinder& text, const wire::RawRecord& record) {
@@ -124,12 +127,12 @@ Result<qint64> Matcher::searchEach(const wire::ScanBatch& batch, const Found& fo
         if (!m_times.contains(record.timestampMs) || !test(record))
             continue;
         if (!checked && !wire::crcValid(batch))
-            return damaged(batch, QStringLiteral("its checksum is wrong"));
+            return damaged(batch, Reason::tr("its checksum is wrong"));
         checked = true;
         found(record);
     }
     if (cursor.broken())
-        return damaged(batch, QStringLiteral("a message extends past its end"));
+        return damaged(batch, Reason::tr("a message extends past its end"));
     return seen;
 }
 

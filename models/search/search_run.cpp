@@ -1,6 +1,7 @@
 #include "models/search/search_run.h"
 
 #include "models/base/format.h"
+#include "models/base/reason.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -89,8 +90,8 @@ Result<void> SearchRun::take(int worker, const wire::ScanBatch& batch) {
         return std::unexpected(seen.error());
     if (cursor.broken()) // a text search does not walk a batch without a hit, so it has not noticed
         return fail(ErrorCode::Corrupt,
-                    QStringLiteral("the batch at offset %1 of partition %2").arg(batch.baseOffset).arg(batch.partition),
-                    QStringLiteral("a message extends past its end"));
+                    Attempt::tr("the batch at offset %1 of partition %2").arg(batch.baseOffset).arg(batch.partition),
+                    Reason::tr("a message extends past its end"));
     tally.countScanned();
     return {};
 }
@@ -138,7 +139,7 @@ Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& opti
     if (m_times.fromMs && m_times.untilMs && *m_times.untilMs < *m_times.fromMs) {
         leave();
         return fail(ErrorCode::Invalid, topic,
-                    QStringLiteral("the time range ends (%1) before it begins (%2)")
+                    Reason::tr("the time range ends (%1) before it begins (%2)")
                         .arg(format::dateTime(*m_times.untilMs), format::dateTime(*m_times.fromMs)));
     }
     // The ends of all messages are read before those of committed ones, so that a message that arrives between the two
@@ -159,7 +160,7 @@ Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& opti
     for (const int partition : options.partitions) {
         if (spans->contains(partition))
             continue;
-        first = Error{ErrorCode::NotFound, topic, QStringLiteral("the topic has no partition %1").arg(partition)};
+        first = Error{ErrorCode::NotFound, topic, Reason::tr("the topic has no partition %1").arg(partition)};
         if (!spans->isEmpty())
             problem({partition, -1, -1, *first});
     }

@@ -13,10 +13,10 @@ namespace models::secrets {
 namespace {
 
 Error errorOf(const QKeychain::Job& job) {
-    const QString what = QStringLiteral("keychain");
+    const QString what = QCoreApplication::translate("Keychain", "keychain");
     switch (job.error()) {
     case QKeychain::EntryNotFound:
-        return {ErrorCode::NotFound, what, QStringLiteral("there is no such entry"), 0};
+        return {ErrorCode::NotFound, what, QCoreApplication::translate("Keychain", "there is no such entry"), 0};
     case QKeychain::NoBackendAvailable:
     case QKeychain::NotImplemented:
         return {ErrorCode::Unsupported, what, job.errorString(), 0};

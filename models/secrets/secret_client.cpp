@@ -1,6 +1,7 @@
 #include "models/secrets/secret_client.h"
 
 #include "models/base/blocking_call.h"
+#include "models/base/reason.h"
 
 namespace models::secrets {
 namespace {
@@ -56,7 +57,7 @@ Result<void> SecretClient::openVault(bool mayCreate) {
     const auto state = TRY(status()).vault;
     if (state == VaultState::Open || state == VaultState::Broken)
         return {}; // The service reports a broken vault itself.
-    const QString what = QStringLiteral("vault");
+    const QString what = Attempt::tr("vault");
     const bool create = state == VaultState::None;
     if (create && !mayCreate)
         return fail(ErrorCode::Locked, what, ClientText::tr("the vault no longer exists"));

@@ -1,12 +1,16 @@
 #include "models/secrets/secret_service.h"
 
+#include "models/base/reason.h"
+
 #include <QJsonDocument>
 #include <QJsonObject>
 
 namespace models::secrets {
 namespace {
 
-Error locked() { return {ErrorCode::Locked, QStringLiteral("vault"), QStringLiteral("the vault is locked"), 0}; }
+Error locked() {
+    return {ErrorCode::Locked, Attempt::tr("vault"), Reason::tr("the vault is locked"), 0};
+}
 
 QString keyOf(const QString& owner) { return QStringLiteral("connection/") + owner; }
 
@@ -20,7 +24,7 @@ QString toJson(const SecretService::Named& secrets) {
 Result<SecretService::Named> fromJson(const QString& json) {
     const auto document = QJsonDocument::fromJson(json.toUtf8());
     if (!document.isObject())
-        return fail(ErrorCode::Corrupt, QStringLiteral("keychain"), QStringLiteral("its entry is not one of Samsa's"));
+        return fail(ErrorCode::Corrupt, Attempt::tr("keychain"), Reason::tr("its entry is not one of Samsa's"));
     SecretService::Named named;
     const auto object = document.object();
     for (auto it = object.begin(); it != object.end(); ++it)
@@ -77,7 +81,7 @@ void SecretService::fetch(SecretStorage place, const QString& owner, QObject* co
         return;
     case SecretStorage::Keychain:
         if (!m_keychain) {
-            deliver(fail(ErrorCode::Locked, QStringLiteral("keychain"), QStringLiteral("this session has no keychain")));
+            deliver(fail(ErrorCode::Locked, Attempt::tr("keychain"), Reason::tr("this session has no keychain")));
             return;
         }
         m_keychain->read(keyOf(owner), [receiver, deliver = std::move(deliver)](const Result<QString>& text) {
@@ -108,7 +112,7 @@ void SecretService::keep(SecretStorage place, const QString& owner, const Named&
         return;
     case SecretStorage::Keychain: {
         if (!m_keychain) {
-            deliver(fail(ErrorCode::Unsupported, QStringLiteral("keychain"), QStringLiteral("this session has no keychain")));
+            deliver(fail(ErrorCode::Unsupported, Attempt::tr("keychain"), Reason::tr("this session has no keychain")));
             return;
         }
         auto answer = [receiver = QPointer<QObject>(context), deliver = std::move(deliver)](const Result<void>& done) {
@@ -190,8 +194,8 @@ void SecretService::writeVault(const QString& owner, const Named& named, QObject
             if (written)
                 deliver({});
             else if (otherPassword)
-                deliver(fail(ErrorCode::Locked, QStringLiteral("vault"),
-                             QStringLiteral("its master password was changed in another window: unlock it again")));
+                deliver(fail(ErrorCode::Locked, Attempt::tr("vault"),
+                             Reason::tr("its master password was changed in another window: unlock it again")));
             else
                 deliver(std::unexpected(written.error()));
         });
@@ -205,7 +209,7 @@ void SecretService::open(OpenedVault opened) {
 
 void SecretService::createVault(const QString& password, QObject* context, Deliver deliver) {
     if (m_state != VaultState::None) {
-        deliver(fail(ErrorCode::AlreadyExists, QStringLiteral("vault"), QStringLiteral("a vault already exists")));
+        deliver(fail(ErrorCode::AlreadyExists, Attempt::tr("vault"), Reason::tr("a vault already exists")));
         return;
     }
     setState(VaultState::Busy);
@@ -214,8 +218,8 @@ void SecretService::createVault(const QString& password, QObject* context, Deliv
             auto key = TRY(VaultKey::derive(password, randomBytes(kSaltBytes), cost));
             const VaultLock lock(path);
             if (readVaultFile(path)) // another window has made one meanwhile
-                return fail(ErrorCode::AlreadyExists, QStringLiteral("vault"),
-                            QStringLiteral("another window has created a vault: unlock it"));
+                return fail(ErrorCode::AlreadyExists, Attempt::tr("vault"),
+                            Reason::tr("another window has created a vault: unlock it"));
             TRY(writeVaultFile(path, sealVault({}, key)));
             return OpenedVault{{}, std::move(key)};
         },
@@ -235,10 +239,10 @@ void SecretService::unlockVault(const QString& password, QObject* context, Deliv
         return;
     }
     if (m_state != VaultState::Locked) {
-        deliver(std::unexpected(m_state == VaultState::Broken
-                                    ? m_problem
-                                    : Error{ErrorCode::Busy, QStringLiteral("vault"),
-                                            QStringLiteral("another password is being checked"), 0}));
+        deliver(std::unexpected(
+            m_state == VaultState::Broken
+                ? m_problem
+                : Error{ErrorCode::Busy, Attempt::tr("vault"), Reason::tr("another password is being checked"), 0}));
         return;
     }
     setState(VaultState::Busy);

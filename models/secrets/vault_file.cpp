@@ -1,5 +1,7 @@
 #include "models/secrets/vault_file.h"
 
+#include "models/base/reason.h"
+
 #include <QDataStream>
 #include <QFile>
 #include <QFileInfo>
@@ -34,9 +36,9 @@ constexpr int kKeyBytes = 32;
 constexpr qint64 kFileBytesMax = 16 << 20;
 constexpr quint64 kMemoryMax = 512ULL << 20; ///< for one derivation, whatever a file says
 
-const QString kWhat = QStringLiteral("vault");
-
-std::unexpected<Error> damaged(const char* how) { return fail(ErrorCode::Corrupt, kWhat, QString::fromLatin1(how)); }
+std::unexpected<Error> damaged(const QString& how) {
+    return fail(ErrorCode::Corrupt, Attempt::tr("vault"), how);
+}
 
 const unsigned char* raw(const QByteArray& bytes) { return reinterpret_cast<const unsigned char*>(bytes.constData()); }
 unsigned char* raw(QByteArray& bytes) { return reinterpret_cast<unsigned char*>(bytes.data()); }
@@ -71,7 +73,7 @@ struct Head {
 
 Result<Head> parseHead(const QByteArray& bytes) {
     if (!bytes.startsWith(kMagic))
-        return damaged("this file is not a Samsa vault");
+        return damaged(Reason::tr("this file is not a Samsa vault"));
     QDataStream in(bytes);
     in.skipRawData(8);
     quint16 version = 0;
@@ -79,15 +81,15 @@ Result<Head> parseHead(const QByteArray& bytes) {
     Head head;
     in >> version >> kdf >> log2N >> head.cost.r >> head.cost.p;
     if (in.status() != QDataStream::Ok)
-        return damaged("the file is truncated");
+        return damaged(Reason::tr("the file is truncated"));
     if (version != kVersion || kdf != kScrypt)
-        return fail(ErrorCode::Unsupported, kWhat, QStringLiteral("it was written by a newer Samsa"));
+        return fail(ErrorCode::Unsupported, Attempt::tr("vault"), Reason::tr("it was written by a newer Samsa"));
     head.cost.log2N = log2N;
     if (bytes.size() < kHeadBytes + kCheckBytes + kNonceBytes + 4 + kTagBytes + kDigestBytes)
-        return damaged("the file is truncated");
+        return damaged(Reason::tr("the file is truncated"));
     head.salt = bytes.mid(kHeadBytes - kSaltBytes, kSaltBytes);
     if (sha256(bytes.chopped(kDigestBytes)) != bytes.right(kDigestBytes))
-        return damaged("the file is damaged or truncated");
+        return damaged(Reason::tr("the file is damaged or truncated"));
     return head;
 }
 
@@ -129,7 +131,7 @@ struct VaultKey::Bytes {
 
 Result<VaultKey> VaultKey::derive(const QString& password, const QByteArray& salt, const KdfCost& cost) {
     if (cost.log2N < 10 || cost.log2N > 22 || cost.r < 1 || cost.r > 32 || cost.p < 1 || cost.p > 8 || (128ULL * cost.r << cost.log2N) > kMemoryMax || salt.size() != kSaltBytes)
-        return damaged("the file uses key derivation settings that Samsa does not support");
+        return damaged(Reason::tr("the file uses key derivation settings that Samsa does not support"));
     VaultKey key;
     key.m_bytes = std::make_shared<Bytes>();
     key.m_salt = salt;
@@ -146,7 +148,8 @@ Result<VaultKey> VaultKey::derive(const QString& password, const QByteArray& sal
     const bool made = context && ::EVP_KDF_derive(context.get(), key.m_bytes->bytes, sizeof key.m_bytes->bytes, parameters) == 1;
     wipe(utf8);
     if (!made)
-        return fail(ErrorCode::Internal, kWhat, QStringLiteral("could not derive the key: is there enough memory?"));
+        return fail(ErrorCode::Internal, Attempt::tr("vault"),
+                    Reason::tr("could not derive the key: is there enough memory?"));
     return key;
 }
 
@@ -201,14 +204,14 @@ Result<Secrets> openVaultByKey(const QByteArray& bytes, const VaultKey& key) {
     const QByteArray authenticated = bytes.left(kHeadBytes + kCheckBytes);
     const QByteArray check = checkOf(headBytes, key);
     if (::CRYPTO_memcmp(check.constData(), authenticated.constData() + kHeadBytes, kCheckBytes) != 0)
-        return fail(ErrorCode::AuthenticationFailed, kWhat, QStringLiteral("wrong master password"));
+        return fail(ErrorCode::AuthenticationFailed, Attempt::tr("vault"), Reason::tr("wrong master password"));
     const QByteArray nonce = bytes.mid(kHeadBytes + kCheckBytes, kNonceBytes);
     QDataStream in(bytes.mid(kHeadBytes + kCheckBytes + kNonceBytes, 4));
     quint32 length = 0;
     in >> length;
     const qsizetype from = kHeadBytes + kCheckBytes + kNonceBytes + 4;
     if (from + static_cast<qint64>(length) + kTagBytes + kDigestBytes != bytes.size())
-        return damaged("its length does not match the stored length");
+        return damaged(Reason::tr("its length does not match the stored length"));
     const QByteArray sealed = bytes.mid(from, length);
     QByteArray tag = bytes.mid(from + length, kTagBytes);
     QByteArray plain(static_cast<qsizetype>(length), '\0');
@@ -224,7 +227,7 @@ Result<Secrets> openVaultByKey(const QByteArray& bytes, const VaultKey& key) {
     auto secrets = good ? fromJson(plain) : std::nullopt;
     wipe(plain);
     if (!secrets)
-        return damaged("the file has been modified");
+        return damaged(Reason::tr("the file has been modified"));
     return std::move(*secrets);
 }
 
@@ -243,12 +246,12 @@ VaultLock::~VaultLock() {
 Result<QByteArray> readVaultFile(const QString& path) {
     QFile file(path);
     if (!file.exists())
-        return fail(ErrorCode::NotFound, path, QStringLiteral("there is no vault"));
+        return fail(ErrorCode::NotFound, path, Reason::tr("there is no vault"));
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorCode::Storage, path, file.errorString());
     const QByteArray bytes = file.read(kFileBytesMax + 1);
     if (bytes.size() > kFileBytesMax)
-        return damaged("this file is too large to be a vault");
+        return damaged(Reason::tr("this file is too large to be a vault"));
     return bytes;
 }
 

@@ -1,3 +1,4 @@
+#include "models/base/reason.h"
 #include "models/serdes/avro_schema.h"
 
 #include "models/serdes/connect_types.h"
@@ -286,7 +287,7 @@ Result<std::shared_ptr<Schema>> parseAvro(const QByteArray& text, const QList<Sc
     parser.problem.clear();
     const int root = parser.parse(text);
     if (root < 0)
-        return fail(ErrorCode::Invalid, QStringLiteral("the Avro schema"), parser.problem);
+        return fail(ErrorCode::Invalid, Attempt::tr("the Avro schema"), parser.problem);
     const auto& type = parser.types[static_cast<std::size_t>(root)];
     const QString name =
         type.kind == AvroType::Kind::Union ? QStringLiteral("union") : QString::fromStdString(type.label);

@@ -1,5 +1,6 @@
 #include "models/serdes/decode.h"
 
+#include "models/base/reason.h"
 #include "models/serdes/json_reader.h"
 #include "models/serdes/text.h"
 
@@ -160,7 +161,7 @@ Decoded decode(const QByteArray& bytes, Format format, qsizetype bytesMax) {
     if (decoded.format == Format::Json) {
         QString problem;
         if (decoded.truncated) {
-            decoded.problem = QStringLiteral("the value is too large to be shown as JSON");
+            decoded.problem = Reason::tr("the value is too large to be shown as JSON");
         } else if (auto pretty = prettyJson(head, &problem)) {
             decoded.text = *pretty;
             return decoded;

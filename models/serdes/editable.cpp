@@ -3,14 +3,13 @@
 #include "models/serdes/avro_schema.h"
 #include "models/serdes/byte_reader.h"
 #include "models/serdes/inflate.h"
+#include "models/serdes/json_problem.h"
 #include "models/serdes/json_schema.h"
 #include "models/serdes/number_parse.h"
 #include "models/serdes/protobuf_schema.h"
 #include "models/serdes/text.h"
 #include "models/serdes/text_encoding.h"
 #include "models/serdes/value_writer.h"
-
-#include <QRegularExpression>
 
 namespace models::serdes {
 namespace {
@@ -43,15 +42,14 @@ std::optional<std::string> numberBytes(const QByteArray& bytes, const JsonValue&
     return to.empty() ? std::nullopt : std::optional(to);
 }
 
-/// "... at byte 12" is nothing that anybody finds: the line and the place in it are.
+/// Replaces "at byte 12" with a line and a column, which a user can find.
 QString placed(const QString& problem, const QByteArray& json) {
-    static const QRegularExpression at(QStringLiteral(" at byte (\\d+)$"));
-    const auto match = at.match(problem);
-    if (!match.hasMatch())
+    const auto parts = splitJsonProblem(problem);
+    if (!parts)
         return ValueWriterText::tr("Invalid JSON: %1").arg(problem);
-    const QByteArray before = json.left(match.captured(1).toLongLong());
+    const QByteArray before = json.left(parts->offset);
     return ValueWriterText::tr("Invalid JSON: %1 at line %2, column %3")
-        .arg(problem.left(match.capturedStart()), QString::number(before.count('\n') + 1),
+        .arg(parts->reason, QString::number(before.count('\n') + 1),
              QString::number(QString::fromUtf8(before.mid(before.lastIndexOf('\n') + 1)).size() + 1));
 }
 

@@ -1,5 +1,8 @@
 #include "models/serdes/json_reader.h"
 
+#include "models/base/reason.h"
+#include "models/base/sentence_pattern.h"
+#include "models/serdes/json_problem.h"
 #include "models/serdes/json_value.h"
 
 #include <functional>
@@ -8,6 +11,10 @@ namespace models::serdes {
 namespace {
 
 constexpr qsizetype kIndentedMax = 64; ///< levels
+
+QString problemTemplate() {
+    return Reason::tr("%1 at byte %2");
+}
 
 /// What a walk meets, in order. Ranges are [begin, end) of the input.
 struct Visitor {
@@ -28,15 +35,20 @@ public:
         if (!value(0))
             return false;
         space();
-        return m_at == m_bytes.size() || fail("unexpected text after the value");
+        return m_at == m_bytes.size() || fail(QT_TRANSLATE_NOOP("models::Reason", "unexpected text after the value"));
     }
-    [[nodiscard]] QString problem() const { return m_problem; }
+    [[nodiscard]] QString problem() const {
+        return m_reason == nullptr ? QString()
+                                   : problemTemplate().arg(Reason::tr(m_reason), QString::number(m_problemAt));
+    }
     [[nodiscard]] bool isTooDeep() const { return m_tooDeep; }
 
 private:
     bool fail(const char* why) {
-        if (m_problem.isEmpty())
-            m_problem = QStringLiteral("%1 at byte %2").arg(QLatin1String(why)).arg(m_at);
+        if (m_reason == nullptr) {
+            m_reason = why;
+            m_problemAt = m_at;
+        }
         return false;
     }
     [[nodiscard]] char peek() const { return m_at < m_bytes.size() ? m_bytes[m_at] : '\0'; }
@@ -47,13 +59,15 @@ private:
     bool value(int depth) {
         m_tooDeep = depth > kDepthMax;
         if (m_tooDeep)
-            return fail("more than 500 levels");
+            return fail(QT_TRANSLATE_NOOP("models::Reason", "more than 500 levels"));
         space();
         const auto begin = m_at;
         switch (peek()) {
         case '{': return container(true, depth);
         case '[': return container(false, depth);
-        case '"': return string() && (m_visitor.leaf(JsonNode::Kind::String, begin, m_at) || fail("too many values"));
+        case '"':
+            return string() && (m_visitor.leaf(JsonNode::Kind::String, begin, m_at) ||
+                                fail(QT_TRANSLATE_NOOP("models::Reason", "too many values")));
         case 't': return word("true", JsonNode::Kind::Bool);
         case 'f': return word("false", JsonNode::Kind::Bool);
         case 'n': return word("null", JsonNode::Kind::Null);
@@ -62,7 +76,7 @@ private:
     }
     bool container(bool object, int depth) {
         if (!m_visitor.open(object, m_at))
-            return fail("too many values");
+            return fail(QT_TRANSLATE_NOOP("models::Reason", "too many values"));
         ++m_at;
         space();
         const char end = object ? '}' : ']';
@@ -75,12 +89,12 @@ private:
             if (object) {
                 const auto begin = m_at;
                 if (peek() != '"' || !string())
-                    return fail("a member name is missing");
+                    return fail(QT_TRANSLATE_NOOP("models::Reason", "a member name is missing"));
                 if (!m_visitor.name(begin, m_at))
-                    return fail("too many values");
+                    return fail(QT_TRANSLATE_NOOP("models::Reason", "too many values"));
                 space();
                 if (peek() != ':')
-                    return fail("a colon is missing");
+                    return fail(QT_TRANSLATE_NOOP("models::Reason", "a colon is missing"));
                 ++m_at;
             }
             if (!value(depth + 1))
@@ -92,7 +106,7 @@ private:
                 ++m_at;
                 return m_visitor.close(m_at);
             } else {
-                return fail("a comma or the end of an object or array is missing");
+                return fail(QT_TRANSLATE_NOOP("models::Reason", "a comma or the end of an object or array is missing"));
             }
         }
     }
@@ -105,30 +119,30 @@ private:
                 return true;
             }
             if (c < 0x20)
-                return fail("a control character in a string");
+                return fail(QT_TRANSLATE_NOOP("models::Reason", "a control character in a string"));
             if (c == '\\') {
                 ++m_at;
                 const char escape = peek();
                 if (escape == 'u') {
                     for (int i = 1; i <= 4; ++i)
                         if (m_at + i >= m_bytes.size() || !isxdigit(static_cast<unsigned char>(m_bytes[m_at + i])))
-                            return fail("a bad \\u escape");
+                            return fail(QT_TRANSLATE_NOOP("models::Reason", "a bad \\u escape"));
                     m_at += 4;
                 } else if (escape == '\0' || !QByteArrayView("\"\\/bfnrt").contains(escape)) {
-                    return fail("a bad escape");
+                    return fail(QT_TRANSLATE_NOOP("models::Reason", "a bad escape"));
                 }
             }
             ++m_at;
         }
-        return fail("unterminated string");
+        return fail(QT_TRANSLATE_NOOP("models::Reason", "unterminated string"));
     }
     bool word(const char* text, JsonNode::Kind kind) {
         const auto begin = m_at;
         const auto length = static_cast<qsizetype>(qstrlen(text));
         if (m_bytes.size() - m_at < length || qstrncmp(m_bytes.constData() + m_at, text, static_cast<size_t>(length)) != 0)
-            return fail("expected a value");
+            return fail(QT_TRANSLATE_NOOP("models::Reason", "expected a value"));
         m_at += length;
-        return m_visitor.leaf(kind, begin, m_at) || fail("too many values");
+        return m_visitor.leaf(kind, begin, m_at) || fail(QT_TRANSLATE_NOOP("models::Reason", "too many values"));
     }
     bool digits() {
         const auto begin = m_at;
@@ -143,26 +157,28 @@ private:
         if (peek() == '0')
             ++m_at;
         else if (!digits())
-            return fail("expected a value");
+            return fail(QT_TRANSLATE_NOOP("models::Reason", "expected a value"));
         if (peek() == '.') {
             ++m_at;
             if (!digits())
-                return fail("not a number");
+                return fail(QT_TRANSLATE_NOOP("models::Reason", "not a number"));
         }
         if (peek() == 'e' || peek() == 'E') {
             ++m_at;
             if (peek() == '+' || peek() == '-')
                 ++m_at;
             if (!digits())
-                return fail("not a number");
+                return fail(QT_TRANSLATE_NOOP("models::Reason", "not a number"));
         }
-        return m_visitor.leaf(JsonNode::Kind::Number, begin, m_at) || fail("too many values");
+        return m_visitor.leaf(JsonNode::Kind::Number, begin, m_at) ||
+               fail(QT_TRANSLATE_NOOP("models::Reason", "too many values"));
     }
 
     const QByteArray& m_bytes;
     Visitor& m_visitor;
     qsizetype m_at = 0;
-    QString m_problem;
+    const char* m_reason = nullptr; ///< Most callers only ask whether it is JSON, so it is translated on demand.
+    qsizetype m_problemAt = 0;
     bool m_tooDeep = false;
 };
 
@@ -407,6 +423,19 @@ bool run(const QByteArray& bytes, Visitor& visitor, QString* problem, bool* tooD
 }
 
 } // namespace
+
+std::optional<JsonProblem> splitJsonProblem(const QString& problem) {
+    int attemptsLeft = 100;
+    const auto parts =
+        SentencePattern(problemTemplate()).argumentsOf(problem, attemptsLeft, [](qsizetype index, QStringView text) {
+            bool isNumber = false;
+            (void)text.toLongLong(&isNumber);
+            return index == 0 || isNumber ? std::optional(text.toString()) : std::nullopt;
+        });
+    if (!parts)
+        return {};
+    return JsonProblem{parts->at(0), parts->at(1).toLongLong()};
+}
 
 bool checkJson(const QByteArray& bytes, QString* problem, bool* tooDeep) {
     Checker checker;

@@ -1,5 +1,6 @@
 #include "models/serdes/protobuf_file.h"
 
+#include "models/base/reason.h"
 #include "models/serdes/protobuf_editions.h"
 #include "models/serdes/protobuf_text.h"
 #include "models/serdes/text.h"
@@ -323,7 +324,7 @@ ProtobufFile::~ProtobufFile() = default;
 
 Result<std::shared_ptr<const ProtobufFile>> ProtobufFile::parse(const QByteArray& text,
                                                                 const QList<SchemaText>& imports) {
-    const QString what = QStringLiteral("the Protobuf schema");
+    const QString what = Attempt::tr("the Protobuf schema");
     auto parsed = parseProtobufText(text);
     if (!parsed)
         return fail(ErrorCode::Invalid, what, parsed.error());

@@ -1,4 +1,5 @@
 // Links .proto files by libprotobuf; what is needed of the result is copied.
+#include "models/base/reason.h"
 #include "models/serdes/connect_types.h"
 #include "models/serdes/protobuf_editions.h"
 #include "models/serdes/protobuf_schema.h"
@@ -372,7 +373,7 @@ private:
 
 Result<std::shared_ptr<Schema>> copyOf(const pb::FileDescriptor* file, Linker& linker,
                                        const QList<const pb::FileDescriptor*>& others, const QString& wanted) {
-    const QString what = QStringLiteral("the Protobuf schema");
+    const QString what = Attempt::tr("the Protobuf schema");
     if (file == nullptr)
         return fail(ErrorCode::Invalid, what,
                     linker.complaint.text.isEmpty() ? Text::tr("it imports itself") : linker.complaint.text);
@@ -426,7 +427,7 @@ Result<std::shared_ptr<Schema>> parseProtobuf(const SchemaText& main, const QLis
                                               const QString& message) {
     auto file = parseFile(main);
     if (!file)
-        return fail(ErrorCode::Invalid, QStringLiteral("the Protobuf schema"), file.error());
+        return fail(ErrorCode::Invalid, Attempt::tr("the Protobuf schema"), file.error());
     Linker linker;
     for (const auto& import : imports)
         linker.addText(import);
@@ -440,7 +441,7 @@ Result<std::shared_ptr<Schema>> parseDescriptorSet(const QByteArray& bytes, cons
     pb::FileDescriptorSet set;
     if (bytes.size() > kTextMax || !set.ParsePartialFromArray(bytes.constData(), static_cast<int>(bytes.size())) ||
         set.file_size() == 0)
-        return fail(ErrorCode::Invalid, QStringLiteral("the descriptor set"),
+        return fail(ErrorCode::Invalid, Attempt::tr("the descriptor set"),
                     Text::tr("invalid format: create one with protoc --include_imports --descriptor_set_out"));
     Linker linker;
     for (auto& file : *set.mutable_file()) {

@@ -1,6 +1,7 @@
 #include "models/session/cluster_session.h"
 
 #include "models/base/future_then.h"
+#include "models/base/reason.h"
 #include "models/client/route_settings.h"
 #include "models/metrics/metrics_store.h"
 #include "models/metrics/recorder.h"
@@ -404,7 +405,7 @@ void ClusterSession::refreshConfigs(const client::ConfigResource& resource) {
                          return;
                      using Entries = Result<QList<client::ConfigEntry>>;
                      const Entries leftOut =
-                         fail(ErrorCode::Corrupt, resource.name, QStringLiteral("missing from the broker's response"));
+                         fail(ErrorCode::Corrupt, resource.name, Reason::tr("missing from the broker's response"));
                      const Entries answer =
                          all ? all->value(resource.name, leftOut) : Entries(std::unexpected(all.error()));
                      m_configsRequested.remove(key);

@@ -1,4 +1,5 @@
 // The settings of topics and brokers, for pages that show them.
+#include "models/base/reason.h"
 #include "models/session/poll_thread.h"
 
 #include "models/base/future_then.h"
@@ -60,8 +61,8 @@ client::Answer<wire::ConfigsByName> PollThread::configs(client::ResourceKind kin
     if (address.host.isEmpty()) {
         QPromise<Result<wire::ConfigsByName>> promise;
         promise.start();
-        promise.addResult(models::fail(ErrorCode::Unreachable, QStringLiteral("configuration"),
-                                       QStringLiteral("the broker that has this information is unavailable")));
+        promise.addResult(models::fail(ErrorCode::Unreachable, Attempt::tr("configuration"),
+                                       Reason::tr("the broker that has this information is unavailable")));
         promise.finish();
         return promise.future();
     }

@@ -1,4 +1,5 @@
 // Which broker is asked for the cluster's metadata, and what becomes of the answer.
+#include "models/base/reason.h"
 #include "models/session/poll_thread.h"
 
 #include <QDateTime>
@@ -78,8 +79,8 @@ void PollThread::pollMetadataFromNext() {
                     self->takeMetadataOf(turn, answer);
                 return;
             }
-            self->m_metadataError = answer ? Error{ErrorCode::Unreachable, QStringLiteral("metadata"),
-                                                   QStringLiteral("the broker has no cluster metadata yet"), 0}
+            self->m_metadataError = answer ? Error{ErrorCode::Unreachable, Attempt::tr("metadata"),
+                                                   Reason::tr("the broker has no cluster metadata yet"), 0}
                                            : answer.error();
             if (self->m_metadata.inFlight)
                 self->pollMetadataFromNext();

@@ -1,5 +1,6 @@
 #include "models/session/poll_thread.h"
 
+#include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/session/cluster_health.h"
 #include "models/session/event_diff.h"
@@ -360,9 +361,8 @@ void PollThread::pollSizes() {
     const auto brokers = m_brokers.keys();
     if (brokers.isEmpty()) {
         m_brokerErrors.insert(QStringLiteral("sizes"),
-                              {ErrorCode::Unsupported, QStringLiteral("sizes on disk"),
-                               QStringLiteral("not available with this kind of login, which only librdkafka supports"),
-                               0});
+                              {ErrorCode::Unsupported, Attempt::tr("sizes on disk"),
+                               Reason::tr("not available with this kind of login, which only librdkafka supports"), 0});
         m_sizes.at = Clock::now() + 60s;
         return;
     }

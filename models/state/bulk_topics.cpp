@@ -1,5 +1,6 @@
 #include "models/state/bulk_topics.h"
 
+#include "models/base/reason.h"
 #include "models/providers/provider_admin.h"
 #include "models/state/apply_state.h"
 #include "models/topics/add_partitions.h"
@@ -94,7 +95,7 @@ void provideBackends(operations::Backends& backends, const Result<client::Client
         if (!config)
             return std::unexpected(config.error());
         if (providers::hasProviderAdmin(*config) || !wire::WireClient::supportsConfig(*config))
-            return fail(ErrorCode::Unsupported, {}, QStringLiteral("this connection changes topics one by one"));
+            return fail(ErrorCode::Unsupported, {}, Reason::tr("this connection changes topics one by one"));
         return std::make_shared<wire::BulkTopicClient>(*config);
     });
 }

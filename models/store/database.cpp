@@ -1,5 +1,7 @@
 #include "models/store/database.h"
 #include "embedded-broker/base/directory_owner.h"
+#include "models/base/engine_errors.h"
+#include "models/base/reason.h"
 
 #include <QDir>
 #include <QFile>
@@ -67,7 +69,7 @@ Result<void> script(sqlite3* db, const char* sql, const QString& what) {
 /// Runs one statement; rows go to `rows` when it is given.
 Result<void> run(sqlite3* db, const char* sql, const QList<QVariant>& values, QList<Row>* rows) {
     Statement statement;
-    const QString what = QStringLiteral("database");
+    const QString what = Attempt::tr("database");
     if (sqlite3_prepare_v2(db, sql, -1, &statement.raw, nullptr) != SQLITE_OK)
         return std::unexpected(errorOf(db, what));
     for (int i = 0; i < values.size(); ++i)
@@ -135,7 +137,7 @@ Result<void> prepare(sqlite3* db, const QString& path, const QList<Migration>& s
     sqlite3_db_config(db, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, nullptr);
     sqlite3_db_config(db, SQLITE_DBCONFIG_ENABLE_LOAD_EXTENSION, 0, nullptr);
     sqlite3_busy_timeout(db, 3000);
-    const QString what = QStringLiteral("open %1").arg(path);
+    const QString what = Attempt::tr("open %1").arg(path);
     if (auto done = script(db, "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA foreign_keys=ON; PRAGMA secure_delete=ON;", what); !done)
         return done;
     QList<Row> rows;
@@ -147,7 +149,7 @@ Result<void> prepare(sqlite3* db, const QString& path, const QList<Migration>& s
     const int newest = schema.isEmpty() ? 0 : schema.last().version;
     if (version > newest)
         return fail(ErrorCode::Unsupported, what,
-                    QStringLiteral("it was written by a newer Samsa (schema %1, this version supports %2)")
+                    Reason::tr("it was written by a newer Samsa (schema %1, this version supports %2)")
                         .arg(version)
                         .arg(newest));
     if (version > 0 && version < newest)
@@ -157,7 +159,7 @@ Result<void> prepare(sqlite3* db, const QString& path, const QList<Migration>& s
             continue;
         const QByteArray sql = QByteArray("BEGIN IMMEDIATE;") + migration.sql + "; PRAGMA user_version=" + QByteArray::number(migration.version) + "; COMMIT;";
         if (auto done =
-                script(db, sql.constData(), QStringLiteral("migrate %1 to schema %2").arg(path).arg(migration.version));
+                script(db, sql.constData(), Attempt::tr("migrate %1 to schema %2").arg(path).arg(migration.version));
             !done) {
             sqlite3_exec(db, "ROLLBACK", nullptr, nullptr, nullptr);
             return done;
@@ -172,7 +174,7 @@ Result<void> Connection::execute(const char* sql, const QList<QVariant>& values)
 
 Result<void> Connection::executeEach(const char* sql, const QList<QList<QVariant>>& rows) {
     Statement statement;
-    const QString what = QStringLiteral("database");
+    const QString what = Attempt::tr("database");
     if (sqlite3_prepare_v2(m_db, sql, -1, &statement.raw, nullptr) != SQLITE_OK)
         return std::unexpected(errorOf(m_db, what));
     for (const auto& values : rows) {
@@ -252,11 +254,11 @@ Result<std::shared_ptr<Database>> Database::open(const QString& path, const QLis
     const QString directory = file.dir().canonicalPath();
     const QString real = directory.isEmpty() ? path : directory + u'/' + file.fileName();
     if (const auto owned = broker::checkOwner(file.absolutePath().toStdString()); !owned && !directory.isEmpty())
-        return fail(ErrorCode::Refused, QStringLiteral("open %1").arg(path),
-                    QString::fromStdString(owned.error().message));
+        return fail(ErrorCode::Refused, Attempt::tr("open %1").arg(path),
+                    translatedLibraryMessage(owned.error().message));
     const Turn turn(file.absolutePath());
     if (sqlite3_open_v2(QFile::encodeName(real).constData(), &d->db, flags, nullptr) != SQLITE_OK) {
-        error = errorOf(d->db, QStringLiteral("open %1").arg(path));
+        error = errorOf(d->db, Attempt::tr("open %1").arg(path));
     } else {
         QFile::setPermissions(path, QFile::ReadOwner | QFile::WriteOwner);
         if (auto done = prepare(d->db, path, schema); !done)
@@ -265,7 +267,7 @@ Result<std::shared_ptr<Database>> Database::open(const QString& path, const QLis
             return std::shared_ptr<Database>(new Database(std::move(d)));
     }
     sqlite3_close_v2(d->db);
-    error.what = QStringLiteral("open %1").arg(path);
+    error.what = Attempt::tr("open %1").arg(path);
     return std::unexpected(error);
 }
 

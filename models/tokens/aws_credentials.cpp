@@ -1,5 +1,7 @@
 #include "models/tokens/aws_credentials.h"
 
+#include "models/base/reason.h"
+
 #include <QDir>
 #include <QFile>
 #include <QJsonDocument>
@@ -17,7 +19,9 @@ constexpr qint64 kOutputBytesMax = 256 << 10;
 constexpr qsizetype kErrorBytesMax = 4096;
 constexpr int kWaitMs = 50; ///< so soon a cancelled wait ends
 
-QString what() { return QStringLiteral("AWS credentials"); }
+QString what() {
+    return Attempt::tr("AWS credentials");
+}
 
 /// One section of an INI file of AWS: nothing nested, comments begin a line.
 QMap<QString, QString> section(const QString& path, const QStringList& names) {
@@ -49,7 +53,7 @@ Result<AwsCredentials> printedBy(const QString& program, const QStringList& argu
     process.start(program, arguments, QIODevice::ReadOnly);
     if (!process.waitForStarted())
         return fail(ErrorCode::NotFound, what(),
-                    QStringLiteral("could not start %1: %2").arg(program, process.errorString()));
+                    Reason::tr("could not start %1: %2").arg(program, process.errorString()));
     QByteArray output, complaint;
     for (;;) {
         if (!process.waitForReadyRead(kWaitMs)) // false at once where it has closed its output and goes on
@@ -67,9 +71,9 @@ Result<AwsCredentials> printedBy(const QString& program, const QStringList& argu
                         : late   ? ErrorCode::TimedOut
                                  : ErrorCode::Corrupt,
                         what(),
-                        unwished ? QStringLiteral("cancelled")
-                        : late   ? QStringLiteral("%1 did not finish in time").arg(program)
-                                 : QStringLiteral("%1 produced too much output").arg(program));
+                        unwished ? Reason::tr("cancelled")
+                        : late   ? Reason::tr("%1 did not finish in time").arg(program)
+                                 : Reason::tr("%1 produced too much output").arg(program));
         }
     }
     if (process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0)
@@ -78,7 +82,7 @@ Result<AwsCredentials> printedBy(const QString& program, const QStringList& argu
     const auto text = [&printed](const char* name) { return printed[QLatin1String(name)].toString(); };
     AwsCredentials keys{text("AccessKeyId"), text("SecretAccessKey"), text("SessionToken"), QDateTime::fromString(text("Expiration"), Qt::ISODate).toUTC()};
     if (!whole(keys))
-        return fail(ErrorCode::Corrupt, what(), QStringLiteral("%1 printed no credentials").arg(program));
+        return fail(ErrorCode::Corrupt, what(), Reason::tr("%1 printed no credentials").arg(program));
     return keys;
 }
 
@@ -123,13 +127,13 @@ Result<AwsCredentials> awsCredentials(const QString& named, const AwsEnvironment
             arguments << QStringLiteral("--profile") << named;
         return printedBy(tool, arguments, patience);
     }
-    return fail(ErrorCode::NotFound, what(),
-                settings.isEmpty()
-                    ? QStringLiteral("the environment has no AWS_ACCESS_KEY_ID, and %1 has no profile %2")
-                          .arg(credentials, profile)
-                    : QStringLiteral("the profile %1 has no keys of its own, and the AWS command line tool, which "
-                                     "could fetch them, is not installed")
-                          .arg(profile));
+    return fail(
+        ErrorCode::NotFound, what(),
+        settings.isEmpty()
+            ? Reason::tr("the environment has no AWS_ACCESS_KEY_ID, and %1 has no profile %2").arg(credentials, profile)
+            : Reason::tr("the profile %1 has no keys of its own, and the AWS command line tool, which "
+                         "could fetch them, is not installed")
+                  .arg(profile));
 }
 
 } // namespace models::tokens

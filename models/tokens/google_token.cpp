@@ -1,5 +1,6 @@
 #include "models/tokens/google_token.h"
 
+#include "models/base/reason.h"
 #include "models/tokens/oidc.h"
 
 #include <QDir>
@@ -43,14 +44,18 @@ QString googleCredentialsPath(const GoogleLogin& login) {
 Result<QJsonObject> readGoogleCredentials(const QString& path) {
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
-        return fail(ErrorCode::NotFound, u"Google credentials"_s,
-                    u"%1 cannot be read; run `gcloud auth application-default login`, or name a service account's key "
-                    "file as google.key.file or GOOGLE_APPLICATION_CREDENTIALS"_s.arg(path));
+        return fail(
+            ErrorCode::NotFound, Attempt::tr("Google credentials"),
+            Reason::tr(
+                "%1 cannot be read; run `gcloud auth application-default login`, or name a service account's key "
+                "file as google.key.file or GOOGLE_APPLICATION_CREDENTIALS")
+                .arg(path));
     const QByteArray bytes = file.read(kGoogleFileBytesMax);
     QStringDecoder decoder(QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8));
     auto credentials = QJsonDocument::fromJson(QString(decoder(bytes)).toUtf8()).object();
     if (credentials[u"type"].toString().isEmpty())
-        return fail(ErrorCode::Corrupt, u"Google credentials"_s, u"%1 is not a JSON credentials file"_s.arg(path));
+        return fail(ErrorCode::Corrupt, Attempt::tr("Google credentials"),
+                    Reason::tr("%1 is not a JSON credentials file").arg(path));
     return credentials;
 }
 
@@ -83,9 +88,12 @@ Result<QByteArray> googleGrant(const QJsonObject& credentials, const QString& pa
         return form;
     }
     if (type != u"service_account")
-        return fail(ErrorCode::Unsupported, u"Google credentials"_s,
-                    u"%1 has the type %2; use a service account's key, or run `gcloud auth application-default login` "
-                    "without impersonation"_s.arg(path, type.left(40)));
+        return fail(
+            ErrorCode::Unsupported, Attempt::tr("Google credentials"),
+            Reason::tr(
+                "%1 has the type %2; use a service account's key, or run `gcloud auth application-default login` "
+                "without impersonation")
+                .arg(path, type.left(40)));
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     const QByteArray claims =
         jwtPart({{u"typ"_s, u"JWT"_s}, {u"alg"_s, u"RS256"_s}, {u"kid"_s, credentials[u"private_key_id"]}}) + '.' +
@@ -96,7 +104,8 @@ Result<QByteArray> googleGrant(const QJsonObject& credentials, const QString& pa
                  {u"exp"_s, now + kAssertionSeconds}});
     const QByteArray signature = signRs256(credentials[u"private_key"].toString().toUtf8(), claims);
     if (signature.isEmpty())
-        return fail(ErrorCode::Corrupt, u"Google credentials"_s, u"%1 has no usable private key"_s.arg(path));
+        return fail(ErrorCode::Corrupt, Attempt::tr("Google credentials"),
+                    Reason::tr("%1 has no usable private key").arg(path));
     return QByteArray("grant_type=urn%3Aietf%3Aparams%3Aoauth%3Agrant-type%3Ajwt-bearer&assertion=" + claims + '.' +
                       base64Url(signature));
 }
@@ -113,9 +122,11 @@ Result<Token> googleKafkaToken(const GoogleLogin& login, const WaitLimit& patien
     auto token = exchangeGrant(endpoint, grant, patience, &idToken);
     if (!token) {
         if (token.error().code == ErrorCode::AuthenticationFailed)
-            token.error().why += credentials[u"type"] == u"authorized_user"_s
-                                     ? u"; run `gcloud auth application-default login` again"_s
-                                     : u"; check that the key in %1 has not been disabled or deleted"_s.arg(path);
+            token.error().why =
+                credentials[u"type"] == u"authorized_user"_s
+                    ? Reason::tr("%1; run `gcloud auth application-default login` again").arg(token.error().why)
+                    : Reason::tr("%1; check that the key in %2 has not been disabled or deleted")
+                          .arg(token.error().why, path);
         return token;
     }
     QStringList accounts{login.principal, qEnvironmentVariable("GOOGLE_MANAGED_KAFKA_AUTH_PRINCIPAL"),
@@ -124,7 +135,7 @@ Result<Token> googleKafkaToken(const GoogleLogin& login, const WaitLimit& patien
     accounts.removeAll(QString());
     if (accounts.isEmpty())
         return fail(ErrorCode::Invalid, u"google.principal"_s,
-                    u"the credentials do not name their account; set google.principal to its email address"_s);
+                    Reason::tr("the credentials do not name their account; set google.principal to its email address"));
     token->principal = accounts.first();
     token->text = jwtPart({{u"typ"_s, u"JWT"_s}, {u"alg"_s, u"GOOG_OAUTH2_TOKEN"_s}}) + '.' +
                   jwtPart({{u"exp"_s, token->until.toSecsSinceEpoch()},

@@ -1,5 +1,6 @@
 #include "models/tokens/oidc.h"
 
+#include "models/base/reason.h"
 #include "models/http/client.h"
 
 #include <QJsonDocument>
@@ -18,7 +19,7 @@ QString reasonOf(const http::Response& answer) {
     const QString error = body[QLatin1String("error")].toString().left(100), description = body[QLatin1String("error_description")].toString().left(400);
     const QString status = QStringLiteral("HTTP %1").arg(answer.status);
     const QString words = description.isEmpty() ? error : error.isEmpty() ? description : QStringLiteral("%1: %2").arg(error, description);
-    return words.isEmpty() ? QStringLiteral("the provider returned %1").arg(status)
+    return words.isEmpty() ? Reason::tr("the provider returned %1").arg(status)
                            : QStringLiteral("%1 (%2)").arg(words.simplified(), status);
 }
 
@@ -52,10 +53,10 @@ Result<Token> fetchToken(const OidcClient& client, const WaitLimit& patience) {
 
 Result<Token> exchangeGrant(const OidcClient& client, const QByteArray& form, const WaitLimit& patience,
                             QByteArray* idToken) {
-    const QString what = QStringLiteral("a token from %1").arg(QUrl(client.url).host());
+    const QString what = Attempt::tr("a token from %1").arg(QUrl(client.url).host());
     const auto asked = QDateTime::currentDateTimeUtc();
     if (!http::isSafeUrl(client.url))
-        return fail(ErrorCode::Invalid, what, QStringLiteral("the token endpoint URL must start with https://"));
+        return fail(ErrorCode::Invalid, what, Reason::tr("the token endpoint URL must start with https://"));
     http::Client provider({.user = client.clientId,
                            .password = client.clientSecret,
                            .headers = {"Content-Type: application/x-www-form-urlencoded"},
@@ -74,7 +75,7 @@ Result<Token> exchangeGrant(const OidcClient& client, const QByteArray& form, co
     Token token;
     token.text = body[QLatin1String("access_token")].toString().toUtf8();
     if (!isToken(token.text))
-        return fail(ErrorCode::Corrupt, what, QStringLiteral("the answer has no valid access_token"));
+        return fail(ErrorCode::Corrupt, what, Reason::tr("the answer has no valid access_token"));
     const auto claims = claimsOf(token.text);
     token.principal = claims.subject.isEmpty() ? client.clientId : claims.subject;
     const double seconds = body[QLatin1String("expires_in")].toDouble(-1);
@@ -83,7 +84,7 @@ Result<Token> exchangeGrant(const OidcClient& client, const QByteArray& form, co
     else if (seconds > 0 && seconds < 1e9)
         token.until = asked.addSecs(static_cast<qint64>(seconds));
     else
-        return fail(ErrorCode::Corrupt, what, QStringLiteral("the token has no expiry time"));
+        return fail(ErrorCode::Corrupt, what, Reason::tr("the token has no expiry time"));
     token.extensions = client.extensions;
     if (idToken != nullptr)
         *idToken = body[QLatin1String("id_token")].toString().toUtf8();
@@ -102,7 +103,7 @@ Result<QMap<QString, QString>> extensionsOf(const QString& text) {
         if (equals <= 0 || !name.match(key).hasMatch() || key == QLatin1String("auth") || !value.match(content).hasMatch())
             return fail(
                 ErrorCode::Invalid, QStringLiteral("sasl.oauthbearer.extensions"),
-                QStringLiteral("extensions must be NAME=VALUE, separated by commas; names can contain only letters"));
+                Reason::tr("extensions must be NAME=VALUE, separated by commas; names can contain only letters"));
         all.insert(key, content);
     }
     return all;

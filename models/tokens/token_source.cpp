@@ -1,5 +1,7 @@
 #include "models/tokens/token_source.h"
 
+#include "models/base/reason.h"
+
 namespace models::tokens {
 namespace {
 
@@ -21,9 +23,9 @@ Result<Token> TokenSource::token(const WaitLimit& patience) {
     std::unique_lock fetching(m_fetching, std::defer_lock);
     while (!fetching.try_lock_for(kPollInterval)) {
         if (cancelled(patience))
-            return fail(ErrorCode::Cancelled, what, QStringLiteral("cancelled"));
+            return fail(ErrorCode::Cancelled, what, Reason::tr("cancelled"));
         if (std::chrono::steady_clock::now() >= patience.deadline)
-            return fail(ErrorCode::TimedOut, what, QStringLiteral("an earlier request for it is still pending"));
+            return fail(ErrorCode::TimedOut, what, Reason::tr("an earlier request for it is still pending"));
     }
     if (auto known = cachedToken()) // whoever fetched meanwhile
         return *known;
@@ -37,7 +39,7 @@ Result<Token> TokenSource::token(const WaitLimit& patience) {
     const qint64 life = now.msecsTo(fresh->until);
     if (life <= 0)
         return fail(ErrorCode::AuthenticationFailed, what,
-                    QStringLiteral("the token already expired at %1: is this computer's clock right?")
+                    Reason::tr("the token already expired at %1: is this computer's clock right?")
                         .arg(fresh->until.toString(Qt::ISODate)));
     m_token = *fresh;
     m_renewAt = now.addMSecs(life / 5 * 4);

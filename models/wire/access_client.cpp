@@ -13,6 +13,7 @@
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
 #include "embedded-broker/security/scram.h"
+#include "models/base/reason.h"
 #include "models/wire/client_runtime.h"
 #include "models/wire/kafka_error.h"
 
@@ -74,7 +75,7 @@ struct AccessClient::Private {
                     if (!open.contains(broker))
                         open.append(broker);
         }
-        return last ? *last : Result<Response>(fail(ErrorCode::Invalid, what, QStringLiteral("no bootstrap servers")));
+        return last ? *last : Result<Response>(fail(ErrorCode::Invalid, what, Reason::tr("no bootstrap servers")));
     }
     template <class Response, class Request>
     Result<Response> ask(const Request& request, const QString& what, std::chrono::milliseconds timeout) {
@@ -135,7 +136,7 @@ Result<QList<client::AclRule>> AccessClient::acls(std::chrono::milliseconds time
 }
 
 Result<QList<client::ScramUser>> AccessClient::scramUsers(std::chrono::milliseconds timeout) {
-    const QString what = QStringLiteral("SCRAM users");
+    const QString what = Attempt::tr("SCRAM users");
     using Response = protocol::DescribeUserScramCredentialsResponse;
     protocol::DescribeUserScramCredentialsRequest request;
     request.users.emplace(); // all. So does null, but Apache Kafka never answers that if it is denied
@@ -158,7 +159,7 @@ Result<QList<client::ScramUser>> AccessClient::scramUsers(std::chrono::milliseco
 }
 
 Result<void> AccessClient::createAcls(const client::ApprovedPlan&, const QList<client::AclRule>& rules, std::chrono::milliseconds timeout) {
-    const QString what = QStringLiteral("add ACLs");
+    const QString what = Attempt::tr("add ACLs");
     if (rules.isEmpty())
         return {};
     protocol::CreateAclsRequest request;
@@ -180,7 +181,7 @@ Result<void> AccessClient::createAcls(const client::ApprovedPlan&, const QList<c
 }
 
 Result<void> AccessClient::deleteAcls(const client::ApprovedPlan&, const QList<client::AclRule>& rules, std::chrono::milliseconds timeout) {
-    const QString what = QStringLiteral("delete ACLs");
+    const QString what = Attempt::tr("delete ACLs");
     if (rules.isEmpty())
         return {};
     protocol::DeleteAclsRequest request;
@@ -207,9 +208,9 @@ Result<void> AccessClient::deleteAcls(const client::ApprovedPlan&, const QList<c
 
 Result<void> AccessClient::setScramUser(const client::ApprovedPlan&, const client::ScramUpsert& credential, std::chrono::milliseconds timeout) {
     namespace security = broker::security;
-    const QString what = QStringLiteral("set the password of %1").arg(credential.user);
+    const QString what = Attempt::tr("set the password of %1").arg(credential.user);
     if (credential.password == nullptr || credential.password->bytes().isEmpty())
-        return fail(ErrorCode::Invalid, what, QStringLiteral("the password is empty"));
+        return fail(ErrorCode::Invalid, what, Reason::tr("the password is empty"));
     // Only the salted hash leaves this process, and the broker stores less than that.
     const auto& password = credential.password->bytes();
     const auto salt = security::randomBytes(32);
@@ -230,7 +231,7 @@ Result<void> AccessClient::deleteScramUser(const client::ApprovedPlan&, const QS
     auto& each = request.deletions.emplace_back();
     each.name = user.toStdString();
     each.mechanism = static_cast<std::int8_t>(mechanism);
-    auto done = d->alter(request, QStringLiteral("delete the user %1").arg(user), timeout);
+    auto done = d->alter(request, Attempt::tr("delete the user %1").arg(user), timeout);
     // Asked again after a lost answer, the broker finds nothing to delete.
     return !done && done.error().kafkaCode == kResourceNotFound ? Result<void>() : done;
 }
@@ -239,7 +240,7 @@ QList<Address> AccessClient::Private::brokersKnownTo(const Address& broker, std:
     QList<Address> all;
     protocol::MetadataRequest request; // no topics: the brokers are all that is wanted
     if (const auto metadata =
-            runtime->wait<protocol::MetadataResponse>(broker, request, QStringLiteral("metadata"), timeout))
+            runtime->wait<protocol::MetadataResponse>(broker, request, Attempt::tr("metadata"), timeout))
         for (const auto& node : metadata->brokers)
             all.append({QString::fromStdString(node.host), node.port});
     return all;

@@ -13,6 +13,7 @@
 #include "embedded-broker/protocol/messages/incremental_alter_configs_request.h"
 #include "embedded-broker/protocol/messages/incremental_alter_configs_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
+#include "models/base/reason.h"
 #include "models/client/admin_types.h"
 #include "models/client/config_scope.h"
 #include "models/wire/admin_client_private.h"
@@ -76,13 +77,13 @@ Result<client::ClusterMetadata> AdminClient::metadata() {
     protocol::MetadataRequest request;
     request.topics = std::nullopt; // all
     request.allowAutoTopicCreation = false;
-    const auto answer = m_private->router.any<protocol::MetadataResponse>(request, QStringLiteral("metadata"));
+    const auto answer = m_private->router.any<protocol::MetadataResponse>(request, Attempt::tr("metadata"));
     return answer ? Result<client::ClusterMetadata>(metadataOf(*answer)) : std::unexpected(answer.error());
 }
 
 Result<QSet<int>> AdminClient::requests() {
     const auto answer = TRY(m_private->router.any<protocol::ApiVersionsResponse>(
-        protocol::ApiVersionsRequest{}, QStringLiteral("API versions"), {.last = 0}));
+        protocol::ApiVersionsRequest{}, Attempt::tr("API versions"), {.last = 0}));
     QSet<int> keys;
     for (const auto& api : answer.apiKeys)
         keys.insert(api.apiKey);
@@ -95,9 +96,9 @@ Result<QList<client::ConfigEntry>> AdminClient::configs(const client::ConfigReso
     if (m_private->library)
         return m_private->library->describeConfigs(resource).result();
     using Response = protocol::DescribeConfigsResponse;
-    const QString what = QStringLiteral("settings of %1").arg(resource.name);
+    const QString what = Attempt::tr("settings of %1").arg(resource.name);
     const auto request = configsRequest(resource.kind, {resource.name}, {});
-    Result<Response> answer = fail(ErrorCode::NotFound, what, QStringLiteral("there is no such broker"));
+    Result<Response> answer = fail(ErrorCode::NotFound, what, Reason::tr("there is no such broker"));
     if (resource.kind != client::ResourceKind::Broker) {
         answer = m_private->router.any<Response>(request, what);
     } else {
@@ -110,7 +111,7 @@ Result<QList<client::ConfigEntry>> AdminClient::configs(const client::ConfigReso
         return std::unexpected(answer.error());
     const auto all = configsIn(*answer);
     const auto found = all.constFind(resource.name);
-    return found == all.cend() ? fail(ErrorCode::Corrupt, what, QStringLiteral("missing from the broker's response"))
+    return found == all.cend() ? fail(ErrorCode::Corrupt, what, Reason::tr("missing from the broker's response"))
                                : *found;
 }
 
@@ -121,7 +122,7 @@ AdminClient::Private::leadersOf(const QList<TopicPartition>& partitions) {
     auto& asked = *request.topics;
     for (const auto& partition : partitions)
         topicOf(asked, partition.topic);
-    const auto answer = router.any<protocol::MetadataResponse>(request, QStringLiteral("metadata"),
+    const auto answer = router.any<protocol::MetadataResponse>(request, Attempt::tr("metadata"),
                                                                {.first = 4}); // older ones would create them
     if (!answer)
         return std::unexpected(answer.error());
@@ -216,7 +217,7 @@ Result<QList<OffsetResult>> AdminClient::Private::offsets(const QList<client::Of
         using Response = protocol::ListOffsetsResponse;
         return answered<Response>(
             *router.runtime(), leader, offsetsRequest(asked, RequestRouter::kWaitTimeout, ofCommitted),
-            QStringLiteral("list offsets"), RequestRouter::kWaitTimeout, offsetsVersions(asked),
+            Attempt::tr("list offsets"), RequestRouter::kWaitTimeout, offsetsVersions(asked),
             [](const Response& answer) -> Result<QList<OffsetResult>> { return offsetsIn(answer); });
     };
     return ofLeaders(partitions, ask, retryFor);
@@ -227,7 +228,7 @@ Result<void> AdminClient::createTopic(const ApprovedPlan& plan, const client::Ne
         return std::unexpected(*m_private->unusable);
     if (m_private->library)
         return firstOf(m_private->library->createTopics(plan, {topic}).result());
-    const QString what = QStringLiteral("create topic %1").arg(topic.name);
+    const QString what = Attempt::tr("create topic %1").arg(topic.name);
     protocol::CreateTopicsRequest request;
     request.timeoutMs = kChangeMs;
     auto& each = request.topics.emplace_back();
@@ -251,7 +252,7 @@ Result<void> AdminClient::deleteTopic(const ApprovedPlan& plan, const QString& t
         return std::unexpected(*m_private->unusable);
     if (m_private->library)
         return firstOf(m_private->library->deleteTopics(plan, {topic}).result());
-    const QString what = QStringLiteral("delete topic %1").arg(topic);
+    const QString what = Attempt::tr("delete topic %1").arg(topic);
     protocol::DeleteTopicsRequest request;
     request.timeoutMs = kChangeMs;
     request.topicNames = {topic.toStdString()}; // up to version 5
@@ -270,7 +271,7 @@ Result<void> AdminClient::createPartitions(const ApprovedPlan& plan, const QStri
                : outcome->error ? std::unexpected(*outcome->error)
                                 : Result<void>();
     }
-    const QString what = QStringLiteral("add partitions to %1").arg(topic);
+    const QString what = Attempt::tr("add partitions to %1").arg(topic);
     protocol::CreatePartitionsRequest request;
     request.timeoutMs = kChangeMs;
     auto& each = request.topics.emplace_back();
@@ -286,12 +287,12 @@ Result<void> AdminClient::alterConfigs(const ApprovedPlan& plan, const client::C
                                        const QList<client::ConfigChange>& changes) {
     if (m_private->unusable)
         return std::unexpected(*m_private->unusable);
-    const QString what = client::isAllBrokers(resource) ? QStringLiteral("configure all brokers")
-                                                        : QStringLiteral("configure %1").arg(resource.name);
+    const QString what = client::isAllBrokers(resource) ? Attempt::tr("configure all brokers")
+                                                        : Attempt::tr("configure %1").arg(resource.name);
     if (m_private->library) {
         if (client::isAllBrokers(resource)) // librdkafka takes no broker without a name
             return fail(ErrorCode::Unsupported, what,
-                        QStringLiteral("settings of all brokers cannot be changed with this kind of login"));
+                        Reason::tr("settings of all brokers cannot be changed with this kind of login"));
         const auto outcome = m_private->library->alterConfigs(plan, resource, changes).result();
         return !outcome         ? std::unexpected(outcome.error())
                : outcome->error ? std::unexpected(*outcome->error)
@@ -309,7 +310,7 @@ Result<void> AdminClient::alterConfigs(const ApprovedPlan& plan, const client::C
             config.value = change.value.toStdString();
     }
     using Response = protocol::IncrementalAlterConfigsResponse;
-    Result<Response> answer = fail(ErrorCode::NotFound, what, QStringLiteral("there is no such broker"));
+    Result<Response> answer = fail(ErrorCode::NotFound, what, Reason::tr("there is no such broker"));
     if (resource.kind == client::ResourceKind::Broker && !client::isAllBrokers(resource)) {
         const auto nodes = TRY(m_private->router.brokers());
         for (const auto& node : nodes)
@@ -346,7 +347,7 @@ Result<QList<OffsetResult>> AdminClient::deleteRecords(const ApprovedPlan& plan,
         using Response = protocol::DeleteRecordsResponse;
         auto [future, done] = promised<QList<OffsetResult>>();
         m_private->router.runtime()->ask<Response>(
-            leader, std::move(request), QStringLiteral("delete messages"), RequestRouter::kChangeTimeout, {},
+            leader, std::move(request), Attempt::tr("delete messages"), RequestRouter::kChangeTimeout, {},
             [done = std::move(done)](Result<Response> answer) mutable {
                 if (!answer) {
                     done(std::unexpected(answer.error()));

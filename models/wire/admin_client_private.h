@@ -1,6 +1,7 @@
 #pragma once
 // What the source files of AdminClient share.
 
+#include "models/base/reason.h"
 #include "models/client/cluster_handle.h"
 #include "models/wire/access_client.h"
 #include "models/wire/admin_client.h"
@@ -25,7 +26,7 @@ Result<void> firstOf(const Result<Outcomes>& outcomes) {
 template <class Results>
 Result<void> outcomeOf(const QString& what, const Results& results) {
     if (results.empty())
-        return fail(ErrorCode::Corrupt, what, QStringLiteral("the broker's response is empty"));
+        return fail(ErrorCode::Corrupt, what, Reason::tr("the broker's response is empty"));
     if (results[0].errorCode != 0)
         return std::unexpected(kafkaError(what, results[0].errorCode, results[0].errorMessage));
     return {};

@@ -9,6 +9,7 @@
 #include "embedded-broker/protocol/messages/offset_delete_request.h"
 #include "embedded-broker/protocol/messages/offset_delete_response.h"
 #include "embedded-broker/protocol/messages/offset_fetch_request.h"
+#include "models/base/reason.h"
 #include "models/client/admin_types.h"
 #include "models/client/stable_offsets.h"
 #include "models/wire/admin_client_private.h"
@@ -37,7 +38,7 @@ Result<QList<client::GroupListing>> AdminClient::groups() {
     }
     const auto nodes = TRY(m_private->router.brokers());
     using Response = protocol::ListGroupsResponse;
-    const QString what = QStringLiteral("list groups");
+    const QString what = Attempt::tr("list groups");
     std::vector<client::Answer<QList<client::GroupListing>>> asked;
     for (const auto& node : nodes)
         asked.push_back(answered<Response>(*m_private->router.runtime(), {node.host, node.port},
@@ -70,11 +71,11 @@ Result<QList<client::GroupListing>> AdminClient::groups() {
 Result<client::GroupDescription> AdminClient::group(const QString& id) {
     if (m_private->unusable)
         return std::unexpected(*m_private->unusable);
-    const QString what = QStringLiteral("describe group %1").arg(id);
+    const QString what = Attempt::tr("describe group %1").arg(id);
     if (m_private->library) {
         auto described = TRY(m_private->library->describeGroups({id}).result());
         if (described.isEmpty())
-            return fail(ErrorCode::NotFound, what, QStringLiteral("there is no such group"));
+            return fail(ErrorCode::NotFound, what, Reason::tr("there is no such group"));
         if (described.first().error)
             return std::unexpected(*described.first().error);
         return described.first();
@@ -102,7 +103,7 @@ Result<client::GroupDescription> AdminClient::group(const QString& id) {
     const auto described = TRY(m_private->router.found<protocol::DescribeGroupsResponse>(
         find, classic, what, {}, RequestRouter::Kind::Question, codeOf));
     if (described.groups.empty())
-        return fail(ErrorCode::Corrupt, what, QStringLiteral("missing from the broker's response"));
+        return fail(ErrorCode::Corrupt, what, Reason::tr("missing from the broker's response"));
     auto group = classicGroup(coordinator, described.groups[0]);
     if (described.groups[0].errorCode == kGroupIdNotFound) { // so Kafka says from version 6 on what was a state before
         if (auto other = TRY(shareOrStreamsGroup(m_private->router, coordinator, id)))
@@ -115,7 +116,7 @@ Result<client::GroupDescription> AdminClient::group(const QString& id) {
 
 Result<QList<CommittedOffset>> AdminClient::Private::committed(const QString& group,
                                                                const QList<TopicPartition>& partitions, bool stable) {
-    const QString what = QStringLiteral("committed offsets of group %1").arg(group);
+    const QString what = Attempt::tr("committed offsets of group %1").arg(group);
     protocol::OffsetFetchRequest request;
     request.requireStable = stable; // Kafka 2.5 and later
     request.groupId = group.toStdString();
@@ -175,7 +176,7 @@ Result<void> AdminClient::deleteGroup(const ApprovedPlan& plan, const QString& g
         return std::unexpected(*m_private->unusable);
     if (m_private->library)
         return firstOf(m_private->library->deleteGroups(plan, {group}).result());
-    const QString what = QStringLiteral("delete group %1").arg(group);
+    const QString what = Attempt::tr("delete group %1").arg(group);
     protocol::DeleteGroupsRequest request;
     request.groupsNames = {group.toStdString()};
     const auto answer = m_private->ofCoordinator<protocol::DeleteGroupsResponse>(
@@ -190,7 +191,7 @@ Result<QList<CommittedOffset>> AdminClient::commitOffsets(const ApprovedPlan& pl
         return std::unexpected(*m_private->unusable);
     if (m_private->library)
         return m_private->library->alterCommittedOffsets(plan, group, offsets).result();
-    const QString what = QStringLiteral("set offsets of group %1").arg(group);
+    const QString what = Attempt::tr("set offsets of group %1").arg(group);
     protocol::OffsetCommitRequest request; // of no member: taken while the group is empty
     request.groupId = group.toStdString();
     for (const auto& offset : offsets) {
@@ -223,7 +224,7 @@ Result<QList<CommittedOffset>> AdminClient::deleteOffsets(const ApprovedPlan& pl
         return std::unexpected(*m_private->unusable);
     if (m_private->library)
         return m_private->library->deleteCommittedOffsets(plan, group, offsets).result();
-    const QString what = QStringLiteral("delete offsets of group %1").arg(group);
+    const QString what = Attempt::tr("delete offsets of group %1").arg(group);
     protocol::OffsetDeleteRequest request;
     request.groupId = group.toStdString();
     for (const auto& offset : offsets)

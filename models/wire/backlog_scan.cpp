@@ -3,6 +3,7 @@
 #include "embedded-broker/protocol/messages/fetch_request.h"
 #include "embedded-broker/protocol/messages/fetch_response.h"
 #include "embedded-broker/protocol/record_batch.h"
+#include "models/base/reason.h"
 #include "models/wire/batch_view.h"
 #include "models/wire/kafka_error.h"
 #include "models/wire/promised.h"
@@ -65,7 +66,7 @@ BacklogPart backlogIn(const BacklogQuery& query, const PartitionResponse& respon
             if (isAbortMarker(*batch))
                 aborting.erase(batch->producerId());
         } else if (!aborted && !countBacklogBatch(*batch, part)) {
-            part.error = Error{ErrorCode::Corrupt, query.partition.topic, QStringLiteral("a batch cannot be read"), 0};
+            part.error = Error{ErrorCode::Corrupt, query.partition.topic, Reason::tr("a batch cannot be read"), 0};
             break;
         }
         part.to = std::max<qint64>(part.to, batch->nextOffset());
@@ -73,7 +74,7 @@ BacklogPart backlogIn(const BacklogQuery& query, const PartitionResponse& respon
     }
     // A batch that is merely cut off calls for a larger fetch. Messages in a format from before Kafka 0.11 do not.
     if (part.to == part.from && walker.error() && walker.error()->code != broker::ErrorCode::OutOfRange)
-        part.error = Error{ErrorCode::Corrupt, query.partition.topic, QStringLiteral("a batch cannot be read"), 0};
+        part.error = Error{ErrorCode::Corrupt, query.partition.topic, Reason::tr("a batch cannot be read"), 0};
     if (response.lastStableOffset >= 0 &&
         response.lastStableOffset < std::min(query.to, qint64{response.highWatermark}))
         part.transactional = true;
@@ -114,7 +115,7 @@ client::Answer<QList<BacklogPart>> WireClient::backlog(const Address& leader, co
         }
         return parts;
     };
-    return answered<Response>(*m_runtime, leader, std::move(request), QStringLiteral("unread messages"), patience,
+    return answered<Response>(*m_runtime, leader, std::move(request), Attempt::tr("unread messages"), patience,
                               {.last = kBacklogFetchVersionMax}, convert);
 }
 

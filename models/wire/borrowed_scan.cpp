@@ -1,6 +1,7 @@
 #include "models/wire/borrowed_scan.h"
 
 #include "embedded-broker/protocol/varint.h"
+#include "models/base/reason.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/record_reader.h"
 #include "models/wire/native_scan.h"
@@ -73,7 +74,7 @@ private:
 
 Result<std::unique_ptr<TopicScan>> TopicScan::open(const client::ClientConfig& config) {
     if (config.servers().isEmpty())
-        return fail(ErrorCode::Invalid, QStringLiteral("bootstrap.servers"), QStringLiteral("no bootstrap servers"));
+        return fail(ErrorCode::Invalid, QStringLiteral("bootstrap.servers"), Reason::tr("no bootstrap servers"));
     auto security = Security::of(config);
     if (security)
         return std::make_unique<NativeScan>(config.servers(), std::move(*security));
@@ -144,8 +145,8 @@ bool BorrowedScan::goOn(client::RecordReader& reader, const ScanRange& range, Sc
         !reader.restart({range.partition, extent->first}))
         return false;
     sink.problem({range.partition, from, extent->first,
-                  Error{ErrorCode::NotFound, QStringLiteral("partition %1").arg(range.partition),
-                        QStringLiteral("these messages have since been deleted"), 1}});
+                  Error{ErrorCode::NotFound, Attempt::tr("partition %1").arg(range.partition),
+                        Reason::tr("these messages have since been deleted"), 1}});
     const std::lock_guard lock(m_mutex);
     m_positions[range.partition] = extent->first;
     return true;
@@ -236,9 +237,8 @@ Result<ScanEnd> BorrowedScan::run(const QString& topic, const QList<ScanRange>& 
             lastProgress = Clock::now() + polled->throttled;
         if (Clock::now() - lastProgress > options.patience) {
             for (const auto& range : open)
-                sink.problem(
-                    {range.partition, positions().value(range.partition), -1,
-                     Error{ErrorCode::TimedOut, topic, QStringLiteral("the broker returns no more messages"), 0}});
+                sink.problem({range.partition, positions().value(range.partition), -1,
+                              Error{ErrorCode::TimedOut, topic, Reason::tr("the broker returns no more messages"), 0}});
             break;
         }
         if (options.bytesPerSecond > 0) {

@@ -6,6 +6,7 @@
 #include "embedded-broker/protocol/messages/sasl_authenticate_response.h"
 #include "embedded-broker/protocol/messages/sasl_handshake_request.h"
 #include "embedded-broker/protocol/messages/sasl_handshake_response.h"
+#include "models/base/reason.h"
 #include "models/network/dial.h"
 
 #include <cerrno>
@@ -26,14 +27,14 @@ constexpr std::uint32_t kTlsAlert = 0x1503; ///< how a TLS server complains abou
 
 /// The reason names the broker, because many callers show nothing but the reason.
 Error notResponding(const QString& peer) {
-    return {ErrorCode::TimedOut, QStringLiteral("request to the cluster"),
-            QStringLiteral("the broker at %1 is not responding").arg(peer), 0};
+    return {ErrorCode::TimedOut, Attempt::tr("request to the cluster"),
+            Reason::tr("the broker at %1 is not responding").arg(peer), 0};
 }
 
 /// Of a change whose answer was lost.
 Error mayBeDone(const Error& error) {
     return {ErrorCode::TimedOut, error.what,
-            QStringLiteral("%1 before the response arrived: the request may still have been applied").arg(error.why),
+            Reason::tr("%1 before the response arrived: the request may still have been applied").arg(error.why),
             error.kafkaCode};
 }
 
@@ -83,7 +84,7 @@ void BrokerConnection::ask(std::unique_ptr<Question> question) {
     }
     if (question->once && m_stage == Stage::Ready && m_inFlight.empty() && m_waiting.empty() &&
         Clock::now() - m_answeredAt > kIdleTimeMax)
-        fault(ErrorCode::Unreachable, QStringLiteral("the connection was idle for too long"));
+        fault(ErrorCode::Unreachable, Reason::tr("the connection was idle for too long"));
     m_waiting.push_back(std::move(question));
     if (m_stage == Stage::Ready && !m_answering)
         sendWaiting();
@@ -197,7 +198,7 @@ void BrokerConnection::encrypt() {
         pass(Milestone::Encrypted, &BrokerConnection::requestApiVersions);
     else if (step.kind == TlsStep::Kind::Closed)
         fault(ErrorCode::TlsFailed,
-              QStringLiteral("the broker closed the connection during the TLS handshake: is this its TLS port?"));
+              Reason::tr("the broker closed the connection during the TLS handshake: is this its TLS port?"));
     else
         after(step);
 }
@@ -208,7 +209,7 @@ void BrokerConnection::requestApiVersions() {
     m_versions.ranges = {{protocol::ApiVersionsRequest::kApiKey, {0, 0}}}; // every broker answers this one
     using Response = protocol::ApiVersionsResponse;
     send(std::make_unique<QuestionOf<Response, protocol::ApiVersionsRequest>>(
-        protocol::ApiVersionsRequest{}, QStringLiteral("API versions"), Versions{}, [this](Result<Response> answer) {
+        protocol::ApiVersionsRequest{}, Attempt::tr("API versions"), Versions{}, [this](Result<Response> answer) {
             if (!answer)
                 return; // the attempt has failed, or does now
             for (const auto& api : answer->apiKeys)
@@ -234,7 +235,7 @@ void BrokerConnection::logIn() {
 
 void BrokerConnection::doHandshake(const QByteArray& first) {
     using Response = protocol::SaslHandshakeResponse;
-    const QString what = QStringLiteral("log in to %1").arg(m_peer);
+    const QString what = Attempt::tr("log in to %1").arg(m_peer);
     protocol::SaslHandshakeRequest request;
     request.mechanism = Login::mechanismOf(m_around.security);
     // Version 0 is of before Kafka 1.0: what follows it has no frames.
@@ -252,7 +253,7 @@ void BrokerConnection::doHandshake(const QByteArray& first) {
 
 void BrokerConnection::exchange(const QByteArray& message) {
     using Response = protocol::SaslAuthenticateResponse;
-    const QString what = QStringLiteral("log in to %1").arg(m_peer);
+    const QString what = Attempt::tr("log in to %1").arg(m_peer);
     protocol::SaslAuthenticateRequest request;
     request.authBytes =
         broker::Slice::copy(std::string_view(message.constData(), static_cast<std::size_t>(message.size())));
@@ -267,7 +268,7 @@ void BrokerConnection::exchange(const QByteArray& message) {
                 m_login->refused();
                 close({ErrorCode::AuthenticationFailed, what,
                        answer->errorMessage ? QString::fromUtf8(answer->errorMessage->substr(0, 500))
-                                            : QStringLiteral("refused"),
+                                            : Reason::tr("refused"),
                        answer->errorCode});
                 return;
             }
@@ -482,7 +483,7 @@ void BrokerConnection::flush() {
 
 void BrokerConnection::after(const TlsStep& step) {
     if (step.kind == TlsStep::Kind::Closed)
-        fault(ErrorCode::Unreachable, QStringLiteral("the broker closed the connection"));
+        fault(ErrorCode::Unreachable, Reason::tr("the broker closed the connection"));
     else if (step.kind == TlsStep::Kind::Failed)
         fault(ErrorCode::TlsFailed, m_tls->reason());
     else
@@ -503,7 +504,7 @@ std::size_t BrokerConnection::read(std::byte* to, std::size_t count) {
         if (got < 0 && errno == EINTR)
             continue;
         if (got == 0)
-            fault(ErrorCode::Unreachable, QStringLiteral("the broker closed the connection"));
+            fault(ErrorCode::Unreachable, Reason::tr("the broker closed the connection"));
         else if (errno != EAGAIN)
             fault(ErrorCode::Unreachable, QString::fromLocal8Bit(std::strerror(errno)));
         return 0;
@@ -550,9 +551,9 @@ bool BrokerConnection::takeSize() {
     m_buffer = m_inFlight.empty() ? nullptr : m_inFlight.front().first->buffer();
     m_deadline = std::max(m_deadline, Clock::now() + kPieceTimeout);
     if (!m_tls && (m_frameSize >> 16) == kTlsAlert)
-        fault(ErrorCode::TlsFailed, QStringLiteral("the broker uses TLS, but this connection is not encrypted"));
+        fault(ErrorCode::TlsFailed, Reason::tr("the broker uses TLS, but this connection is not encrypted"));
     else if (m_frameSize > kFrameBytesMax)
-        fault(ErrorCode::Corrupt, QStringLiteral("a response of %1 bytes: is this a Kafka port?").arg(m_frameSize));
+        fault(ErrorCode::Corrupt, Reason::tr("a response of %1 bytes: is this a Kafka port?").arg(m_frameSize));
     else
         return true;
     return false;
@@ -564,7 +565,7 @@ void BrokerConnection::takeFrame() {
                                          : broker::Slice::take(std::exchange(m_frame, {}));
     m_headHave = m_frameHave = m_frameSize = 0;
     if (m_inFlight.empty()) {
-        fault(ErrorCode::Corrupt, QStringLiteral("an unexpected response"));
+        fault(ErrorCode::Corrupt, Reason::tr("an unexpected response"));
         return;
     }
     const auto question = std::move(m_inFlight.front().first);

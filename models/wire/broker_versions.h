@@ -3,6 +3,7 @@
 // be half upgraded, and services leave requests out.
 
 #include "models/base/error.h"
+#include "models/base/reason.h"
 
 #include <algorithm>
 #include <chrono>
@@ -26,13 +27,13 @@ struct BrokerVersions {
     [[nodiscard]] Result<std::int16_t> of(const QString& what, Versions allowed = {}) const {
         const auto range = ranges.find(Request::kApiKey);
         if (range == ranges.end())
-            return fail(ErrorCode::Unsupported, what, QStringLiteral("the broker does not support this request"));
+            return fail(ErrorCode::Unsupported, what, Reason::tr("the broker does not support this request"));
         const auto version = std::min({range->second.second, Request::kMaxVersion, allowed.last});
         if (version < range->second.first || version < Request::kMinVersion)
             return fail(ErrorCode::Unsupported, what,
-                        QStringLiteral("Samsa and the broker have no version of this request in common"));
+                        Reason::tr("Samsa and the broker have no version of this request in common"));
         if (version < allowed.first)
-            return fail(ErrorCode::Unsupported, what, QStringLiteral("the broker is too old for it"));
+            return fail(ErrorCode::Unsupported, what, Reason::tr("the broker is too old for it"));
         return version;
     }
 

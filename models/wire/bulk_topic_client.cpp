@@ -6,6 +6,7 @@
 #include "embedded-broker/protocol/messages/create_topics_response.h"
 #include "embedded-broker/protocol/messages/delete_topics_request.h"
 #include "embedded-broker/protocol/messages/delete_topics_response.h"
+#include "models/base/reason.h"
 #include "models/wire/request_router.h"
 
 namespace models::wire {
@@ -23,9 +24,9 @@ Result<void> sendForTopics(RequestRouter& router, const Request& request, Result
         const auto isRefused = [](const auto& each) { return each.errorCode != 0; };
         return !all.empty() && std::ranges::all_of(all, isRefused) ? all[0].errorCode : std::int16_t{0};
     };
-    const auto answer = TRY(router.found<Response>([&router] { return router.controller(); }, request,
-                                                   what.arg(QStringLiteral("topics")), allowed,
-                                                   RequestRouter::Kind::Change, commonCode));
+    const auto answer =
+        TRY(router.found<Response>([&router] { return router.controller(); }, request, what.arg(Attempt::tr("topics")),
+                                   allowed, RequestRouter::Kind::Change, commonCode));
     for (const auto& each : answer.*results)
         if (each.errorCode != 0) {
             const std::optional<std::string> name = each.name;
@@ -63,7 +64,7 @@ Result<void> BulkTopicClient::create(const client::ApprovedPlan&, const QList<cl
         if (topic.partitions < 0 || topic.replicationFactor < 0)
             allowed.first = 4; // Kafka 2.4 introduced the broker's defaults.
     }
-    return sendForTopics(*m_router, request, &protocol::CreateTopicsResponse::topics, QStringLiteral("create %1"),
+    return sendForTopics(*m_router, request, &protocol::CreateTopicsResponse::topics, Attempt::tr("create %1"),
                          allowed);
 }
 
@@ -74,7 +75,7 @@ Result<void> BulkTopicClient::remove(const client::ApprovedPlan&, const QStringL
         request.topicNames.push_back(topic.toStdString()); // Up to version 5.
         request.topics.emplace_back().name = topic.toStdString();
     }
-    return sendForTopics(*m_router, request, &protocol::DeleteTopicsResponse::responses, QStringLiteral("delete %1"));
+    return sendForTopics(*m_router, request, &protocol::DeleteTopicsResponse::responses, Attempt::tr("delete %1"));
 }
 
 Result<void> BulkTopicClient::addPartitions(const client::ApprovedPlan&, const QMap<QString, int>& totals) {
@@ -87,7 +88,7 @@ Result<void> BulkTopicClient::addPartitions(const client::ApprovedPlan&, const Q
         each.assignments = std::nullopt; // The controller places them.
     }
     return sendForTopics(*m_router, request, &protocol::CreatePartitionsResponse::results,
-                         QStringLiteral("add partitions to %1"));
+                         Attempt::tr("add partitions to %1"));
 }
 
 } // namespace models::wire

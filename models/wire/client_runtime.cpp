@@ -1,12 +1,14 @@
 #include "models/wire/client_runtime.h"
 
+#include "models/base/reason.h"
+
 #include <pthread.h>
 
 namespace models::wire {
 namespace {
 
 Error cancelledError() {
-    return {ErrorCode::Cancelled, {}, QStringLiteral("cancelled"), 0};
+    return {ErrorCode::Cancelled, {}, Reason::tr("cancelled"), 0};
 }
 
 } // namespace

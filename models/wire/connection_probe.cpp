@@ -1,5 +1,6 @@
 #include "models/wire/connection_probe.h"
 
+#include "models/base/reason.h"
 #include "models/network/name_lookup.h"
 
 #include <cerrno>
@@ -39,8 +40,9 @@ Finding tlsFinding(const Error& error) {
     if (why.contains(QLatin1String("certificate required")) || why.contains(QLatin1String("alert bad certificate")) || why.contains(QLatin1String("alert unknown ca"))
         || why.contains(QLatin1String("alert certificate")) || why.contains(QLatin1String("handshake failure")))
         return Finding::ClientCertificateWanted;
-    if (why.contains(QLatin1String("wrong version number")) || why.contains(QLatin1String("closed the connection")) || why.contains(QLatin1String("packet length"))
-        || why.contains(QLatin1String("unexpected eof")))
+    if (why.contains(QLatin1String("wrong version number")) ||
+        Reason::mentions(error.why, QLatin1String("closed the connection")) ||
+        why.contains(QLatin1String("packet length")) || why.contains(QLatin1String("unexpected eof")))
         return Finding::TlsNotSupported;
     return Finding::TlsRefused;
 }
@@ -105,7 +107,7 @@ bool ConnectionProbe::fault(const Error& error, Finding otherwise) {
 
 void ConnectionProbe::close() {
     if (const auto connection = std::exchange(m_connection, nullptr))
-        connection->end({ErrorCode::Cancelled, {}, QStringLiteral("cancelled"), 0});
+        connection->end({ErrorCode::Cancelled, {}, Reason::tr("cancelled"), 0});
 }
 
 void ConnectionProbe::reached(Milestone milestone) {
@@ -119,7 +121,7 @@ void ConnectionProbe::failed(const Error& error) {
 
 void ConnectionProbe::onReady(std::uint32_t) {
     m_around.loop->forget(m_around.cancelled->fd());
-    m_broken = Error{ErrorCode::Cancelled, m_place.name(), QStringLiteral("cancelled"), 0};
+    m_broken = Error{ErrorCode::Cancelled, m_place.name(), Reason::tr("cancelled"), 0};
     if (m_connection)
         m_connection->end(*m_broken);
 }
@@ -144,7 +146,7 @@ bool ConnectionProbe::resolve(std::chrono::milliseconds limit) {
     const Stopwatch watch(m_place.micros);
     m_place.at = TestStep::Names;
     if (m_place.port < 1 || m_place.port > 65535)
-        return fault(Finding::PortUnreachable, QStringLiteral("%1 is not a port").arg(m_place.port));
+        return fault(Finding::PortUnreachable, Reason::tr("%1 is not a port").arg(m_place.port));
     if (const auto& route = m_around.security.route; route.kubernetes) {
         const auto pods = network::podsBehind(route, m_place.host, m_place.port, in(limit), m_around.cancelled->fd());
         m_place.addresses = pods.value_or(QStringList());
@@ -203,7 +205,7 @@ bool ConnectionProbe::versions(std::chrono::milliseconds limit) {
         return true;
     }
     if (done)
-        return fault(Finding::NotKafka, QStringLiteral("it supports no requests"));
+        return fault(Finding::NotKafka, Reason::tr("it supports no requests"));
     // With TLS 1.3 the other side says only now what it thinks of our certificate, by an alert or by closing.
     if (m_connection->tlsSeen().wantsCertificate &&
         (done.error().code == ErrorCode::TlsFailed || done.error().code == ErrorCode::Unreachable)) {

@@ -2,6 +2,7 @@
 // Inside models/wire: one place of a connection test, step by step, over the same connection as everything else.
 // Blocking; each probe has one thread at a time, different ones may run at once.
 
+#include "models/base/reason.h"
 #include "models/network/dial.h"
 #include "models/wire/broker_connection.h"
 #include "models/wire/connection_test.h"
@@ -35,7 +36,7 @@ public:
             std::move(request), what, Versions{}, [&answer](Result<Response> result) { answer = std::move(result); });
         question->patience = patience;
         if (!put(std::move(question), patience))
-            return fail(ErrorCode::Unreachable, what, QStringLiteral("not connected"));
+            return fail(ErrorCode::Unreachable, what, Reason::tr("not connected"));
         while (!answer)
             m_around.loop->turn();
         return std::move(*answer);

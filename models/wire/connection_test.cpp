@@ -3,6 +3,7 @@
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
 #include "models/base/future_then.h"
+#include "models/base/reason.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/route_settings.h"
 #include "models/network/kubectl.h"
@@ -220,7 +221,7 @@ bool ConnectionTest::Private::names() {
         servers.push_back(std::make_unique<ConnectionProbe>(given.host, given.port, security, cancelSignal));
     }
     if (servers.empty())
-        return fails(TestStep::Names, Finding::SettingsUnusable, QStringLiteral("no bootstrap servers"));
+        return fails(TestStep::Names, Finding::SettingsUnusable, Reason::tr("no bootstrap servers"));
     if (!resolvesNames())
         return end(TestStep::Names, StepState::NotNeeded);
     return step(TestStep::Names, [this](ConnectionProbe& probe) { probe.resolve(limits.names); });
@@ -350,7 +351,7 @@ bool ConnectionTest::Private::metadata() {
         protocol::MetadataRequest request;
         request.topics.emplace(); // none, not all
         const auto answer =
-            probe->ask<protocol::MetadataResponse>(std::move(request), QStringLiteral("metadata"), limits.versions);
+            probe->ask<protocol::MetadataResponse>(std::move(request), Attempt::tr("metadata"), limits.versions);
         if (!answer) {
             last = answer.error();
             continue;

@@ -3,6 +3,7 @@
 #include "embedded-broker/protocol/kafka_error.h"
 #include "embedded-broker/protocol/messages/fetch_request.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
+#include "models/base/reason.h"
 #include "models/wire/conversions.h"
 #include "models/wire/fetched_records.h"
 #include "models/wire/promised.h"
@@ -119,7 +120,7 @@ private:
         }
     };
 
-    [[nodiscard]] QString what() const { return QStringLiteral("read %1").arg(m_topic); }
+    [[nodiscard]] QString what() const { return Attempt::tr("read %1").arg(m_topic); }
     [[nodiscard]] Error errorOf(Code code) const { return kafkaError(what(), protocol::code(code)); }
 
     template <class Response, class Request, class Take>
@@ -155,7 +156,7 @@ private:
         m_router.noteBrokers(m_brokers.values());
         const auto topic = std::ranges::find(metadata.topics, m_topic, &client::TopicState::name);
         if (topic == metadata.topics.end() || (topic->error && topic->error->code == ErrorCode::NotFound))
-            return fail(ErrorCode::NotFound, what(), QStringLiteral("there is no such topic"));
+            return fail(ErrorCode::NotFound, what(), Reason::tr("there is no such topic"));
         if (topic->error)
             return std::unexpected(*topic->error);
         m_leaders.clear();
@@ -335,7 +336,7 @@ private:
 
     void startOver(int partition) {
         if (m_strict)
-            return noteFailure(partition, {ErrorCode::Invalid, what(), QStringLiteral("the offset is out of range"),
+            return noteFailure(partition, {ErrorCode::Invalid, what(), Reason::tr("the offset is out of range"),
                                            protocol::code(Code::OffsetOutOfRange)});
         auto& cursor = m_cursors[partition];
         const auto first = offsetOf(partition, client::OffsetAt::Earliest, 0s);
@@ -348,7 +349,7 @@ private:
     void noteFailure(int partition, Error error) {
         if (leaderIsLost(partition, error))
             error.code = ErrorCode::Unreachable;
-        error.what = QStringLiteral("read %1-%2").arg(m_topic).arg(partition);
+        error.what = Attempt::tr("read %1-%2").arg(m_topic).arg(partition);
         m_cursors[partition].notBefore = SteadyClock::now() + kRetryPause;
         m_news.failed.insert(partition, error);
     }

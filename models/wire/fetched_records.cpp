@@ -1,5 +1,7 @@
 #include "models/wire/fetched_records.h"
 
+#include "models/base/engine_errors.h"
+#include "models/base/reason.h"
 #include "models/wire/batch_view.h"
 #include "models/wire/question.h"
 #include "models/wire/record_copy.h"
@@ -24,17 +26,15 @@ bool FetchedRecords::hasBatch() const {
 
 Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool checkCrc) {
     constexpr std::size_t kUnpackedMax = 512 << 20;
-    const auto unreadable = [](const std::string& why, ErrorCode code = ErrorCode::Corrupt) {
-        return fail(code, {}, QString::fromStdString(why));
-    };
+    const auto unreadable = [](const QString& why, ErrorCode code = ErrorCode::Corrupt) { return fail(code, {}, why); };
     const auto bytes = std::exchange(m_bytes, {}); // nothing is read past a damaged batch
     const auto batch = protocol::RecordBatchView::parse(bytes.bytes());
     if (!batch)
-        return unreadable(batch.error().message, batch.error().code == broker::ErrorCode::Unsupported
-                                                     ? ErrorCode::Unsupported
-                                                     : ErrorCode::Corrupt);
+        return unreadable(translatedLibraryMessage(batch.error().message),
+                          batch.error().code == broker::ErrorCode::Unsupported ? ErrorCode::Unsupported
+                                                                               : ErrorCode::Corrupt);
     if (checkCrc && !batch->crcValid())
-        return unreadable("the checksum of a batch is wrong");
+        return unreadable(Reason::tr("the checksum of a batch is wrong"));
     for (; !m_aborted.empty() && m_aborted.back().first <= batch->lastOffset(); m_aborted.pop_back())
         m_aborting.insert(m_aborted.back().second);
 
@@ -49,15 +49,15 @@ Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool c
             if (const auto done =
                     protocol::decompress(batch->codec(), batch->compressedRecords(), kUnpackedMax, unpacked);
                 !done)
-                return unreadable(done.error().message);
+                return unreadable(translatedLibraryMessage(done.error().message));
             piece.records = broker::asText(broker::Bytes(unpacked));
         }
         RecordCursor cursor(piece);
         for (RawRecord raw; cursor.next(raw);)
             if (records.emplace_back(recordOf(piece, raw)).headers.size() != raw.headerCount)
-                return unreadable("the headers of a message are damaged");
+                return unreadable(Reason::tr("the headers of a message are damaged"));
         if (cursor.broken())
-            return unreadable("a message does not fit into its batch");
+            return unreadable(Reason::tr("a message does not fit into its batch"));
     }
     position = std::max<qint64>(position, batch->nextOffset());
     if (batch->sizeInBytes() < bytes.size())

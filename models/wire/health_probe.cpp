@@ -2,6 +2,7 @@
 
 #include "embedded-broker/protocol/messages/describe_log_dirs_request.h"
 #include "embedded-broker/protocol/messages/describe_log_dirs_response.h"
+#include "models/base/reason.h"
 #include "models/wire/client_runtime.h"
 #include "models/wire/connection_probe.h"
 #include "models/wire/kafka_error.h"
@@ -39,7 +40,7 @@ Result<QList<DiskUsage>> HealthProbe::disks(const Address& broker) {
         if (m_cancelled)
             m_runtime->cancel();
     });
-    const QString what = QStringLiteral("log directories");
+    const QString what = Attempt::tr("log directories");
     protocol::DescribeLogDirsRequest request;
     request.topics.emplace();
     const auto response =
@@ -47,7 +48,7 @@ Result<QList<DiskUsage>> HealthProbe::disks(const Address& broker) {
     if (response.errorCode != 0)
         return std::unexpected(kafkaError(what, response.errorCode));
     if (response.results.empty()) // how Kafka before 3.2 refuses
-        return fail(ErrorCode::NotAuthorized, what, QStringLiteral("not authorized to describe log directories"));
+        return fail(ErrorCode::NotAuthorized, what, Reason::tr("not authorized to describe log directories"));
     QList<DiskUsage> disks;
     for (const auto& each : response.results)
         if (!isRemoteDirectory(each.logDir))
@@ -56,10 +57,10 @@ Result<QList<DiskUsage>> HealthProbe::disks(const Address& broker) {
 }
 
 Result<QList<CertificateExpiry>> HealthProbe::certificates(const Address& broker) {
-    const QString what = QStringLiteral("certificates");
+    const QString what = Attempt::tr("certificates");
     const auto security = TRY(Security::of(m_config));
     if (!security.tls)
-        return fail(ErrorCode::Unsupported, what, QStringLiteral("the connection does not use TLS"));
+        return fail(ErrorCode::Unsupported, what, Reason::tr("the connection does not use TLS"));
     ConnectionProbe probe(broker.host, broker.port, security, m_cancel);
     if ((!security.route.isDirect() || probe.resolve(kHealthTimeout)) && probe.dial(kHealthTimeout))
         probe.encrypt(true, kHealthTimeout);

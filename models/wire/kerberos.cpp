@@ -1,5 +1,7 @@
 #include "models/wire/kerberos.h"
 
+#include "models/base/reason.h"
+
 #include <QCryptographicHash>
 #include <QFileInfo>
 #include <QStringList>
@@ -68,10 +70,10 @@ struct KerberosClient::Private {
     }
     /// The ticket of a keytab stays in this process: the user's own is not replaced.
     Result<void> ofPrincipal() {
-        const QString what = QStringLiteral("a Kerberos ticket of %1").arg(QString::fromUtf8(who.principal));
+        const QString what = Attempt::tr("a Kerberos ticket of %1").arg(QString::fromUtf8(who.principal));
         if (!who.keytab.isEmpty() && !QFileInfo(QString::fromUtf8(who.keytab)).isReadable())
             return fail(ErrorCode::AuthenticationFailed, what,
-                        QStringLiteral("cannot read the keytab %1").arg(QString::fromUtf8(who.keytab)));
+                        Reason::tr("cannot read the keytab %1").arg(QString::fromUtf8(who.keytab)));
         OM_uint32 minor = 0;
         gss_name_t name = GSS_C_NO_NAME;
         auto text = bufferOf(who.principal);
@@ -114,17 +116,18 @@ Result<QByteArray> KerberosClient::carryOn(const QByteArray& answer) {
         GSS_C_NO_CHANNEL_BINDINGS, answer.isEmpty() ? GSS_C_NO_BUFFER : &input, nullptr, &output, nullptr, nullptr);
     QByteArray message = take(output);
     if (GSS_ERROR(major))
-        return refused(QStringLiteral("a Kerberos ticket for %1").arg(QString::fromUtf8(d->who.service + '@' + d->host)), major, minor);
+        return refused(Attempt::tr("a Kerberos ticket for %1").arg(QString::fromUtf8(d->who.service + '@' + d->host)),
+                       major, minor);
     if (major == GSS_S_COMPLETE)
         m_state = State::Layers;
     return message;
 }
 
 Result<QByteArray> KerberosClient::next(const QByteArray& answer) {
-    const QString what = QStringLiteral("log in with Kerberos");
+    const QString what = Attempt::tr("log in with Kerberos");
     if (m_state == State::Over)
         return fail(ErrorCode::AuthenticationFailed, what,
-                    QStringLiteral("the broker continued after the Kerberos exchange was complete"));
+                    Reason::tr("the broker continued after the Kerberos exchange was complete"));
     if (m_state == State::Context)
         return carryOn(answer);
     // It offers layers of protection, we take none.
@@ -136,7 +139,7 @@ Result<QByteArray> KerberosClient::next(const QByteArray& answer) {
     const QByteArray layers = take(output);
     if (layers.size() != kLayersSize || (layers[0] & kNoLayer) == 0)
         return fail(ErrorCode::AuthenticationFailed, what,
-                    QStringLiteral("the broker requires a SASL security layer, which is not supported; use TLS"));
+                    Reason::tr("the broker requires a SASL security layer, which is not supported; use TLS"));
     const QByteArray choice("\x01\0\0\0", kLayersSize);
     input = bufferOf(choice);
     if (const auto major = ::gss_wrap(&minor, d->context, 0, GSS_C_QOP_DEFAULT, &input, nullptr, &output); GSS_ERROR(major))

@@ -1,5 +1,6 @@
 #include "models/wire/login.h"
 
+#include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/wire/sasl.h"
 
@@ -23,7 +24,7 @@ Result<std::optional<QByteArray>> optional(Result<QByteArray> message) {
 }
 
 QString loggingIn(const QString& host) {
-    return QStringLiteral("log in to %1").arg(host);
+    return Attempt::tr("log in to %1").arg(host);
 }
 
 class PlainLogin final : public Login {
@@ -75,8 +76,7 @@ public:
         if (!std::exchange(m_givenUp, true))
             return bearerGiveUp();
         refused();
-        return fail(ErrorCode::AuthenticationFailed, loggingIn(m_host),
-                    QStringLiteral("the broker rejected the token"));
+        return fail(ErrorCode::AuthenticationFailed, loggingIn(m_host), Reason::tr("the broker rejected the token"));
     }
     void refused() override { m_tokens->refused(m_token); }
 
@@ -102,7 +102,7 @@ public:
         if (m_client->isOver())
             return std::nullopt;
         if (++m_rounds >= kRoundsMax)
-            return fail(ErrorCode::AuthenticationFailed, loggingIn(m_host), QStringLiteral("the login did not finish"));
+            return fail(ErrorCode::AuthenticationFailed, loggingIn(m_host), Reason::tr("the login did not finish"));
         return optional(aside([answer](KerberosClient& client) { return client.next(answer); }, deadline));
     }
 
@@ -133,7 +133,7 @@ Result<QByteArray> KerberosLogin::aside(Work work, Deadline deadline) {
         const std::uint64_t one = 1;
         [[maybe_unused]] const auto written = ::write(shared->fd, &one, sizeof one);
     });
-    const QString what = QStringLiteral("log in with Kerberos");
+    const QString what = Attempt::tr("log in with Kerberos");
     for (;;) {
         const auto left =
             std::chrono::duration_cast<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now()).count();
@@ -145,9 +145,9 @@ Result<QByteArray> KerberosLogin::aside(Work work, Deadline deadline) {
             return *shared->answer;
         }
         if (ready > 0 && fds[1].revents != 0)
-            return fail(ErrorCode::Cancelled, what, QStringLiteral("cancelled"));
+            return fail(ErrorCode::Cancelled, what, Reason::tr("cancelled"));
         if (left <= 0)
-            return fail(ErrorCode::TimedOut, what, QStringLiteral("the realm's Kerberos servers are not responding"));
+            return fail(ErrorCode::TimedOut, what, Reason::tr("the realm's Kerberos servers are not responding"));
     }
 }
 
@@ -200,7 +200,7 @@ Error unknownMechanism(const QString& what, const std::string& mechanism, const 
     for (const auto& each : offered)
         names.append(QString::fromUtf8(each.substr(0, 40)));
     return {ErrorCode::AuthenticationFailed, what,
-            QStringLiteral("the broker does not support %1; it offers %2")
+            Reason::tr("the broker does not support %1; it offers %2")
                 .arg(QString::fromStdString(mechanism), names.join(QStringLiteral(", "))),
             code};
 }

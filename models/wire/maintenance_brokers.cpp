@@ -9,6 +9,7 @@
 #include "embedded-broker/protocol/messages/describe_quorum_response.h"
 #include "embedded-broker/protocol/messages/unregister_broker_request.h"
 #include "embedded-broker/protocol/messages/unregister_broker_response.h"
+#include "models/base/reason.h"
 #include "models/wire/conversions.h"
 #include "models/wire/maintenance_calls.h"
 
@@ -19,9 +20,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 Result<QList<client::LogDirectory>> directoriesIn(const protocol::DescribeLogDirsResponse& answer) {
-    TRY(errorIn(u"log directories"_s, answer));
+    TRY(errorIn(Attempt::tr("log directories"), answer));
     if (answer.results.empty()) // how Kafka before 3.2 refuses a login
-        return std::unexpected(kafkaError(u"log directories"_s, 31));
+        return std::unexpected(kafkaError(Attempt::tr("log directories"), 31));
     QList<client::LogDirectory> all;
     for (const auto& from : answer.results) {
         if (isRemoteDirectory(from.logDir))
@@ -40,7 +41,7 @@ Result<QList<client::LogDirectory>> directoriesIn(const protocol::DescribeLogDir
 }
 
 Result<client::FeatureLevels> featuresIn(const protocol::ApiVersionsResponse& answer) {
-    TRY(errorIn(u"feature levels"_s, answer));
+    TRY(errorIn(Attempt::tr("feature levels"), answer));
     client::FeatureLevels levels;
     for (const auto& each : answer.supportedFeatures)
         levels.insert(QString::fromStdString(each.name), {0, each.minVersion, each.maxVersion});
@@ -74,8 +75,8 @@ client::LogDirectories MaintenanceClient::logDirectories(const QList<client::Nod
         topic.partitions = partitions;
     }
     client::LogDirectories all;
-    for (const auto& [id, answer] : askEach<protocol::DescribeLogDirsResponse>(m_router, brokers, u"log directories"_s,
-                                                                               [&](int) { return request; }))
+    for (const auto& [id, answer] : askEach<protocol::DescribeLogDirsResponse>(
+             m_router, brokers, Attempt::tr("log directories"), [&](int) { return request; }))
         all.insert(id, answer ? directoriesIn(*answer) : std::unexpected(answer.error()));
     return all;
 }
@@ -85,21 +86,21 @@ QMap<int, Result<client::FeatureLevels>> MaintenanceClient::features(const QList
     request.clientSoftwareName = "samsa";
     request.clientSoftwareVersion = SAMSA_VERSION;
     QMap<int, Result<client::FeatureLevels>> all;
-    for (const auto& [id, answer] : askEach<protocol::ApiVersionsResponse>(m_router, brokers, u"feature levels"_s,
-                                                                           [&](int) { return request; }, {3, 4}))
+    for (const auto& [id, answer] : askEach<protocol::ApiVersionsResponse>(
+             m_router, brokers, Attempt::tr("feature levels"), [&](int) { return request; }, {3, 4}))
         all.insert(id, answer ? featuresIn(*answer) : std::unexpected(answer.error()));
     return all;
 }
 
 Result<QList<client::QuorumMember>> MaintenanceClient::quorum() {
-    const QString what = u"controller quorum"_s;
+    const QString what = Attempt::tr("controller quorum");
     protocol::DescribeQuorumRequest request;
     request.topics.emplace_back().topicName = "__cluster_metadata";
     request.topics[0].partitions.resize(1);
     const auto answer = TRY(m_router.any<protocol::DescribeQuorumResponse>(request, what));
     TRY(errorIn(what, answer));
     if (answer.topics.empty() || answer.topics[0].partitions.empty())
-        return fail(ErrorCode::Corrupt, what, u"missing from the broker's response"_s);
+        return fail(ErrorCode::Corrupt, what, Reason::tr("missing from the broker's response"));
     const auto& state = answer.topics[0].partitions[0];
     TRY(errorIn(what, state));
     qint64 end = state.highWatermark, nowMs = -1;
@@ -132,7 +133,7 @@ MaintenanceClient::Configs MaintenanceClient::brokerConfigs(const QList<client::
     };
     Configs all;
     for (const auto& [id, answer] :
-         askEach<protocol::DescribeConfigsResponse>(m_router, brokers, u"broker settings"_s, requestFor)) {
+         askEach<protocol::DescribeConfigsResponse>(m_router, brokers, Attempt::tr("broker settings"), requestFor)) {
         if (answer)
             all.insert(configsIn(*answer));
         else
@@ -147,7 +148,8 @@ Result<MaintenanceClient::Configs> MaintenanceClient::topicConfigs(const QString
     Configs all;
     for (qsizetype first = 0; first < topics.size(); first += kPerRequest) {
         const auto request = configsRequest(client::ResourceKind::Topic, topics.mid(first, kPerRequest), names);
-        const auto answer = TRY(m_router.any<protocol::DescribeConfigsResponse>(request, u"topic settings"_s));
+        const auto answer =
+            TRY(m_router.any<protocol::DescribeConfigsResponse>(request, Attempt::tr("topic settings")));
         all.insert(configsIn(answer));
     }
     return all;
@@ -156,7 +158,7 @@ Result<MaintenanceClient::Configs> MaintenanceClient::topicConfigs(const QString
 Result<void> MaintenanceClient::unregisterBroker(const Approved&, int broker) {
     protocol::UnregisterBrokerRequest request;
     request.brokerId = broker;
-    TRY(askController<protocol::UnregisterBrokerResponse>(m_router, request, u"unregister broker"_s,
+    TRY(askController<protocol::UnregisterBrokerResponse>(m_router, request, Attempt::tr("unregister broker"),
                                                           RequestRouter::Kind::Change));
     return {};
 }

@@ -1,6 +1,7 @@
 #pragma once
 // Inside models/wire: what the files of MaintenanceClient share.
 
+#include "models/base/reason.h"
 #include "models/wire/maintenance_client.h"
 #include "models/wire/request_router.h"
 
@@ -68,7 +69,7 @@ Result<Response> changeAt(RequestRouter& router, int broker, const Request& requ
     for (const auto& node : nodes)
         if (node.id == broker)
             return router.at<Response>({node.host, node.port}, request, what, allowed, RequestRouter::Kind::Change);
-    return fail(ErrorCode::Unreachable, what, QStringLiteral("broker %1 is down").arg(broker));
+    return fail(ErrorCode::Unreachable, what, Reason::tr("broker %1 is down").arg(broker));
 }
 
 inline std::map<std::string, std::vector<std::int32_t>>
@@ -94,9 +95,11 @@ public:
     [[nodiscard]] Result<void> result(const QString& what) const {
         if (m_failed == 0)
             return {};
-        const QString count =
-            m_all == 1 ? QString() : QStringLiteral("%1 of %2 partitions failed; ").arg(m_failed).arg(m_all);
-        return fail(m_first.code, what, count + m_first.toString(), m_first.kafkaCode);
+        const QString why = m_all == 1
+                                ? m_first.toString()
+                                : Reason::tr("%1 of %2 partitions failed; %3")
+                                      .arg(QString::number(m_failed), QString::number(m_all), m_first.toString());
+        return fail(m_first.code, what, why, m_first.kafkaCode);
     }
 
 private:

@@ -5,6 +5,7 @@
 #include "embedded-broker/protocol/messages/describe_client_quotas_response.h"
 #include "embedded-broker/protocol/messages/leave_group_request.h"
 #include "embedded-broker/protocol/messages/leave_group_response.h"
+#include "models/base/reason.h"
 #include "models/wire/maintenance_calls.h"
 
 namespace models::wire {
@@ -35,7 +36,7 @@ Result<QList<client::Quota>> MaintenanceClient::quotas() {
 
 Result<void> MaintenanceClient::alterQuota(const Approved&, const client::QuotaEntity& entity,
                                            const client::QuotaChanges& limits) {
-    const QString what = u"change quota"_s;
+    const QString what = Attempt::tr("change quota");
     protocol::AlterClientQuotasRequest request;
     auto& entry = request.entries.emplace_back();
     for (const auto& [type, name] : entity.asKeyValueRange()) {
@@ -61,7 +62,7 @@ Result<void> MaintenanceClient::alterQuota(const Approved&, const client::QuotaE
 }
 
 Result<void> MaintenanceClient::removeMember(const Approved&, const QString& group, const client::GroupMember& member) {
-    const QString what = u"remove member"_s;
+    const QString what = Attempt::tr("remove member");
     protocol::LeaveGroupRequest request;
     request.groupId = group.toStdString();
     request.memberId = member.memberId.toStdString(); // up to version 2

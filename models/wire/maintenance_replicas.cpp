@@ -9,6 +9,7 @@
 #include "embedded-broker/protocol/messages/incremental_alter_configs_response.h"
 #include "embedded-broker/protocol/messages/list_partition_reassignments_request.h"
 #include "embedded-broker/protocol/messages/list_partition_reassignments_response.h"
+#include "models/base/reason.h"
 #include "models/wire/conversions.h"
 #include "models/wire/maintenance_calls.h"
 
@@ -26,7 +27,7 @@ Result<client::OngoingMoves> MaintenanceClient::moves() {
     protocol::ListPartitionReassignmentsRequest request;
     request.timeoutMs = kBrokerTimeoutMs;
     const auto answer = TRY(askController<protocol::ListPartitionReassignmentsResponse>(
-        m_router, request, u"reassignments"_s, RequestRouter::Kind::Question));
+        m_router, request, Attempt::tr("reassignments"), RequestRouter::Kind::Question));
     client::OngoingMoves all;
     for (const auto& topic : answer.topics)
         for (const auto& each : topic.partitions) {
@@ -42,7 +43,7 @@ Result<client::OngoingMoves> MaintenanceClient::moves() {
 }
 
 Result<void> MaintenanceClient::reassign(const Approved&, const client::Assignment& targets) {
-    const QString what = u"reassign partitions"_s;
+    const QString what = Attempt::tr("reassign partitions");
     const auto all = targets.keys();
     PartitionErrors errors(kNoReassignmentInProgress);
     for (qsizetype first = 0; first < all.size(); first += kChangesPerRequest) {
@@ -69,7 +70,7 @@ Result<void> MaintenanceClient::reassign(const Approved&, const client::Assignme
 
 Result<void> MaintenanceClient::moveToDirectories(const Approved&, int broker,
                                                   const QMap<client::TopicPartition, QString>& targets) {
-    const QString what = u"move replicas"_s;
+    const QString what = Attempt::tr("move replicas");
     protocol::AlterReplicaLogDirsRequest request;
     for (const auto& path : QSet<QString>(targets.begin(), targets.end())) {
         auto& directory = request.dirs.emplace_back();
@@ -89,7 +90,7 @@ Result<void> MaintenanceClient::moveToDirectories(const Approved&, int broker,
 }
 
 Result<void> MaintenanceClient::electLeaders(const Approved&, const Partitions& partitions, bool unclean) {
-    const QString what = u"elect leaders"_s;
+    const QString what = Attempt::tr("elect leaders");
     PartitionErrors errors(kElectionNotNeeded);
     for (qsizetype first = 0; first < partitions.size(); first += kChangesPerRequest) {
         protocol::ElectLeadersRequest request;
@@ -121,7 +122,7 @@ std::optional<QString> MaintenanceClient::whyNotConfigurable(int broker) {
     for (const auto& node : m_router.brokers().value_or(QList<client::Node>())) {
         if (node.id != broker)
             continue;
-        const QString what = u"broker settings"_s;
+        const QString what = Attempt::tr("broker settings");
         const auto answer =
             m_router.at<protocol::IncrementalAlterConfigsResponse>({node.host, node.port}, request, what);
         if (answer && !answer->responses.empty() && answer->responses.front().errorCode == kInvalidConfig)
@@ -147,7 +148,7 @@ Result<void> MaintenanceClient::alterTopics(const Approved&,
             }
         }
         const auto answer = TRY(m_router.any<protocol::IncrementalAlterConfigsResponse>(
-            request, u"configure topics"_s, {}, RequestRouter::Kind::Change));
+            request, Attempt::tr("configure topics"), {}, RequestRouter::Kind::Change));
         for (const auto& each : answer.responses)
             TRY(errorIn(QString::fromStdString(each.resourceName), each));
     }

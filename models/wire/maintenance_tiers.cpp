@@ -1,4 +1,5 @@
 // Where the local part of a tiered partition begins, and where its remote part ends.
+#include "models/base/reason.h"
 #include "models/wire/conversions.h"
 #include "models/wire/maintenance_calls.h"
 
@@ -8,13 +9,13 @@ using namespace Qt::StringLiterals;
 
 QList<client::OffsetResult> MaintenanceClient::tierOffsets(const client::ClusterMetadata& metadata,
                                                            const client::TopicState& topic, Tier tier) {
-    const QString what = u"offsets of %1"_s.arg(topic.name);
+    const QString what = Attempt::tr("offsets of %1").arg(topic.name);
     QMap<int, client::OffsetResult> all;
     QHash<int, QList<client::OffsetQuery>> byLeader;
     for (const auto& state : topic.partitions) {
         const client::TopicPartition partition{topic.name, state.partition};
         all.insert(state.partition, {partition, client::kUnknown, client::kUnknown,
-                                     Error{ErrorCode::Unreachable, what, u"no leader"_s}});
+                                     Error{ErrorCode::Unreachable, what, Reason::tr("no leader")}});
         byLeader[state.leader].append({partition, client::OffsetAt::Timestamp, tier == Tier::FirstLocal ? -4 : -5});
     }
     auto leaders = metadata.brokers;

@@ -9,6 +9,7 @@
 #include "embedded-broker/protocol/messages/list_transactions_response.h"
 #include "embedded-broker/protocol/messages/write_txn_markers_request.h"
 #include "embedded-broker/protocol/messages/write_txn_markers_response.h"
+#include "models/base/reason.h"
 #include "models/wire/maintenance_calls.h"
 
 #include <set>
@@ -43,7 +44,8 @@ client::Gathered<client::PartitionProducer> MaintenanceClient::producers(const c
     auto leaders = metadata.brokers;
     leaders.removeIf([&](const auto& broker) { return !byLeader.contains(broker.id); });
     if (leaders.size() < byLeader.size())
-        all.missing = Error{ErrorCode::Unreachable, u"producers"_s, u"some partitions have no leader"_s};
+        all.missing =
+            Error{ErrorCode::Unreachable, Attempt::tr("producers"), Reason::tr("some partitions have no leader")};
     const auto requestFor = [&](int leader) {
         protocol::DescribeProducersRequest request;
         for (const auto& [name, partitions] : partitionsByTopic(byLeader[leader])) {
@@ -54,13 +56,14 @@ client::Gathered<client::PartitionProducer> MaintenanceClient::producers(const c
         return request;
     };
     for (const auto& [leader, answer] :
-         askEach<protocol::DescribeProducersResponse>(m_router, leaders, u"producers"_s, requestFor)) {
+         askEach<protocol::DescribeProducersResponse>(m_router, leaders, Attempt::tr("producers"), requestFor)) {
         if (!succeeded(answer, all.missing))
             continue;
         for (const auto& topic : answer->topics)
             for (const auto& from : topic.partitions) {
                 const client::TopicPartition partition{QString::fromStdString(topic.name), from.partitionIndex};
-                if (succeeded(errorIn(u"producers of "_s + client::partitionName(partition), from), all.missing))
+                if (succeeded(errorIn(Attempt::tr("producers of %1").arg(client::partitionName(partition)), from),
+                              all.missing))
                     for (const auto& each : from.activeProducers)
                         all.items.append({partition, leader, each.producerId, each.producerEpoch, each.coordinatorEpoch,
                                           each.lastTimestamp, each.currentTxnStartOffset});
@@ -70,7 +73,7 @@ client::Gathered<client::PartitionProducer> MaintenanceClient::producers(const c
 }
 
 client::Gathered<client::Transaction> MaintenanceClient::transactionalIds(const QList<client::Node>& brokers) {
-    const QString what = u"transactions"_s;
+    const QString what = Attempt::tr("transactions");
     client::Gathered<client::Transaction> all;
     const auto requestFor = [](int) { return protocol::ListTransactionsRequest(); };
     for (const auto& [broker, answer] :
@@ -90,7 +93,7 @@ client::Gathered<client::Transaction> MaintenanceClient::transactionalIds(const 
 
 client::Gathered<client::Transaction> MaintenanceClient::transactions(const QList<client::Node>& brokers,
                                                                       const QSet<qint64>& producers) {
-    const QString what = u"transactions"_s;
+    const QString what = Attempt::tr("transactions");
     client::Gathered<client::Transaction> all;
     // The filters of one request must all match, and a cluster may remember very many finished transactions.
     std::vector<protocol::ListTransactionsRequest> requests(1);
@@ -133,7 +136,7 @@ client::Gathered<client::Transaction> MaintenanceClient::transactions(const QLis
 }
 
 Result<void> MaintenanceClient::fenceProducer(const Approved&, const client::Transaction& transaction) {
-    const QString what = u"abort transaction"_s;
+    const QString what = Attempt::tr("abort transaction");
     protocol::InitProducerIdRequest request;
     request.transactionalId = transaction.id.toStdString();
     request.transactionTimeoutMs = transaction.timeoutMs;
@@ -144,7 +147,7 @@ Result<void> MaintenanceClient::fenceProducer(const Approved&, const client::Tra
 }
 
 Result<void> MaintenanceClient::writeAbortMarker(const Approved&, const client::PartitionProducer& producer) {
-    const QString what = u"abort transaction"_s;
+    const QString what = Attempt::tr("abort transaction");
     protocol::WriteTxnMarkersRequest request;
     auto& marker = request.markers.emplace_back();
     marker.producerId = producer.id;

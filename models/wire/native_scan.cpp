@@ -4,6 +4,7 @@
 #include "embedded-broker/protocol/messages/list_offsets_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
+#include "models/base/reason.h"
 #include "models/wire/kafka_error.h"
 #include "models/wire/scan_worker.h"
 
@@ -57,7 +58,7 @@ QMap<int, qint64> NativeScan::positions() const {
 }
 
 Result<NativeScan::Layout> NativeScan::layout(const QString& topic) {
-    const QString what = QStringLiteral("metadata of %1").arg(topic);
+    const QString what = Attempt::tr("metadata of %1").arg(topic);
     QList<Address> candidates;
     for (const auto& [id, address] : m_known)
         candidates.append(address);
@@ -67,7 +68,7 @@ Result<NativeScan::Layout> NativeScan::layout(const QString& topic) {
     protocol::MetadataRequest request;
     request.topics.emplace().emplace_back().name = topic.toStdString();
     request.allowAutoTopicCreation = false;
-    Error last{ErrorCode::Invalid, what, QStringLiteral("no bootstrap servers"), 0};
+    Error last{ErrorCode::Invalid, what, Reason::tr("no bootstrap servers"), 0};
     for (const auto& candidate : candidates) {
         auto answer = m_runtime.wait<protocol::MetadataResponse>(candidate, request, what, kAnswerTimeout,
                                                                  {.first = 4}); // older ones would create it
@@ -111,7 +112,7 @@ Result<std::map<int, std::pair<qint64, std::optional<Error>>>> NativeScan::offse
         each.timestamp = timestamp;
     }
     auto answer = TRY(m_runtime.wait<protocol::ListOffsetsResponse>(
-        leader, request, QStringLiteral("offsets of %1").arg(topic), kAnswerTimeout,
+        leader, request, Attempt::tr("offsets of %1").arg(topic), kAnswerTimeout,
         {.first = static_cast<std::int16_t>(timestamp == kEarliestLocal ? 8 : 0)}));
     std::map<int, std::pair<qint64, std::optional<Error>>> all;
     for (const auto& each : answer.topics)
@@ -126,7 +127,7 @@ Result<QMap<int, TopicScan::Span>> NativeScan::spans(const QString& topic, const
     QMap<int, Span> all;
     for (int attempt = 0; attempt < kSpanAttempts; ++attempt) {
         if (m_cancelled)
-            return fail(ErrorCode::Cancelled, topic, QStringLiteral("cancelled"));
+            return fail(ErrorCode::Cancelled, topic, Reason::tr("cancelled"));
         if (attempt > 0) {
             std::unique_lock lock(m_mutex);
             m_changed.wait_for(lock, std::chrono::milliseconds(100 << attempt), [this] { return m_cancelled.load(); });
@@ -228,9 +229,8 @@ void NativeScan::startAgain(PartitionScan* part, qint64 begin, qint64 end) {
     };
     if (begin > from) {
         const qint64 next = std::min(begin, part->to);
-        m_sink->problem(
-            {part->partition, from, next,
-             Error{ErrorCode::NotFound, what, QStringLiteral("these messages have since been deleted"), 1}});
+        m_sink->problem({part->partition, from, next,
+                         Error{ErrorCode::NotFound, what, Reason::tr("these messages have since been deleted"), 1}});
         part->scanned = part->fetchNext = next;
         part->lastProgress = Clock::now();
         if (next >= part->to) {
@@ -241,8 +241,7 @@ void NativeScan::startAgain(PartitionScan* part, qint64 begin, qint64 end) {
         leave();
         giveUp(part, -1,
                Error{ErrorCode::NotFound, what,
-                     QStringLiteral("its leader has messages up to offset %1 only: those after it were lost").arg(end),
-                     1});
+                     Reason::tr("its leader has messages up to offset %1 only: those after it were lost").arg(end), 1});
     }
     part->lost = false;
 }

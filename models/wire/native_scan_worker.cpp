@@ -1,6 +1,8 @@
 // One connection to one leader.
 #include "embedded-broker/protocol/messages/fetch_request.h"
 #include "embedded-broker/protocol/messages/fetch_response.h"
+#include "models/base/engine_errors.h"
+#include "models/base/reason.h"
 #include "models/wire/batch_view.h"
 #include "models/wire/kafka_error.h"
 #include "models/wire/scan_worker.h"
@@ -20,10 +22,8 @@ constexpr std::size_t kUnpackRatioMax = 1000;
 constexpr std::size_t kUnpackBytesMin = 1 << 20; // a small batch may hold a thousand equal records
 
 Error damaged(const QString& topic, int partition, qint64 offset, const QString& why) {
-    return {ErrorCode::Corrupt, QStringLiteral("%1-%2 at offset %3").arg(topic).arg(partition).arg(offset), why, 0};
+    return {ErrorCode::Corrupt, Attempt::tr("%1-%2 at offset %3").arg(topic).arg(partition).arg(offset), why, 0};
 }
-
-QString text(const std::string& message) { return QString::fromUtf8(message); }
 
 } // namespace
 
@@ -38,7 +38,7 @@ NativeScan::Worker::Worker(int itsLeader, Address itsAddress, const Security& se
 
 NativeScan::Worker::~Worker() {
     around.cancelled->raise(); // a helper may still be dialling
-    connection->end({ErrorCode::Cancelled, {}, QStringLiteral("cancelled"), 0});
+    connection->end({ErrorCode::Cancelled, {}, Reason::tr("cancelled"), 0});
 }
 
 /// One fetch of a lane.
@@ -94,7 +94,7 @@ void NativeScan::work(Worker& worker) {
         worker.around.loop->turn();
     }
     if (worker.inFlight > 0) // stopped: what is on its way is asked for again by whoever goes on
-        worker.connection->end({ErrorCode::Cancelled, {}, QStringLiteral("cancelled"), 0});
+        worker.connection->end({ErrorCode::Cancelled, {}, Reason::tr("cancelled"), 0});
     if (const auto failed = std::exchange(worker.failed, std::nullopt))
         while (auto* part = takeReady(
                    worker.leader)) // whoever is led there needs another leader, or at least another connection
@@ -147,7 +147,7 @@ void NativeScan::strike(PartitionScan* part, const Error& error) {
 }
 
 Result<std::vector<std::byte>> NativeScan::Fetch::frame(const BrokerVersions& versions, std::int32_t correlation) {
-    const auto version = TRY(versions.of<protocol::FetchRequest>(QStringLiteral("fetch"), {.last = kFetchVersionMax}));
+    const auto version = TRY(versions.of<protocol::FetchRequest>(Attempt::tr("fetch"), {.last = kFetchVersionMax}));
     m_version = version;
     protocol::FetchRequest request;
     request.replicaId = -1;
@@ -194,7 +194,7 @@ void NativeScan::throttled(Worker& worker, PartitionScan* part, std::chrono::mil
     if (now - *part->throttledSince > kThrottledMax) {
         giveUp(part, -1,
                Error{ErrorCode::TimedOut, QStringLiteral("%1-%2").arg(m_topic).arg(part->partition),
-                     QStringLiteral("a quota on the cluster blocks all reads"), 0});
+                     Reason::tr("a quota on the cluster blocks all reads"), 0});
         return;
     }
     part->lastProgress = now + quiet;
@@ -211,7 +211,7 @@ Result<std::chrono::milliseconds> NativeScan::Fetch::answer(const broker::Slice&
     if (!head || *head != correlation) {
         const Error error{ErrorCode::Corrupt,
                           QStringLiteral("%1:%2").arg(m_worker.address.host).arg(m_worker.address.port),
-                          QStringLiteral("a response that does not match the request"), 0};
+                          Reason::tr("a response that does not match the request"), 0};
         m_scan.strike(m_partitionScan, error);
         return std::unexpected(error);
     }
@@ -223,8 +223,9 @@ Result<std::chrono::milliseconds> NativeScan::Fetch::answer(const broker::Slice&
         m_partitionScan->fetchBytes = std::max(kFetchBytesMin, m_partitionScan->fetchBytes / 2);
 
     auto decoded = protocol::FetchResponse::decode(reader, m_version);
-    const auto response = decoded ? Result<protocol::FetchResponse>(std::move(*decoded))
-                                  : models::fail(ErrorCode::Corrupt, {}, text(decoded.error().message));
+    const auto response = decoded
+                              ? Result<protocol::FetchResponse>(std::move(*decoded))
+                              : models::fail(ErrorCode::Corrupt, {}, translatedLibraryMessage(decoded.error().message));
     const auto quiet = response ? versions.quietAfter(*response) : std::chrono::milliseconds(0);
     m_readable = m_scan.readHeads(m_worker, m_partitionScan, response, quiet);
     if (!m_readable)
@@ -293,7 +294,7 @@ bool NativeScan::readHeads(Worker& worker, PartitionScan* part, const Result<pro
     if (!response || (data == nullptr && code == 0)) {
         strike(part,
                damaged(m_topic, part->partition, part->fetchNext,
-                       response ? QStringLiteral("the partition is missing from the response") : response.error().why));
+                       response ? Reason::tr("the partition is missing from the response") : response.error().why));
         return false;
     }
     if (code == 1) { // OFFSET_OUT_OF_RANGE; Kafka does not say here where the log begins
@@ -337,12 +338,12 @@ bool NativeScan::readHeads(Worker& worker, PartitionScan* part, const Result<pro
                 }
                 continue;
             }
-            why = damaged(m_topic, part->partition, next, QStringLiteral("a batch with invalid offsets or counts"));
+            why = damaged(m_topic, part->partition, next, Reason::tr("a batch with invalid offsets or counts"));
         } else if (batch.error().code == broker::ErrorCode::OutOfRange) {
             if (worker.batches.empty() && next == part->fetchNext) {
                 if (part->fetchBytes >= static_cast<int>(BrokerConnection::kFrameBytesMax) / 2) {
                     why = damaged(m_topic, part->partition, next,
-                                  QStringLiteral("a batch of more than %1 MiB").arg(part->fetchBytes >> 20));
+                                  Reason::tr("a batch of more than %1 MiB").arg(part->fetchBytes >> 20));
                     fatal = true;
                 } else {
                     part->fetchBytes *= 2; // brokers of before 0.10.1 cut even the first batch
@@ -350,7 +351,7 @@ bool NativeScan::readHeads(Worker& worker, PartitionScan* part, const Result<pro
             }
             break;
         } else {
-            why = damaged(m_topic, part->partition, next, text(batch.error().message));
+            why = damaged(m_topic, part->partition, next, translatedLibraryMessage(batch.error().message));
             const auto size = protocol::RecordBatchView::claimedSize(bytes.subspan(at));
             at = size && *size <= bytes.size() - at ? at + *size : bytes.size();
         }
@@ -373,7 +374,7 @@ bool NativeScan::readHeads(Worker& worker, PartitionScan* part, const Result<pro
         if (Clock::now() - part->lastProgress > m_options.patience) {
             giveUp(part, -1,
                    Error{ErrorCode::TimedOut, what,
-                         QStringLiteral("the broker returns no more messages, although it reported offsets up to %1")
+                         Reason::tr("the broker returns no more messages, although it reported offsets up to %1")
                              .arg(part->to),
                          0});
             return false;
@@ -425,13 +426,13 @@ void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::
                          damaged(m_topic, part->partition, from, why)});
     };
     if (m_options.checkCrc && !crcValid(piece))
-        return problem(QStringLiteral("the checksum of a batch is wrong"));
+        return problem(Reason::tr("the checksum of a batch is wrong"));
     const auto compressed = batch.compressedRecords();
     if (batch.codec() != protocol::Codec::None) {
         const std::size_t ratio = std::max(kUnpackBytesMin, compressed.size() * kUnpackRatioMax);
         worker.unpacked.clear();
         if (auto done = protocol::decompress(batch.codec(), compressed, std::min<std::size_t>(ratio, static_cast<std::size_t>(m_options.unpackedBytesMax)), worker.unpacked); !done)
-            return problem(text(done.error().message));
+            return problem(translatedLibraryMessage(done.error().message));
         const std::size_t size = worker.unpacked.size();
         worker.unpacked.resize(size + FrameBuffer::kPaddingBytes);
         piece.records = {reinterpret_cast<const char*>(worker.unpacked.data()), size};

@@ -2,6 +2,8 @@
 // Inside models/wire: one request as a connection carries it, whatever it asks.
 
 #include "embedded-broker/protocol/api_table.h"
+#include "models/base/engine_errors.h"
+#include "models/base/reason.h"
 #include "models/wire/broker_versions.h"
 #include "models/wire/frame_buffer.h"
 
@@ -69,10 +71,10 @@ public:
         protocol::Reader reader(frame);
         const auto head = protocol::decodeResponseHead(reader, Request::kApiKey, m_version);
         if (!head || *head != correlation)
-            return unreadable(QStringLiteral("a response that does not match the request"));
+            return unreadable(Reason::tr("a response that does not match the request"));
         auto response = Response::decode(reader, m_version);
         if (!response)
-            return unreadable(QString::fromStdString(response.error().message));
+            return unreadable(translatedLibraryMessage(response.error().message));
         const auto quiet = versions.quietAfter(*response);
         m_take(std::move(*response));
         return quiet;

@@ -4,6 +4,7 @@
 #include "embedded-broker/protocol/messages/find_coordinator_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
+#include "models/base/reason.h"
 
 namespace models::wire {
 namespace {
@@ -64,7 +65,7 @@ void RequestRouter::noteAnswer(const Address& broker) {
 
 Result<QList<client::Node>> RequestRouter::brokers() {
     protocol::MetadataRequest request; // no topics
-    const auto answer = TRY(any<protocol::MetadataResponse>(request, QStringLiteral("metadata")));
+    const auto answer = TRY(any<protocol::MetadataResponse>(request, Attempt::tr("metadata")));
     QList<client::Node> nodes;
     QList<Address> known;
     for (const auto& broker : answer.brokers) {
@@ -85,12 +86,12 @@ void RequestRouter::noteBrokers(const QList<Address>& brokers) {
 Result<Address> RequestRouter::controller() {
     const auto nodes = TRY(brokers());
     if (nodes.isEmpty())
-        return std::unexpected(kafkaError(QStringLiteral("controller"), kLeaderNotAvailable));
+        return std::unexpected(kafkaError(Attempt::tr("controller"), kLeaderNotAvailable));
     return Address{nodes.first().host, nodes.first().port};
 }
 
 Result<client::Node> RequestRouter::coordinator(const QString& group) {
-    const QString what = QStringLiteral("coordinator of %1").arg(group);
+    const QString what = Attempt::tr("coordinator of %1").arg(group);
     protocol::FindCoordinatorRequest request;
     request.key = group.toStdString();
     request.keyType = 0; // a group

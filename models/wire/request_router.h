@@ -5,6 +5,7 @@
 //
 // A change is sent once. When its connection breaks before the answer, the error is TimedOut: it may have been done.
 
+#include "models/base/reason.h"
 #include "models/wire/client_runtime.h"
 #include "models/wire/kafka_error.h"
 
@@ -34,7 +35,7 @@ public:
     template <class Response, class Request>
     Result<Response> any(const Request& request, const QString& what, Versions allowed = {},
                          Kind kind = Kind::Question) {
-        Error last{ErrorCode::Invalid, what, QStringLiteral("no bootstrap servers"), 0};
+        Error last{ErrorCode::Invalid, what, Reason::tr("no bootstrap servers"), 0};
         for (const auto& broker : candidates()) {
             auto answer = at<Response>(broker, request, what, allowed, kind);
             if (answer) {

@@ -1,5 +1,7 @@
 #include "models/wire/sasl.h"
 
+#include "models/base/reason.h"
+
 #include <QList>
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
@@ -10,7 +12,7 @@ namespace models::wire {
 namespace {
 
 std::unexpected<Error> refused(const QString& why) {
-    return fail(ErrorCode::AuthenticationFailed, QStringLiteral("log in with SCRAM"), why);
+    return fail(ErrorCode::AuthenticationFailed, Attempt::tr("log in with SCRAM"), why);
 }
 
 const EVP_MD* digestOf(Security::Sasl mechanism) { return mechanism == Security::Sasl::ScramSha512 ? ::EVP_sha512() : ::EVP_sha256(); }
@@ -79,19 +81,19 @@ Result<QByteArray> ScramClient::next(const QByteArray& serverFirst) {
     const auto salt = attribute(serverFirst, 's');
     const auto rounds = attribute(serverFirst, 'i');
     if (!nonce || !salt || !rounds)
-        return refused(QStringLiteral("the broker's response is not valid SCRAM"));
+        return refused(Reason::tr("the broker's response is not valid SCRAM"));
     if (nonce->size() <= m_nonce.size() || !nonce->startsWith(m_nonce))
-        return refused(QStringLiteral("the broker returned the wrong nonce"));
+        return refused(Reason::tr("the broker returned the wrong nonce"));
     bool number = false;
     const int iterations = rounds->toInt(&number);
     if (!number || iterations < kIterationsMin || iterations > kIterationsMax)
-        return refused(QStringLiteral("the broker asks for %1 iterations; %2 to %3 are supported")
+        return refused(Reason::tr("the broker asks for %1 iterations; %2 to %3 are supported")
                            .arg(QString::fromLatin1(rounds->left(20)))
                            .arg(kIterationsMin)
                            .arg(kIterationsMax));
     const auto saltBytes = QByteArray::fromBase64Encoding(*salt, QByteArray::AbortOnBase64DecodingErrors);
     if (saltBytes.decodingStatus != QByteArray::Base64DecodingStatus::Ok || saltBytes.decoded.isEmpty())
-        return refused(QStringLiteral("the broker's salt is invalid"));
+        return refused(Reason::tr("the broker's salt is invalid"));
 
     const EVP_MD* digest = digestOf(m_mechanism);
     QByteArray salted(::EVP_MD_get_size(digest), Qt::Uninitialized);
@@ -110,11 +112,11 @@ Result<QByteArray> ScramClient::next(const QByteArray& serverFirst) {
 
 Result<void> ScramClient::finish(const QByteArray& serverFinal) {
     if (const auto error = attribute(serverFinal, 'e'))
-        return refused(QStringLiteral("the broker says %1").arg(QString::fromUtf8(error->left(200))));
+        return refused(Reason::tr("the broker says %1").arg(QString::fromUtf8(error->left(200))));
     const auto signature = QByteArray::fromBase64(attribute(serverFinal, 'v').value_or(QByteArray()));
     if (m_serverSignature.isEmpty() || signature.size() != m_serverSignature.size()
         || ::CRYPTO_memcmp(signature.constData(), m_serverSignature.constData(), static_cast<std::size_t>(signature.size())) != 0)
-        return refused(QStringLiteral("the broker could not prove that it knows the password"));
+        return refused(Reason::tr("the broker could not prove that it knows the password"));
     return {};
 }
 

@@ -1,6 +1,7 @@
 #include "models/wire/security.h"
 
 #include "embedded-broker/base/host_paths.h"
+#include "models/base/reason.h"
 #include "models/client/route_settings.h"
 #include "models/client/token_settings.h"
 
@@ -84,8 +85,8 @@ Result<void> identifyByKeyStore(SSL_CTX* context, const QString& location, const
     ::ERR_clear_error();
     if (!store)
         return fail(ErrorCode::TlsFailed, what,
-                    QStringLiteral("this is not a PKCS#12 key store; convert a Java key store with: keytool "
-                                   "-importkeystore -deststoretype PKCS12"));
+                    Reason::tr("this is not a PKCS#12 key store; convert a Java key store with: keytool "
+                               "-importkeystore -deststoretype PKCS12"));
     QByteArray utf8 = password.toUtf8();
     EVP_PKEY* key = nullptr;
     X509* own = nullptr;
@@ -95,10 +96,9 @@ Result<void> identifyByKeyStore(SSL_CTX* context, const QString& location, const
     Result<void> outcome;
     if (!opened)
         outcome =
-            fail(ErrorCode::TlsFailed, what, QStringLiteral("the key store cannot be opened: %1").arg(lastTlsError()));
+            fail(ErrorCode::TlsFailed, what, Reason::tr("the key store cannot be opened: %1").arg(lastTlsError()));
     else if (key == nullptr || own == nullptr)
-        outcome =
-            fail(ErrorCode::TlsFailed, what, QStringLiteral("the key store has no certificate with a private key"));
+        outcome = fail(ErrorCode::TlsFailed, what, Reason::tr("the key store has no certificate with a private key"));
     else if (::SSL_CTX_use_cert_and_key(context, own, key, chain, 1) != 1)
         outcome = bad(what);
     ::EVP_PKEY_free(key);
@@ -161,11 +161,10 @@ Result<void> takeKerberos(const client::ClientConfig& config, KerberosIdentity& 
             who.keytab = value;
         else
             return fail(ErrorCode::Unsupported, it.key(),
-                        QStringLiteral("only librdkafka supports the setting %1").arg(it.key()));
+                        Reason::tr("only librdkafka supports the setting %1").arg(it.key()));
     }
     if (!who.keytab.isEmpty() && who.principal.isEmpty())
-        return fail(ErrorCode::Invalid, prefix + QStringLiteral("principal"),
-                    QStringLiteral("a keytab needs a principal"));
+        return fail(ErrorCode::Invalid, prefix + QStringLiteral("principal"), Reason::tr("a keytab needs a principal"));
     return {};
 }
 
@@ -178,7 +177,8 @@ Result<Security> Security::of(const client::ClientConfig& config) {
     const bool tls = protocol == QLatin1String("ssl") || protocol == QLatin1String("sasl_ssl");
     const bool sasl = protocol.startsWith(QLatin1String("sasl_"));
     if (!tls && !sasl && !protocol.isEmpty() && protocol != QLatin1String("plaintext"))
-        return fail(ErrorCode::Invalid, QStringLiteral("security.protocol"), QStringLiteral("'%1' is not a security protocol").arg(protocol));
+        return fail(ErrorCode::Invalid, QStringLiteral("security.protocol"),
+                    Reason::tr("'%1' is not a security protocol").arg(protocol));
     auto route = TRY(client::routeOf(config));
     security.route = std::move(route);
 
@@ -198,7 +198,7 @@ Result<Security> Security::of(const client::ClientConfig& config) {
             security.sasl = Sasl::ScramSha512;
         else
             return fail(ErrorCode::Unsupported, QStringLiteral("sasl.mechanism"),
-                        QStringLiteral("only librdkafka supports %1").arg(mechanism));
+                        Reason::tr("only librdkafka supports %1").arg(mechanism));
     }
     if (security.sasl == Sasl::Kerberos) {
         TRY(takeKerberos(config, security.kerberos));
@@ -206,7 +206,8 @@ Result<Security> Security::of(const client::ClientConfig& config) {
         security.username = property("sasl.username").toUtf8();
         security.password = config.secrets.value(QStringLiteral("sasl.password")).toUtf8();
         if (security.username.isEmpty())
-            return fail(ErrorCode::Invalid, QStringLiteral("sasl.username"), QStringLiteral("%1 needs a user").arg(client::mechanismOf(config)));
+            return fail(ErrorCode::Invalid, QStringLiteral("sasl.username"),
+                        Reason::tr("%1 needs a user").arg(client::mechanismOf(config)));
     }
     if (tls) {
         static const QSet<QString> known{QStringLiteral("ssl.ca.location"), QStringLiteral("ssl.ca.pem"), QStringLiteral("ssl.certificate.location"),
@@ -216,7 +217,7 @@ Result<Security> Security::of(const client::ClientConfig& config) {
             for (auto it = map->begin(); it != map->end(); ++it)
                 if (it.key().startsWith(QLatin1String("ssl.")) && !known.contains(it.key()) && !it.value().isEmpty())
                     return fail(ErrorCode::Unsupported, it.key(),
-                                QStringLiteral("only librdkafka supports the setting %1").arg(it.key()));
+                                Reason::tr("only librdkafka supports the setting %1").arg(it.key()));
         security.tls = {::SSL_CTX_new(::TLS_client_method()), ::SSL_CTX_free};
         if (!security.tls)
             return bad(QStringLiteral("TLS"));

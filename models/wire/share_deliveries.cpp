@@ -3,6 +3,7 @@
 #include "embedded-broker/protocol/messages/share_snapshot_key.h"
 #include "embedded-broker/protocol/messages/share_snapshot_value.h"
 #include "embedded-broker/protocol/messages/share_update_value.h"
+#include "models/base/reason.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
 #include "models/wire/question.h"
@@ -48,7 +49,7 @@ public:
         for (RawRecord record; good && cursor.next(record);)
             good = replay(record);
         if (!good || cursor.broken())
-            return fail(ErrorCode::Corrupt, kShareStateTopic, u"a record has an unknown format"_s);
+            return fail(ErrorCode::Corrupt, kShareStateTopic, Reason::tr("a record has an unknown format"));
         return {};
     }
     void problem(const ScanProblem& problem) override {
@@ -134,7 +135,8 @@ shareDeliveries(AdminClient& admin, const client::ClientConfig& config, const QS
         topics.insert(topic.name, topic);
     const auto partitions = topics.value(kShareStateTopic).partitions.size();
     if (partitions == 0)
-        return fail(ErrorCode::NotAuthorized, u"delivery counts"_s, u"this login cannot see "_s + kShareStateTopic);
+        return fail(ErrorCode::NotAuthorized, Attempt::tr("delivery counts"),
+                    Reason::tr("this login cannot see %1").arg(kShareStateTopic));
 
     ShareStateSink sink;
     TopicScan::SpanQuery query;
@@ -155,7 +157,8 @@ shareDeliveries(AdminClient& admin, const client::ClientConfig& config, const QS
     if (sink.error)
         return std::unexpected(*sink.error);
     if (end != ScanEnd::Finished)
-        return fail(ErrorCode::Refused, u"delivery counts"_s, u"they would take over 512 MB to read"_s);
+        return fail(ErrorCode::Refused, Attempt::tr("delivery counts"),
+                    Reason::tr("they would take over 512 MB to read"));
     for (const auto& state : std::as_const(sink.states))
         all.insert(state.partition, mergeDeliveries(state.records, state.startOffset));
     return all;

@@ -2,6 +2,7 @@
 
 #include "embedded-broker/protocol/messages/alter_share_group_offsets_request.h"
 #include "embedded-broker/protocol/messages/alter_share_group_offsets_response.h"
+#include "models/base/reason.h"
 #include "models/wire/maintenance_calls.h"
 
 namespace models::wire {
@@ -51,7 +52,7 @@ Result<std::optional<client::GroupDescription>> describeAs(RequestRouter& router
                                                            const QString& id) {
     Request request;
     request.groupIds = {id.toStdString()};
-    const auto answer = askCoordinator<Response>(router, id, request, u"describe group "_s + id,
+    const auto answer = askCoordinator<Response>(router, id, request, Attempt::tr("describe group %1").arg(id),
                                                  RequestRouter::Kind::Question, firstGroupCode<Response>);
     if (answer && answer->groups.empty())
         return std::nullopt;
@@ -162,15 +163,15 @@ shareOrStreamsGroup(RequestRouter& router, const client::Node& coordinator, cons
 
 Result<QList<client::CommittedOffset>> MaintenanceClient::startOffsets(const QString& shareGroup) {
     using Response = protocol::DescribeShareGroupOffsetsResponse;
-    const auto answer =
-        TRY(askCoordinator<Response>(m_router, shareGroup, startOffsetsRequest({shareGroup}), u"start offsets"_s,
-                                     RequestRouter::Kind::Question, firstGroupCode<Response>));
+    const auto answer = TRY(askCoordinator<Response>(m_router, shareGroup, startOffsetsRequest({shareGroup}),
+                                                     Attempt::tr("start offsets"), RequestRouter::Kind::Question,
+                                                     firstGroupCode<Response>));
     return startOffsetsIn(answer).value(shareGroup);
 }
 
 Result<void> MaintenanceClient::setStartOffsets(const Approved&, const QString& shareGroup,
                                                 const QList<client::CommittedOffset>& offsets) {
-    const QString what = u"set start offsets"_s;
+    const QString what = Attempt::tr("set start offsets");
     protocol::AlterShareGroupOffsetsRequest request;
     request.groupId = shareGroup.toStdString();
     auto sorted = offsets;

@@ -1,5 +1,7 @@
 #include "models/wire/tls.h"
 
+#include "models/base/reason.h"
+
 #include <QHostAddress>
 #include <algorithm>
 #include <cerrno>
@@ -126,7 +128,7 @@ BIO_METHOD* bioMethod() {
 Result<std::unique_ptr<Tls>> Tls::make(const Security& security, int fd, const QString& host) {
     SSL* ssl = ::SSL_new(security.tls.get());
     if (ssl == nullptr)
-        return fail(ErrorCode::TlsFailed, host, QStringLiteral("no TLS connection could be made"));
+        return fail(ErrorCode::TlsFailed, host, Reason::tr("no TLS connection could be made"));
     std::unique_ptr<Tls> tls(new Tls(ssl));
     BIO* bio = ::BIO_new(bioMethod());
     ::BIO_set_data(bio, reinterpret_cast<void*>(static_cast<std::intptr_t>(fd)));
@@ -140,7 +142,7 @@ Result<std::unique_ptr<Tls>> Tls::make(const Security& security, int fd, const Q
         const bool set = address ? ::X509_VERIFY_PARAM_set1_ip_asc(::SSL_get0_param(ssl), name.constData()) == 1 : ::SSL_set1_host(ssl, name.constData()) == 1;
         ::SSL_set_hostflags(ssl, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
         if (!set)
-            return fail(ErrorCode::TlsFailed, host, QStringLiteral("this is not a valid host name for a certificate"));
+            return fail(ErrorCode::TlsFailed, host, Reason::tr("this is not a valid host name for a certificate"));
     }
     return tls;
 }
@@ -158,7 +160,8 @@ TlsStep Tls::step(int result, std::size_t bytes) {
     }
     const auto code = ::ERR_peek_last_error();
     if (const long verified = ::SSL_get_verify_result(m_ssl); verified != X509_V_OK && !m_seen)
-        m_reason = QStringLiteral("certificate verify failed: %1").arg(QString::fromLocal8Bit(::X509_verify_cert_error_string(verified)));
+        m_reason = Reason::tr("certificate verify failed: %1")
+                       .arg(QString::fromLocal8Bit(::X509_verify_cert_error_string(verified)));
     else if (const char* text = code == 0 ? nullptr : ::ERR_reason_error_string(code); text != nullptr)
         m_reason = QString::fromLocal8Bit(text);
     else

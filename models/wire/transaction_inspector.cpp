@@ -5,6 +5,7 @@
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
 #include "embedded-broker/protocol/record_batch.h"
+#include "models/base/reason.h"
 #include "models/wire/client_runtime.h"
 #include "models/wire/kafka_error.h"
 
@@ -30,10 +31,10 @@ Result<Layout> layoutOf(ClientRuntime& runtime, const QStringList& servers, cons
     protocol::MetadataRequest request;
     request.topics.emplace().emplace_back().name = topic.toStdString();
     request.allowAutoTopicCreation = false;
-    Error last{ErrorCode::Invalid, topic, QStringLiteral("no bootstrap servers"), 0};
+    Error last{ErrorCode::Invalid, topic, Reason::tr("no bootstrap servers"), 0};
     for (const auto& server : servers) {
         const auto answer = runtime.wait<protocol::MetadataResponse>(
-            addressOf(server.trimmed()), request, QStringLiteral("metadata of %1").arg(topic), timeout, {.first = 4});
+            addressOf(server.trimmed()), request, Attempt::tr("metadata of %1").arg(topic), timeout, {.first = 4});
         if (!answer) {
             last = answer.error();
             if (last.code == ErrorCode::Unsupported || last.code == ErrorCode::Cancelled ||
@@ -133,7 +134,7 @@ Result<TransactionsSeen> TransactionInspector::at(const QString& topic, QList<In
                 partition.partitionMaxBytes = kPartitionBytesMax;
             }
             const auto answer = m_private->wait<protocol::FetchResponse>(
-                layout.brokers.at(leader), request, QStringLiteral("transactions of %1").arg(topic), timeout,
+                layout.brokers.at(leader), request, Attempt::tr("transactions of %1").arg(topic), timeout,
                 {.first = kFetchFirst, .last = kFetchLast});
             if (!answer || answer->errorCode != 0) {
                 failed = answer ? kafkaError(topic, answer->errorCode) : answer.error();

@@ -12,6 +12,7 @@
 #include "embedded-broker/protocol/messages/list_partition_reassignments_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
+#include "models/base/reason.h"
 #include "models/wire/kafka_error.h"
 #include "models/wire/promised.h"
 
@@ -52,7 +53,7 @@ Result<Quorum> quorumOf(const QString& what, const protocol::DescribeQuorumRespo
     if (answer.errorCode != 0)
         return std::unexpected(kafkaError(what, answer.errorCode));
     if (answer.topics.empty() || answer.topics[0].partitions.empty())
-        return fail(ErrorCode::Corrupt, what, QStringLiteral("an empty response"));
+        return fail(ErrorCode::Corrupt, what, Reason::tr("an empty response"));
     const auto& partition = answer.topics[0].partitions[0];
     if (partition.errorCode != 0)
         return std::unexpected(kafkaError(what, partition.errorCode));
@@ -116,13 +117,13 @@ void WireClient::cancel() {
 
 client::Answer<void> WireClient::ping(const Address& broker, RequestTimeout patience) {
     using Response = protocol::ApiVersionsResponse;
-    return answered<Response>(*m_runtime, broker, protocol::ApiVersionsRequest{}, QStringLiteral("API versions"),
-                              patience, {.last = 0}, [](const Response&) -> Result<void> { return {}; });
+    return answered<Response>(*m_runtime, broker, protocol::ApiVersionsRequest{}, Attempt::tr("API versions"), patience,
+                              {.last = 0}, [](const Response&) -> Result<void> { return {}; });
 }
 
 client::Answer<QSet<QString>> WireClient::denied(const Address& broker, client::ResourceKind kind,
                                                  const QStringList& names, RequestTimeout patience) {
-    const QString what = QStringLiteral("access check");
+    const QString what = Attempt::tr("access check");
     if (kind == client::ResourceKind::Group) {
         // A broker checks access before it checks whether it coordinates the group.
         protocol::DescribeGroupsRequest request;
@@ -155,7 +156,7 @@ client::Answer<QSet<QString>> WireClient::denied(const Address& broker, client::
 }
 
 client::Answer<LogDirs> WireClient::logDirs(const Address& broker, RequestTimeout patience) {
-    const QString what = QStringLiteral("log directories of %1:%2").arg(broker.host).arg(broker.port);
+    const QString what = Attempt::tr("log directories of %1:%2").arg(broker.host).arg(broker.port);
     protocol::DescribeLogDirsRequest request;
     request.topics = std::nullopt; // all
     using Response = protocol::DescribeLogDirsResponse;
@@ -164,7 +165,7 @@ client::Answer<LogDirs> WireClient::logDirs(const Address& broker, RequestTimeou
 }
 
 client::Answer<Quorum> WireClient::quorum(const Address& broker, RequestTimeout patience) {
-    const QString what = QStringLiteral("quorum");
+    const QString what = Attempt::tr("quorum");
     protocol::DescribeQuorumRequest request;
     request.topics.resize(1);
     request.topics[0].topicName = "__cluster_metadata";
@@ -175,7 +176,7 @@ client::Answer<Quorum> WireClient::quorum(const Address& broker, RequestTimeout 
 }
 
 client::Answer<QList<Reassignment>> WireClient::reassignments(const Address& broker, RequestTimeout patience) {
-    const QString what = QStringLiteral("reassignments");
+    const QString what = Attempt::tr("reassignments");
     protocol::ListPartitionReassignmentsRequest request;
     request.timeoutMs = static_cast<std::int32_t>(patience.count());
     request.topics = std::nullopt; // all

@@ -1,4 +1,5 @@
 // The settings of topics and brokers.
+#include "models/base/reason.h"
 #include "models/wire/conversions.h"
 #include "models/wire/kafka_error.h"
 #include "models/wire/promised.h"
@@ -48,7 +49,7 @@ client::ConfigEntry entryOf(const Resource::DescribeConfigsResourceResult& from,
 }
 
 Result<QList<client::ConfigEntry>> entriesOf(const Resource& resource) {
-    const QString what = QStringLiteral("settings of %1").arg(QString::fromStdString(resource.resourceName));
+    const QString what = Attempt::tr("settings of %1").arg(QString::fromStdString(resource.resourceName));
     if (resource.errorCode != 0)
         return std::unexpected(kafkaError(what, resource.errorCode, resource.errorMessage));
     QList<client::ConfigEntry> all;
@@ -99,8 +100,8 @@ client::Answer<ConfigsByName> WireClient::configs(const Address& broker, Resourc
                                                   const QStringList& resources, const QStringList& names,
                                                   RequestTimeout patience) {
     using Response = protocol::DescribeConfigsResponse;
-    return answered<Response>(*m_runtime, broker, configsRequest(kind, resources, names),
-                              QStringLiteral("configuration"), patience, {},
+    return answered<Response>(*m_runtime, broker, configsRequest(kind, resources, names), Attempt::tr("configuration"),
+                              patience, {},
                               [](const Response& answer) -> Result<ConfigsByName> { return configsIn(answer); });
 }
 

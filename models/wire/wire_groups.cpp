@@ -3,6 +3,7 @@
 #include "embedded-broker/protocol/messages/describe_groups_request.h"
 #include "embedded-broker/protocol/messages/list_groups_request.h"
 #include "embedded-broker/protocol/messages/offset_fetch_request.h"
+#include "models/base/reason.h"
 #include "models/wire/conversions.h"
 #include "models/wire/promised.h"
 #include "models/wire/share_streams_groups.h"
@@ -141,7 +142,7 @@ private:
              const Otherwise& otherwise) {
         const auto runtime = m_runtime.lock();
         if (!runtime) {
-            m_error = Error{ErrorCode::Cancelled, what, QStringLiteral("cancelled"), 0};
+            m_error = Error{ErrorCode::Cancelled, what, Reason::tr("cancelled"), 0};
             return;
         }
         runtime->ask<Response>(m_broker, std::move(request), what, m_timeout, allowed,
@@ -168,13 +169,13 @@ private:
 };
 
 void GroupRound::list() {
-    ask<protocol::ListGroupsResponse>(protocol::ListGroupsRequest{}, QStringLiteral("list groups"), {},
+    ask<protocol::ListGroupsResponse>(protocol::ListGroupsRequest{}, Attempt::tr("list groups"), {},
                                       [this](const protocol::ListGroupsResponse& answer) { takeList(answer); });
 }
 
 void GroupRound::takeList(const protocol::ListGroupsResponse& answer) {
     if (answer.errorCode != 0) {
-        m_error = kafkaError(QStringLiteral("list groups"), answer.errorCode);
+        m_error = kafkaError(Attempt::tr("list groups"), answer.errorCode);
         return;
     }
     QStringList classic, fresh, share, streams, all;
@@ -210,7 +211,7 @@ void GroupRound::describeClassic(const QStringList& ids) {
     protocol::DescribeGroupsRequest request;
     for (const auto& id : ids)
         request.groups.push_back(id.toStdString());
-    ask<protocol::DescribeGroupsResponse>(std::move(request), QStringLiteral("describe groups"), {},
+    ask<protocol::DescribeGroupsResponse>(std::move(request), Attempt::tr("describe groups"), {},
                                           [this](const protocol::DescribeGroupsResponse& answer) {
                                               for (const auto& from : answer.groups)
                                                   m_groups.descriptions.append(classicGroup(m_self, from));
@@ -221,7 +222,7 @@ void GroupRound::describeNew(const QStringList& ids) {
     protocol::ConsumerGroupDescribeRequest request;
     for (const auto& id : ids)
         request.groupIds.push_back(id.toStdString());
-    ask<protocol::ConsumerGroupDescribeResponse>(std::move(request), QStringLiteral("describe groups"), {},
+    ask<protocol::ConsumerGroupDescribeResponse>(std::move(request), Attempt::tr("describe groups"), {},
                                                  [this](const protocol::ConsumerGroupDescribeResponse& answer) {
                                                      for (const auto& from : answer.groups)
                                                          m_groups.descriptions.append(consumerGroup(m_self, from));
@@ -235,7 +236,7 @@ void GroupRound::describeOthers(const QStringList& ids) {
     for (const auto& id : ids)
         request.groupIds.push_back(id.toStdString());
     ask<Response>(
-        std::move(request), QStringLiteral("describe groups"), {},
+        std::move(request), Attempt::tr("describe groups"), {},
         [this](const Response& answer) {
             for (const auto& from : answer.groups)
                 m_groups.descriptions.append(describedGroup(m_self, from));
@@ -248,7 +249,7 @@ void GroupRound::describeOthers(const QStringList& ids) {
 
 void GroupRound::fetchStartOffsets(const QStringList& ids) {
     ask<protocol::DescribeShareGroupOffsetsResponse>(
-        startOffsetsRequest(ids), QStringLiteral("start offsets"), {},
+        startOffsetsRequest(ids), Attempt::tr("start offsets"), {},
         [this](const auto& answer) { m_groups.committed.insert(startOffsetsIn(answer)); },
         [this, ids](const Error& error) {
             for (const auto& id : ids)
@@ -264,14 +265,14 @@ void GroupRound::fetchCommitted(const QStringList& ids) {
         group.topics = std::nullopt; // all
     }
     ask<protocol::OffsetFetchResponse>(
-        std::move(request), QStringLiteral("committed offsets"), kSeveralGroups,
+        std::move(request), Attempt::tr("committed offsets"), kSeveralGroups,
         [this, ids](const protocol::OffsetFetchResponse& answer) {
             for (const auto& from : answer.groups)
                 takeCommitted(text(from.groupId), from.errorCode, committedIn(text(from.groupId), from.topics));
             for (const auto& id : ids)
                 if (!m_groups.committed.contains(id))
                     m_groups.committed.insert(
-                        id, models::fail(ErrorCode::Corrupt, id, QStringLiteral("missing from the broker's response")));
+                        id, models::fail(ErrorCode::Corrupt, id, Reason::tr("missing from the broker's response")));
         },
         [this, ids](const Error& error) {
             if (error.code != ErrorCode::Unsupported) {
@@ -293,7 +294,7 @@ void GroupRound::fetchNextCommitted() {
     protocol::OffsetFetchRequest request;
     request.groupId = id.toStdString();
     request.topics = std::nullopt; // all
-    ask<protocol::OffsetFetchResponse>(std::move(request), QStringLiteral("committed offsets"), kOneGroup,
+    ask<protocol::OffsetFetchResponse>(std::move(request), Attempt::tr("committed offsets"), kOneGroup,
                                        [this, id](const protocol::OffsetFetchResponse& answer) {
                                            takeCommitted(id, answer.errorCode, committedIn(id, answer.topics));
                                            fetchNextCommitted();

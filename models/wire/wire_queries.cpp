@@ -3,6 +3,7 @@
 #include "embedded-broker/protocol/messages/list_offsets_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
+#include "models/base/reason.h"
 #include "models/wire/conversions.h"
 #include "models/wire/kafka_error.h"
 #include "models/wire/promised.h"
@@ -75,7 +76,7 @@ client::Answer<client::ClusterMetadata> WireClient::metadata(const Address& brok
     request.allowAutoTopicCreation = false;
     using Response = protocol::MetadataResponse;
     return answered<Response>(
-        *m_runtime, broker, std::move(request), QStringLiteral("metadata"), patience, {},
+        *m_runtime, broker, std::move(request), Attempt::tr("metadata"), patience, {},
         [](const Response& answer) -> Result<client::ClusterMetadata> { return metadataOf(answer); });
 }
 
@@ -112,7 +113,7 @@ client::Answer<QList<client::OffsetResult>> WireClient::listOffsets(const Addres
                                                                     RequestTimeout patience, bool committed) {
     using Response = protocol::ListOffsetsResponse;
     return answered<Response>(
-        *m_runtime, broker, offsetsRequest(queries, patience, committed), QStringLiteral("list offsets"), patience,
+        *m_runtime, broker, offsetsRequest(queries, patience, committed), Attempt::tr("list offsets"), patience,
         offsetsVersions(queries),
         [](const Response& answer) -> Result<QList<client::OffsetResult>> { return offsetsIn(answer); });
 }

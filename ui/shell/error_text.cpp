@@ -1,8 +1,13 @@
 #include "ui/shell/error_text.h"
 
+#include "models/base/reason.h"
+
 #include <QCoreApplication>
 #include <algorithm>
+#include <cerrno>
+#include <cstring>
 #include <initializer_list>
+#include <netdb.h>
 
 namespace ui::shell {
 
@@ -10,21 +15,26 @@ namespace {
 
 /// What to do about a broker that is not reached depends on how far the way there went.
 QString adviceUnreachable(const QString& why) {
-    const auto says = [&why](std::initializer_list<const char*> words) {
-        return std::any_of(words.begin(), words.end(), [&why](const char* one) { return why.contains(QLatin1String(one), Qt::CaseInsensitive); });
+    // The system words its own reasons in the language of the locale.
+    const auto says = [&why](std::initializer_list<const char*> words, std::initializer_list<const char*> system) {
+        const auto isMentioned = [&why](const char* one) { return models::Reason::mentions(why, QLatin1String(one)); };
+        const auto isQuoted = [&why](const char* one) { return why.contains(QString::fromLocal8Bit(one)); };
+        return std::ranges::any_of(words, isMentioned) || std::ranges::any_of(system, isQuoted);
     };
-    if (says({"failed to resolve", "not known", "no address associated", "name resolution"}))
+    if (says({"failed to resolve", "not known", "no address associated", "name resolution"},
+             {::gai_strerror(EAI_NONAME), ::gai_strerror(EAI_NODATA), ::gai_strerror(EAI_AGAIN)}))
         return QCoreApplication::translate(
             "ErrorText",
             "The host name cannot be resolved. Check the spelling, and whether you need a VPN. Samsa keeps trying.");
-    if (says({"refused"}))
+    if (says({"refused"}, {std::strerror(ECONNREFUSED)}))
         return QCoreApplication::translate(
             "ErrorText",
             "The connection was refused. Check the port, and that the broker is running. Samsa keeps trying.");
-    if (says({"timed out", "timeout", "no route", "unreachable"}))
+    if (says({"timed out", "timeout", "no route", "unreachable"},
+             {std::strerror(ETIMEDOUT), std::strerror(EHOSTUNREACH), std::strerror(ENETUNREACH)}))
         return QCoreApplication::translate(
             "ErrorText", "There is no response. The cause is usually a firewall or a missing VPN. Samsa keeps trying.");
-    if (says({"disconnected", "closed the connection", "reset by peer"}))
+    if (says({"disconnected", "closed the connection", "reset by peer"}, {std::strerror(ECONNRESET)}))
         return QCoreApplication::translate("ErrorText", "The broker closed the connection. Usually the port expects "
                                                         "TLS, or a proxy cannot reach its broker. Samsa keeps trying.");
     return QCoreApplication::translate("ErrorText",
@@ -36,7 +46,7 @@ bool isRouteError(const models::Error& error) {
     const auto named = [](const QString& text) {
         return text.startsWith(QLatin1String("ssh ")) || text.startsWith(QLatin1String("the SOCKS5 proxy "));
     };
-    return named(error.what) || named(error.why);
+    return named(models::Reason::inEnglish(error.what)) || named(models::Reason::inEnglish(error.why));
 }
 
 } // namespace

@@ -5,16 +5,19 @@
 #include "models/localcluster/delete_cluster.h"
 #include "models/localcluster/local_control.h"
 #include "tests/support/cluster_home.h"
+#include "tests/support/loopback.h"
 #include "tests/support/test_registry.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QFileSystemWatcher>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
 #include <csignal>
 #include <memory>
+#include <unistd.h>
 
 using namespace models::localcluster;
 using namespace Qt::StringLiterals;
@@ -86,6 +89,41 @@ StartOptions options(const QString& name, int brokers) {
 class LocalClusterServiceTest : public QObject {
     Q_OBJECT
 private slots:
+    void refusalsAreShownInTheUsersLanguageAndRecordedInEnglish() {
+        ClusterHome home;
+        LocalClusterService service;
+        const tests::WideReasons language;
+        const auto wide = [](const char* source) { return tests::WideReasons::wide(QString::fromUtf8(source)); };
+        const auto other = tests::listenOnLoopback();
+        const auto closeIt = qScopeGuard([&other] { ::close(other.fd); });
+        auto wanted = options(u"c"_s, 1);
+        wanted.firstPort = static_cast<quint16>(other.port);
+        Answer busy;
+        service.start(wanted, busy.done());
+        QTRY_VERIFY_WITH_TIMEOUT(busy.came, 30'000);
+        QCOMPARE(busy.outcome.value_or(QString()),
+                 wide("Port %1 is in use by another program; choose another port, or leave it empty to use a free one")
+                     .arg(other.port));
+
+        wanted.firstPort = ClusterHome::freePorts();
+        Answer started;
+        service.start(wanted, started.done());
+        VERIFY_DONE(started);
+        Answer notPaused;
+        service.resume(u"c"_s, 1, notPaused.done());
+        QTRY_VERIFY_WITH_TIMEOUT(notPaused.came, 30'000);
+        QCOMPARE(notPaused.outcome.value_or(QString()), wide("node %1 is not paused: it is running").arg(1));
+
+        Answer refused;
+        WindowChanges changes(service, home);
+        changes.apply(ConfigureCluster{u"c"_s, {}, {{u"CONTROLLER://127.0.0.2:1"_s, {}}}}, refused.done());
+        QTRY_VERIFY_WITH_TIMEOUT(refused.came, 30'000);
+        QCOMPARE(refused.outcome.value_or(QString()),
+                 wide("The listener %1 already exists; choose a different name").arg(u"CONTROLLER"_s));
+        QCOMPARE(changes.audit.newest({}, 1).result().value().value(0).detail,
+                 u"The listener CONTROLLER already exists; choose a different name"_s);
+    }
+
     void aSecureOneHasUsersAndIsLoggedInToByItsFiles() {
         ClusterHome home;
         LocalClusterService service;
@@ -341,3 +379,4 @@ private slots:
 
 SAMSA_TEST(LocalClusterServiceTest)
 #include "local_cluster_service_test.moc"
+#include "tests/support/wide_reasons.h"

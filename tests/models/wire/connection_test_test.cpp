@@ -6,6 +6,7 @@
 #include "tests/support/loopback.h"
 #include "tests/support/socks_server.h"
 #include "tests/support/test_registry.h"
+#include "tests/support/wide_reasons.h"
 #include "tests/support/wire_broker.h"
 
 #include <QElapsedTimer>
@@ -312,6 +313,40 @@ private slots:
         broker.start();
         const auto outcome = outcomeOf(configOf(at(broker.port()), tls(other.useTls("127.0.0.1"))));
         COMPARE_FAILURE(outcome, TestStep::Tls, Finding::TlsNotSupported);
+    }
+
+    void findingsAreTheSameInAnotherLanguage() {
+        WireBroker broker, other;
+        broker.plainUsers = {{"alice", "right"}};
+        broker.start();
+        const Impostor closes({});
+        tests::SocksServer proxy;
+        proxy.user = "me";
+        proxy.password = "right";
+        const auto through = [&proxy](const char* login) {
+            const QString url = QStringLiteral("socks5://%1@127.0.0.1:%2").arg(QLatin1String(login)).arg(proxy.port());
+            return configOf(QStringLiteral("kafka-3.far:9092"), {{QStringLiteral("samsa.proxy"), url}});
+        };
+        const auto secure = tls(other.useTls("127.0.0.1"));
+        const auto findingsOf = [](const TestOutcome& outcome) {
+            QList<int> all;
+            for (const auto& each : outcome.steps)
+                all << static_cast<int>(each.state) << static_cast<int>(each.finding);
+            return all;
+        };
+        int translated = 0;
+        for (const auto& config :
+             {configOf(at(closes.port), secure), configOf(at(closes.port)), configOf(at(broker.port()), secure),
+              configOf(at(broker.port()), plain("alice", "wrong")), configOf(at(deadPort())), through("me:wrong"),
+              through("me:right")}) {
+            const auto english = outcomeOf(config);
+            const tests::WideReasons language;
+            const auto foreign = outcomeOf(config);
+            QVERIFY(!foreign.good);
+            QCOMPARE(findingsOf(foreign), findingsOf(english));
+            translated += story(foreign).contains(QChar(0x3000)) ? 1 : 0;
+        }
+        QVERIFY(translated >= 4);
     }
 
     void plainToATlsPort() {
