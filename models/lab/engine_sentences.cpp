@@ -1,7 +1,9 @@
 #include "models/lab/engine_sentences.h"
 
 #include "models/base/language.h"
+#include "models/base/sentence_pattern.h"
 #include "models/lab/engine_templates.h"
+#include "models/localcluster/engine_messages.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -18,25 +20,25 @@ namespace {
 constexpr int kSentenceAttemptsMax = 1000;
 constexpr qsizetype kSentenceLengthMax = 2000;
 
-struct SentencePattern {
+struct TemplatePattern {
     const EngineTemplate* origin = nullptr;
-    QStringList literals = {}; ///< Before, between and after the arguments.
+    SentencePattern pattern;
     bool isPlural = false;
 };
 
-const std::vector<SentencePattern>& sentencePatternsOf(Phrase kind) {
+const std::vector<TemplatePattern>& templatePatternsOf(Phrase kind) {
     static const auto all = [] {
-        const QRegularExpression argument(uR"(%(?:\d|Ln))"_s), ending(uR"(\((e?s)\))"_s);
-        std::map<Phrase, std::vector<SentencePattern>> byKind;
-        for (const auto& templates : {faultTemplates(), eventTemplates(), checkupTemplates()}) {
+        const QRegularExpression ending(uR"(\((e?s)\))"_s);
+        std::map<Phrase, std::vector<TemplatePattern>> byKind;
+        for (const auto& templates : allEngineTemplates()) {
             for (const auto& each : templates) {
                 QString source = QString::fromUtf8(each.text.source);
                 const bool isPlural = source.contains(u"%Ln");
                 if (isPlural) {
-                    byKind[each.kind].push_back({&each, QString(source).remove(ending).split(argument), true});
+                    byKind[each.kind].push_back({&each, SentencePattern(QString(source).remove(ending)), true});
                     source.replace(ending, uR"(\1)"_s);
                 }
-                byKind[each.kind].push_back({&each, source.split(argument), isPlural});
+                byKind[each.kind].push_back({&each, SentencePattern(source), isPlural});
             }
         }
         return byKind;
@@ -45,11 +47,13 @@ const std::vector<SentencePattern>& sentencePatternsOf(Phrase kind) {
 }
 
 std::optional<QString> localNumberOf(QStringView text) {
-    if (!text.front().isDigit() || !text.back().isDigit())
+    const bool isNegative = text.startsWith(u'-');
+    const QStringView digits = text.sliced(isNegative ? 1 : 0);
+    if (digits.isEmpty() || !digits.front().isDigit() || !digits.back().isDigit())
         return {};
     const QLocale locale;
-    QString number;
-    for (const QChar each : text) {
+    QString number = isNegative ? u"-"_s : QString();
+    for (const QChar each : digits) {
         if (each == u',')
             number += locale.groupSeparator();
         else if (each == u'.')
@@ -62,29 +66,34 @@ std::optional<QString> localNumberOf(QStringView text) {
     return number;
 }
 
-/// Fills all arguments in one pass, because a name may contain "%2".
-QString filledTemplate(const QString& text, const QStringList& arguments) {
-    QString filled;
-    for (qsizetype i = 0; i < text.size(); ++i) {
-        const int number = text[i] == u'%' && i + 1 < text.size() ? text[i + 1].digitValue() : 0;
-        if (number >= 1 && number <= arguments.size()) {
-            filled += arguments[number - 1];
-            ++i;
-        } else {
-            filled += text[i];
-        }
+/// Chinese templates have spaces around their arguments, which only Latin words and numbers need.
+QString withoutSpacesInChinese(QString text, const QStringList& arguments) {
+    const auto isHan = [](const QString& words, qsizetype at) {
+        return at >= 0 && at < words.size() && words[at].script() == QChar::Script_Han;
+    };
+    for (qsizetype i = 0; i < arguments.size(); ++i) {
+        const QString& argument = arguments[i];
+        const bool startsHan = isHan(argument, 0), endsHan = isHan(argument, argument.size() - 1);
+        const qsizetype at = startsHan || endsHan ? text.indexOf(u"%"_s + QString::number(i + 1)) : -1;
+        if (at < 0)
+            continue;
+        if (endsHan && isHan(text, at + 3) && text[at + 2] == u' ')
+            text.remove(at + 2, 1);
+        if (startsHan && isHan(text, at - 2) && text[at - 1] == u' ')
+            text.remove(at - 1, 1);
     }
-    return filled;
+    return text;
 }
 
 class SentenceMatcher {
 public:
     std::optional<QString> reword(Phrase kind, QStringView text) {
-        if (text.isEmpty() || ++m_attempts > kSentenceAttemptsMax)
+        if (text.isEmpty() && kind != Phrase::Typed)
             return {};
         const auto keptIf = [text](bool fits) { return fits ? std::optional(text.toString()) : std::nullopt; };
         switch (kind) {
         case Phrase::Name:
+        case Phrase::Typed:
             return text.toString();
         case Phrase::Word:
             return keptIf(!text.contains(u' '));
@@ -94,58 +103,46 @@ public:
             return localNumberOf(text);
         case Phrase::Ordinal:
             return text.size() > 2 ? localNumberOf(text.chopped(2)) : std::nullopt;
+        case Phrase::Reason:
+            for (const Phrase known : {Phrase::Refusal, Phrase::Damage})
+                if (auto result = reword(known, text))
+                    return result;
+            return localcluster::translatedMessage(text.toString());
         default:
             break;
         }
-        for (const auto& pattern : sentencePatternsOf(kind))
+        for (const auto& pattern : templatePatternsOf(kind))
             if (auto result = apply(pattern, text))
                 return result;
         return {};
     }
 
 private:
-    std::optional<QString> apply(const SentencePattern& pattern, QStringView text) {
-        const QString &head = pattern.literals.first(), &tail = pattern.literals.last();
-        const auto translation = [&pattern](int count) {
-            return QCoreApplication::translate("Engine", pattern.origin->text.source, pattern.origin->text.note, count);
-        };
-        if (pattern.literals.size() == 1)
-            return text == head ? std::optional(translation(-1)) : std::nullopt;
-        if (text.size() <= head.size() + tail.size() || !text.startsWith(head) || !text.endsWith(tail))
+    std::optional<QString> apply(const TemplatePattern& candidate, QStringView text) {
+        const EngineTemplate& origin = *candidate.origin;
+        const auto arguments =
+            candidate.pattern.argumentsOf(text, m_attemptsLeft, [this, &candidate](qsizetype index, QStringView part) {
+                return reword(candidate.isPlural ? Phrase::Word
+                                                 : candidate.origin->arguments.at(static_cast<std::size_t>(index)),
+                              part);
+            });
+        if (!arguments)
             return {};
-        const QStringView middle = text.sliced(head.size()).chopped(tail.size());
-        if (pattern.isPlural) {
+        const auto translation = [&origin](int count) {
+            return QCoreApplication::translate("Engine", origin.text.source, origin.text.note, count);
+        };
+        if (candidate.isPlural) {
             bool isNumber = false;
-            const int count = middle.toString().remove(u',').toInt(&isNumber);
+            const int count = QString(arguments->first()).remove(u',').toInt(&isNumber);
             return isNumber && count >= 0 ? std::optional(translation(count)) : std::nullopt;
         }
-        QStringList arguments(pattern.literals.size() - 1);
-        if (!readArguments(pattern, 0, middle, arguments))
-            return {};
         // "%1 %2" has nothing to translate, and would get the word order of the same text in another context.
-        const bool isBare = head.isEmpty() && tail.isEmpty() &&
-                            (arguments.size() == 1 || (arguments.size() == 2 && pattern.literals[1] == u" "));
-        return isBare ? arguments.join(u' ') : filledTemplate(translation(-1), arguments);
+        if (const std::string_view source = origin.text.source; source == "%1" || source == "%1 %2")
+            return arguments->join(u' ');
+        return filledTemplate(withoutSpacesInChinese(translation(-1), *arguments), *arguments);
     }
 
-    /// `text` begins with the argument `index`, and ends with the last one.
-    bool readArguments(const SentencePattern& pattern, qsizetype index, QStringView text, QStringList& arguments) {
-        const auto read = [&](QStringView part) {
-            const auto argument = reword(pattern.origin->arguments.at(static_cast<std::size_t>(index)), part);
-            arguments[index] = argument.value_or(QString());
-            return argument.has_value();
-        };
-        if (index + 1 == arguments.size())
-            return read(text);
-        const QString& next = pattern.literals[index + 1];
-        for (auto at = text.indexOf(next); at >= 0 && m_attempts <= kSentenceAttemptsMax;
-             at = text.indexOf(next, at + 1))
-            if (read(text.first(at)) && readArguments(pattern, index + 1, text.sliced(at + next.size()), arguments))
-                return true;
-        return false;
-    }
-
-    int m_attempts = 0;
+    int m_attemptsLeft = kSentenceAttemptsMax;
 };
 
 } // namespace
@@ -153,18 +150,26 @@ private:
 std::optional<QString> reworded(Phrase kind, const QString& english) {
     if (english.isEmpty() || english.size() > kSentenceLengthMax)
         return {};
-    if (kind != Phrase::Conditions)
-        return SentenceMatcher().reword(kind, english);
     // Any condition may come first, and then has a capital.
-    const QString lower = english.first(1).toLower() + english.sliced(1);
-    auto text = SentenceMatcher().reword(kind, lower);
-    if (text && !text->isEmpty())
+    const bool isConditions = kind == Phrase::Conditions;
+    auto text = SentenceMatcher().reword(kind, isConditions ? QString(english.first(1).toLower() + english.sliced(1))
+                                                            : english);
+    if (!text || text->isEmpty())
+        return text;
+    // A translation may begin with an argument such as "all clients". Names occur in both texts, and stay as they are.
+    const auto beginsWithName = [&] { return english.contains(text->section(QRegularExpression(u"[ ,:;-]"_s), 0, 0)); };
+    if (isConditions || (english.front().isUpper() && text->front().isLower() && !beginsWithName()))
         text->front() = text->front().toUpper();
     return text;
 }
 
 QString translated(Phrase kind, const QString& english) {
     return language::isTranslated() ? reworded(kind, english).value_or(english) : english;
+}
+
+Error translatedError(Error error) {
+    error.why = translated(Phrase::Reason, error.why);
+    return error;
 }
 
 } // namespace models::lab

@@ -22,5 +22,14 @@ struct EngineTemplate {
 std::span<const EngineTemplate> faultTemplates();
 std::span<const EngineTemplate> eventTemplates();
 std::span<const EngineTemplate> checkupTemplates();
+std::span<const EngineTemplate> inspectorTemplates();
+std::span<const EngineTemplate> noticeTemplates();
+std::span<const EngineTemplate> syntaxTemplates();
+std::span<const EngineTemplate> refusalTemplates();
+
+inline auto allEngineTemplates() {
+    return std::array{faultTemplates(),  eventTemplates(),  checkupTemplates(), inspectorTemplates(),
+                      noticeTemplates(), syntaxTemplates(), refusalTemplates()};
+}
 
 } // namespace models::lab

@@ -96,7 +96,7 @@ std::span<const EngineTemplate> eventTemplates() {
         {Event,
          {QT_TRANSLATE_NOOP("Engine",
                             "Share group %1 archived messages of %2 from offset %3 without dead letters, because %4")},
-         {Name, Word, Number, Name}},
+         {Name, Word, Number, DeadLetterCause}},
         {Event, {QT_TRANSLATE_NOOP("Engine", "Took the snapshot %1")}, {Word}},
         {Event, {QT_TRANSLATE_NOOP("Engine", "Rewound to the snapshot %1")}, {Word}},
         {Event, {QT_TRANSLATE_NOOP("Engine", "Aged the data by %1")}, {Count}},

@@ -1,6 +1,7 @@
 #include "models/lab/lab_access.h"
 
 #include "embedded-broker/cluster/lab_client.h"
+#include "models/lab/engine_sentences.h"
 
 #include <QJsonDocument>
 
@@ -30,6 +31,13 @@ ErrorCode labErrorCode(broker::ErrorCode code) {
 } // namespace
 
 Result<QJsonObject> callLab(const QString& cluster, const QString& call, const QJsonObject& arguments) {
+    auto answer = callLabInEnglish(cluster, call, arguments);
+    if (!answer)
+        return std::unexpected(translatedError(answer.error()));
+    return answer;
+}
+
+Result<QJsonObject> callLabInEnglish(const QString& cluster, const QString& call, const QJsonObject& arguments) {
     broker::cluster::LabClient client(cluster.toStdString());
     const auto answer =
         client.callWithText(call.toStdString(), QJsonDocument(arguments).toJson(QJsonDocument::Compact).toStdString());

@@ -182,8 +182,9 @@ Result<Plan> planRewindOrFork(const LabAction& action, LabCall call) {
     plan.losses.append(LabText::tr("Messages, offsets, topics, schemas and ACLs from after the snapshot are removed."));
     plan.consequences.append(LabText::tr("The brokers restart, open transactions are aborted and groups rebalance."));
     for (const QJsonValue client : found[u"restart"].toArray())
-        plan.warnings.append(
-            LabText::tr("Restart %1 afterwards: %2").arg(client[u"client"].toString(), client[u"why"].toString()));
+        plan.warnings.append(LabText::tr("Restart %1 afterwards: %2")
+                                 .arg(translated(Phrase::RestartedClient, client[u"client"].toString()),
+                                      translated(Phrase::RestartReason, client[u"why"].toString())));
     plan.safety = Safety::Disruptive;
     plan.undoText = found[u"kept"].isString()
                         ? LabText::tr("To undo it, rewind to the snapshot %1.").arg(found[u"kept"].toString())
@@ -255,7 +256,8 @@ Result<QString> labClusterOf(const operations::Context& context) {
 Result<qint64> millisecondsOf(const QString& duration) {
     const auto parsed = broker::faults::parseDuration(duration.toStdString());
     if (!parsed)
-        return fail(ErrorCode::Invalid, {}, QString::fromStdString(parsed.error().message));
+        return fail(ErrorCode::Invalid, {},
+                    translated(Phrase::Refusal, QString::fromStdString(parsed.error().message)));
     return broker::toMs(*parsed);
 }
 
@@ -334,7 +336,7 @@ QString outcomeOf(const LabAction& action, const QJsonObject& result) {
     }
     QStringList clients;
     for (const QJsonValue client : result[u"restart"].toArray())
-        clients.append(client[u"client"].toString());
+        clients.append(translated(Phrase::RestartedClient, client[u"client"].toString()));
     if (!clients.isEmpty())
         parts.append(LabText::tr("restart %1").arg(QLocale().createSeparatedList(clients)));
     if (!result[u"unheard"].toArray().isEmpty()) {

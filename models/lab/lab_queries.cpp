@@ -1,4 +1,5 @@
 // The lab's queries. Each shows the result of a call as tables, with the call's field names as column IDs.
+#include "models/lab/engine_sentences.h"
 #include "models/lab/lab_access.h"
 #include "models/lab/lab_plans.h"
 #include "models/lab/lab_text.h"
@@ -92,7 +93,7 @@ Answer labAnswer(const QJsonObject& result, QList<Section> sections) {
     else if (result[u"dropped"].toInteger() > 0)
         certainty = Certainty::atLeast(LabText::tr("the lab could not keep everything"));
     else if (result[u"partial"].isString())
-        certainty = Certainty::atLeast(result[u"partial"].toString());
+        certainty = Certainty::atLeast(translated(Phrase::LogGaps, result[u"partial"].toString()));
     for (auto& section : sections)
         section.certainty = certainty;
     return {sections};

@@ -1,6 +1,7 @@
 #include "models/lab/lab_state.h"
 
 #include "models/base/task.h"
+#include "models/lab/engine_sentences.h"
 #include "models/lab/lab_access.h"
 
 #include <QDateTime>
@@ -42,7 +43,7 @@ private:
 LabState::LabState(const QString& cluster, QObject* parent)
     : QObject(parent)
     , m_cluster(cluster)
-    , m_caller(std::bind_front(callLab, cluster))
+    , m_caller(std::bind_front(callLabInEnglish, cluster))
     , m_faultTimer(new QTimer(this)) {
     // The sidebar counts the faults, so they are followed until the last one has ended, even without a page.
     m_faultTimer->setInterval(kWatchFaultsMs);
@@ -72,6 +73,16 @@ const Client* LabState::findClient(const QString& keyOrName) const {
 }
 
 void LabState::ask(const QString& call, const QJsonObject& arguments, QObject* receiver, const Answered& answered) {
+    askInEnglish(call, arguments, receiver, [answered](const Result<QJsonObject>& answer) {
+        if (answer)
+            answered(answer);
+        else
+            answered(std::unexpected(translatedError(answer.error())));
+    });
+}
+
+void LabState::askInEnglish(const QString& call, const QJsonObject& arguments, QObject* receiver,
+                            const Answered& answered) {
     task::run(
         receiver, [caller = m_caller, call, arguments] { return caller(call, arguments); },
         [answered, pending = std::make_shared<PendingCall>(m_pending)](const Result<QJsonObject>& answer) {

@@ -45,7 +45,7 @@ public:
     };
 
     LabState(const QString& cluster, QObject* parent);
-    /// Replaces callLab, and forgets what is known.
+    /// Replaces callLabInEnglish, and forgets what is known.
     void setCaller(Caller caller);
 
     [[nodiscard]] const QString& cluster() const { return m_cluster; }
@@ -67,6 +67,8 @@ public:
     void forget();
     /// Makes any other call that changes nothing. The answer is dropped if `receiver` is destroyed first.
     void ask(const QString& call, const QJsonObject& arguments, QObject* receiver, const Answered& answered);
+    /// The same, but an error is not translated, so the receiver can take it apart.
+    void askInEnglish(const QString& call, const QJsonObject& arguments, QObject* receiver, const Answered& answered);
 
 signals:
     void changed(models::lab::LabState::Part part);

@@ -127,6 +127,7 @@ TimelineEntry TimelineEntry::fromJson(const QJsonObject& json) {
             .atMs = json[u"atMs"].toInteger(),
             .kind = json[u"kind"].toString(),
             .text = translated(Phrase::Event, json[u"text"].toString()),
+            .englishText = json[u"text"].toString(),
             .title = translated(Phrase::Fault, json[u"title"].toString()),
             .phase = json[u"phase"].toString(),
             .group = json[u"group"].toString(),
@@ -171,12 +172,13 @@ Finding Finding::fromJson(const QJsonObject& json) {
     QList<Evidence> evidence;
     for (const auto& each : json[u"evidence"].toArray()) {
         const QJsonObject one = each.toObject();
-        evidence.append({translated(Phrase::Evidence, one[u"text"].toString()), one[u"atMs"].toInteger(-1),
-                         MessagePlace::fromJson(one)});
+        evidence.append({translated(Phrase::Evidence, one[u"text"].toString()), one[u"text"].toString(),
+                         one[u"atMs"].toInteger(-1), MessagePlace::fromJson(one)});
     }
     return {.key = json[u"rule"].toString() + u'/' + json[u"client"].toString(),
             .rule = json[u"rule"].toString(),
             .title = translated(Phrase::Finding, json[u"title"].toString()),
+            .englishTitle = json[u"title"].toString(),
             .detail = translated(Phrase::Finding, json[u"detail"].toString()),
             .fix = translated(Phrase::Advice, json[u"fix"].toString()),
             .client = json[u"client"].toString(),
@@ -230,6 +232,12 @@ QString WireField::valueText() const {
     if (value.isString())
         return value.toString();
     return value.isUndefined() || (value.isNull() && !fields.isEmpty()) ? QString() : jsonLiteral(value);
+}
+
+QString WireField::translatedNote() const {
+    // The note of a topic ID is the topic's name, which may be a word such as "empty".
+    const bool isName = !value.toString().isEmpty() && !note.contains(u' ');
+    return isName ? note : translated(Phrase::FieldNote, note);
 }
 
 WireMessage WireMessage::fromJson(const QJsonObject& json) {

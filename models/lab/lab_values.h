@@ -40,7 +40,7 @@ struct Fault {
 
 struct TimelineEntry {
     qint64 id = 0, atMs = 0;
-    QString kind, text, title, phase, group, tag;
+    QString kind, text, englishText, title, phase, group, tag;
     int fault = 0;
     bool rewound = false;
     static TimelineEntry fromJson(const QJsonObject& json);
@@ -72,12 +72,12 @@ struct MessagePlace {
 struct Finding {
     enum class Level { Error, Warning, Unknown, Info, Passed }; ///< In the order in which findings are listed.
     struct Evidence {
-        QString text;
+        QString text, englishText;
         qint64 atMs = -1;
         MessagePlace place;
     };
     QString key; ///< Identifies the finding from one answer to the next.
-    QString rule, title, detail, fix, client, clientName;
+    QString rule, title, englishTitle, detail, fix, client, clientName;
     Level level = Level::Unknown;
     QList<Evidence> evidence;
     static Finding fromJson(const QJsonObject& json);
@@ -97,6 +97,7 @@ struct SavedSnapshot {
     static SavedSnapshot fromJson(const QJsonObject& json);
 };
 
+/// Its texts are English, because there are many exchanges and few are looked at.
 struct Exchange {
     qint64 id = 0, atMs = 0, correlationId = -1, bytes = -1, first = -1;
     int broker = -1, version = -1, fault = 0;
@@ -109,12 +110,13 @@ struct Exchange {
 };
 
 struct WireField {
-    QString name, note;
+    QString name, note; ///< In English.
     QJsonValue value;
     qint64 position = 0, length = 0;
     QList<WireField> fields;
     static WireField fromJson(const QJsonObject& json);
     [[nodiscard]] QString valueText() const;
+    [[nodiscard]] QString translatedNote() const;
 };
 
 /// A request or a response.

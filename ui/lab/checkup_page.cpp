@@ -1,6 +1,6 @@
 #include "ui/lab/checkup_page.h"
 
-#include "models/base/plain_table.h"
+#include "ui/lab/engine_table_model.h"
 #include "ui/lab/wording.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/table_view.h"
@@ -14,12 +14,12 @@ using models::lab::Finding;
 
 CheckupPage::CheckupPage(const QString& kind, shell::PageContext& context, LabTools tools, QWidget* parent)
     : LabPage(kind, {Part::Checkup, Part::Clients}, context, std::move(tools), parent)
-    , m_model(new models::PlainTableModel({{u"level"_s, tr("Result")},
-                                           {u"title"_s, tr("Finding")},
-                                           {u"client"_s, tr("Client")},
-                                           {u"rule"_s, tr("Rule")}},
-                                          this))
-    , m_evidenceModel(new models::PlainTableModel(
+    , m_model(new EngineTableModel({{u"level"_s, tr("Result")},
+                                    {u"title"_s, tr("Finding")},
+                                    {u"client"_s, tr("Client")},
+                                    {u"rule"_s, tr("Rule")}},
+                                   this))
+    , m_evidenceModel(new EngineTableModel(
           {{u"time"_s, tr("Time")}, {u"text"_s, tr("What the brokers saw")}, {u"place"_s, tr("Messages")}}, this)) {
     const auto showMessages = [this] {
         if (const auto place = chosenMessages(); !place.topic.isEmpty())
@@ -109,7 +109,7 @@ void CheckupPage::showContent() {
     for (const auto& finding : std::as_const(m_findings))
         rows.append({finding.key,
                      {{Wording::nameOf(finding.level), static_cast<int>(finding.level)},
-                      {finding.title},
+                      engineCell(finding.title, finding.englishTitle),
                       {finding.clientName},
                       {finding.rule}}});
     m_model->setRows(rows);
@@ -148,7 +148,8 @@ void CheckupPage::showFinding() {
             where += (i == 0 ? u" @ "_s : u", "_s) + QString::number(place.offsets[i]);
         const QString time = evidence.atMs > 0 ? models::format::clock(evidence.atMs) : QString();
         rows.append(
-            {QString::number(rows.size()), {{time, static_cast<double>(evidence.atMs)}, {evidence.text}, {where}}});
+            {QString::number(rows.size()),
+             {{time, static_cast<double>(evidence.atMs)}, engineCell(evidence.text, evidence.englishText), {where}}});
     }
     m_evidenceModel->setRows(rows);
     m_evidence->setEmptyText(finding.key.isEmpty() ? tr("The evidence of the selected finding appears here.")

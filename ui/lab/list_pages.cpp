@@ -1,6 +1,8 @@
 #include "ui/lab/list_pages.h"
 
+#include "models/lab/engine_sentences.h"
 #include "models/session/cluster_session.h"
+#include "ui/lab/engine_table_model.h"
 #include "ui/lab/rows.h"
 #include "ui/lab/wording.h"
 #include "ui/shell/error_text.h"
@@ -15,6 +17,7 @@
 namespace ui::lab {
 
 using namespace Qt::StringLiterals;
+using models::lab::Phrase;
 
 namespace {
 
@@ -28,6 +31,11 @@ models::PlainCell timeCell(qint64 atMs) {
 /// Kafka writes -1 for a producer ID, an epoch or a sequence that is not there.
 models::PlainCell optionalIdCell(const QJsonValue& value) {
     return value.toInteger(-1) < 0 ? models::countCell(-1) : models::idCell(value.toInteger());
+}
+
+/// Why the list in an answer may be incomplete, or nothing.
+QString gapsOfLog(const QJsonObject& answer) {
+    return translated(Phrase::LogGaps, answer[u"partial"].toString());
 }
 
 /// The first choice leaves it to the lab, and the others are "Broker N".
@@ -277,8 +285,10 @@ void SegmentsPage::showSegments(const models::Result<QJsonObject>& answer) {
                             timeCell(segment[u"modifiedMs"].toInteger()),
                             {segment[u"file"].toString()}}});
     }
-    m_segmentsCard->setNote(
-        answer ? found[u"partial"].toString(tr("on the disk of broker %1").arg(found[u"broker"].toInt())) : QString());
+    m_segmentsCard->setNote(!answer ? QString()
+                            : found.contains(u"partial")
+                                ? gapsOfLog(found)
+                                : tr("on the disk of broker %1").arg(found[u"broker"].toInt()));
     m_segments->setEmptyText(answer ? tr("This replica has no segments on its disk yet.")
                                     : shell::whatFailed(answer.error()));
     m_segments->setRows(table);
@@ -302,7 +312,7 @@ void SegmentsPage::readBatches(qint64 from, bool appends) {
             for (const auto& each : found[u"batches"].toArray()) {
                 const QJsonObject batch = each.toObject();
                 const auto number = [&batch](QStringView name) { return batch[name].toInteger(-1); };
-                QStringList kind{batch[u"control"].toString(),
+                QStringList kind{translated(Phrase::ControlType, batch[u"control"].toString()),
                                  batch[u"transactional"].toBool() ? tr("transactional") : QString(),
                                  batch[u"compression"].toString() == u"none" ? tr("not compressed")
                                                                              : batch[u"compression"].toString()};
@@ -323,7 +333,7 @@ void SegmentsPage::readBatches(qint64 from, bool appends) {
             m_batches->setEmptyText(answer ? tr("This segment has no batches on the disk yet.")
                                            : shell::whatFailed(answer.error()));
             m_batchesCard->setNote(!answer                      ? shell::whatFailed(answer.error())
-                                   : found.contains(u"partial") ? found[u"partial"].toString()
+                                   : found.contains(u"partial") ? gapsOfLog(found)
                                    : found.contains(u"next")
                                        ? tr("more follow; Enter shows a batch's messages")
                                        : tr("all up to %1; Enter shows a batch's messages")
@@ -346,8 +356,14 @@ MetadataLogPage::MetadataLogPage(shell::PageContext& context, LabTools tools, QW
     bar->addWidget(m_broker);
     m_card = makePanel(tr("Metadata log"), content());
     m_card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_table = new widgets::PlainTableView(tr("Metadata log"), m_rows,
-                                          {{u"offset"_s, 84}, {u"time"_s, 124}, {u"type"_s, 200}}, u"text"_s, m_card);
+    m_model = new EngineTableModel(m_rows.columns, this);
+    m_table = new widgets::TableView(m_card);
+    m_table->setAccessibleName(tr("Metadata log"));
+    m_table->setSource(m_model);
+    m_table->setInitialWidths({{u"offset"_s, 84}, {u"time"_s, 124}, {u"type"_s, 200}, {u"text"_s, 104}}, u"text"_s);
+    m_table->setCellStyle([](const QModelIndex& index) {
+        return index.column() == 0 ? widgets::CellStyle{.face = theme::Face::Medium} : widgets::CellStyle{};
+    });
     m_table->setNarrow({{u"offset"_s, 84}, {u"time"_s, 124}, {u"type"_s, 160}}, {});
     m_table->sortByColumn(0, Qt::DescendingOrder);
     m_card->body()->addWidget(m_table, 1);
@@ -388,7 +404,7 @@ void MetadataLogPage::restart() {
     m_error.reset();
     m_nextOffset.reset();
     m_rows.rows.clear();
-    m_table->setRows(m_rows);
+    m_model->setRows(m_rows.rows);
 }
 
 void MetadataLogPage::showContent() {
@@ -417,7 +433,7 @@ void MetadataLogPage::pollMore() {
                   const QJsonArray records = found[u"records"].toArray();
                   m_asking = false;
                   m_error = answer ? std::nullopt : std::optional(answer.error());
-                  m_partial = found[u"partial"].toString();
+                  m_partial = gapsOfLog(found);
                   m_due.setRemainingTime(found.contains(u"next") ? 0 : kListEveryMs);
                   qint64 end = m_nextOffset.value_or(0);
                   for (const auto& each : records) {
@@ -428,14 +444,17 @@ void MetadataLogPage::pollMore() {
                       QString text = record[u"text"].toString();
                       if (text.startsWith(type + u'{') && text.endsWith(u'}')) // The type has its own column.
                           text = text.sliced(type.size() + 1).chopped(1);
-                      m_rows.rows.append(
-                          {QString::number(offset),
-                           {models::countCell(offset), timeCell(record[u"atMs"].toInteger()), {type}, {text}}});
+                      // All other records have only Kafka's names.
+                      const bool isWorded = type == u"Control" || type == u"Unknown";
+                      m_rows.rows.append({QString::number(offset),
+                                          {models::countCell(offset), timeCell(record[u"atMs"].toInteger()),
+                                           engineCell(isWorded ? translated(Phrase::RecordType, type) : type, type),
+                                           engineCell(isWorded ? translated(Phrase::RecordText, text) : text, text)}});
                   }
                   m_nextOffset = found[u"next"].toInteger(end);
                   m_rows.rows.remove(0, std::max<qsizetype>(0, m_rows.rows.size() - kRecordsMax));
                   if (!records.isEmpty())
-                      m_table->setRows(m_rows);
+                      m_model->setRows(m_rows.rows);
                   updatePage();
               });
 }

@@ -12,6 +12,7 @@ namespace ui::widgets {
 class Card;
 class ChoiceBox;
 class PlainTableView;
+class TableView;
 class SearchField;
 } // namespace ui::widgets
 
@@ -81,7 +82,8 @@ private:
     widgets::Card* m_card;
     widgets::ChoiceBox* m_broker;
     widgets::SearchField* m_search;
-    widgets::PlainTableView* m_table;
+    widgets::TableView* m_table;
+    models::PlainTableModel* m_model;
     models::PlainTable m_rows;
     std::optional<qint64> m_nextOffset;
     int m_generation = 0;

@@ -229,7 +229,7 @@ void ScriptsPage::check() {
         return;
     m_checking = true;
     m_checkedText = text;
-    lab().ask(u"check-script"_s, {{u"text"_s, text}}, this, [this](const models::Result<QJsonObject>& answer) {
+    lab().askInEnglish(u"check-script"_s, {{u"text"_s, text}}, this, [this](const models::Result<QJsonObject>& answer) {
         m_checking = false;
         if (m_checkedText != m_editor->text())
             return check();
@@ -255,14 +255,19 @@ void ScriptsPage::showCheck(const models::Result<QJsonObject>& answer) {
                  {{tr("%1 more").arg(lines.size() - kStepsShownMax), theme::Face::Small, theme::Ink::Secondary}}});
     } else {
         const QString& why = answer.error().why;
-        rows.append({u"problem"_s, {{why, theme::Face::Text, theme::Ink::Bad}}});
+        rows.append(
+            {u"problem"_s, {{translated(models::lab::Phrase::Reason, why), theme::Face::Text, theme::Ink::Bad}}});
         static const QRegularExpression numbered(uR"((?:[Ll]ine |:)(\d+): (.*))"_s);
         for (auto matches = numbered.globalMatch(why); m_isWrong && matches.hasNext();) {
             const auto match = matches.next();
             const QTextBlock line = m_editor->document()->findBlockByNumber(match.captured(1).toInt() - 1);
+            // The advice follows the first semicolon.
+            static const QRegularExpression semicolon(u"; |；"_s);
+            const QString reason = translated(models::lab::Phrase::Reason, match.captured(2));
+            const auto end = semicolon.match(reason);
             if (line.isValid())
-                problems.append({line.position(), line.length() - 1, match.captured(2).section(u"; "_s, 0, 0),
-                                 match.captured(2).section(u"; "_s, 1)});
+                problems.append({line.position(), line.length() - 1, reason.left(end.capturedStart()),
+                                 end.hasMatch() ? reason.sliced(end.capturedEnd()) : QString()});
         }
     }
     m_editor->setProblems(problems);

@@ -1,6 +1,6 @@
 #include "ui/lab/timeline_card.h"
 
-#include "models/base/plain_table.h"
+#include "ui/lab/engine_table_model.h"
 #include "ui/lab/rows.h"
 #include "ui/lab/wording.h"
 #include "ui/theme/style.h"
@@ -252,8 +252,8 @@ TimelineCard::TimelineCard(QWidget* parent)
     , m_rangeAction(widgets::localAction(this, rangeName(0), [this] { showRangeMenu(); }))
     , m_rangeButton(smallButton(m_rangeAction, theme::ButtonKind::Quiet, this, u"chevron-down"_s))
     , m_lanes(new Lanes(this))
-    , m_model(new models::PlainTableModel(
-          {{u"time"_s, tr("Time")}, {u"kind"_s, tr("Kind")}, {u"text"_s, tr("What happened")}}, this))
+    , m_model(new EngineTableModel({{u"time"_s, tr("Time")}, {u"kind"_s, tr("Kind")}, {u"text"_s, tr("What happened")}},
+                                   this))
     , m_table(new widgets::TableView(this)) {
     keepNoteInHead();
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -365,7 +365,8 @@ void TimelineCard::fill() {
         }
         const auto [kind, tone] = pillOf(*entry, m_faultTones);
         const double order = static_cast<double>(entry->atMs) + static_cast<double>(entry->id % 1000) / 1000;
-        rows.append({key, {{models::format::clock(entry->atMs), order}, {kind}, {entry->text}}});
+        rows.append(
+            {key, {{models::format::clock(entry->atMs), order}, {kind}, engineCell(entry->text, entry->englishText)}});
         tones.insert(entry->id, tone);
     }
     m_rowTones = tones;

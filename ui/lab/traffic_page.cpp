@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
+#include "models/lab/engine_sentences.h"
 #include "models/masking/cluster_masks.h"
 #include "ui/lab/wire_pane.h"
 #include "ui/lab/wording.h"
@@ -25,6 +26,7 @@
 namespace ui::lab {
 
 using namespace Qt::StringLiterals;
+using models::lab::Phrase;
 
 namespace {
 
@@ -46,7 +48,15 @@ bool isTrouble(const models::lab::Exchange& exchange) {
 }
 
 QString apiOf(const models::lab::Exchange& exchange) {
-    return exchange.version < 0 ? exchange.api : u"%1 v%2"_s.arg(exchange.api, QString::number(exchange.version));
+    return exchange.version < 0 ? translated(Phrase::Api, exchange.api)
+                                : u"%1 v%2"_s.arg(exchange.api, QString::number(exchange.version));
+}
+
+QString resultOf(const models::lab::Exchange& exchange) {
+    const QString result = translated(Phrase::Outcome, exchange.result);
+    return exchange.fault > 0 && !result.isEmpty()
+               ? TrafficPage::tr("%1, fault %2").arg(result, QString::number(exchange.fault))
+               : result;
 }
 
 QString latencyOf(const models::lab::Exchange& exchange) {
@@ -124,11 +134,9 @@ public:
             case ApiColumn:
                 return apiOf(row);
             case SummaryColumn:
-                return row.summary;
+                return translated(Phrase::Summary, row.summary);
             case ResultColumn:
-                return row.fault > 0 && !row.result.isEmpty()
-                           ? TrafficPage::tr("%1, fault %2").arg(row.result, QString::number(row.fault))
-                           : row.result;
+                return resultOf(row);
             case SizeColumn:
                 return row.bytes > 0 ? models::format::bytes(row.bytes) : QString();
             default:
@@ -504,9 +512,10 @@ void TrafficPage::showExchange() {
         return;
     m_followsEnd = m_followsEnd && (row.id == 0 || row.id == m_shown.id);
     m_shown = row;
-    const qsizetype lead = row.note.indexOf(QRegularExpression(u"[,.] "_s)) + 1;
-    m_note->setSpans(QList<Span>{{row.note.left(lead), theme::Face::Strong, theme::Ink::Bad}} +
-                     withSettings(row.note.sliced(lead), theme::Face::Text, theme::Ink::Primary));
+    const QString note = translated(Phrase::Remark, row.note);
+    const qsizetype lead = note.indexOf(QRegularExpression(u"[,.] |[，。]"_s)) + 1;
+    m_note->setSpans(QList<Span>{{note.left(lead), theme::Face::Strong, theme::Ink::Bad}} +
+                     withSettings(note.sliced(lead), theme::Face::Text, theme::Ink::Primary));
     m_noteBox->setVisible(!row.note.isEmpty());
     m_copies->setVisible(!row.place.topic.isEmpty() && row.place.offsets.size() > 1);
     m_first->setVisible(row.first > 0);
@@ -514,7 +523,8 @@ void TrafficPage::showExchange() {
                                              : tr("%1 to broker %2").arg(apiOf(row), QString::number(row.broker)));
     m_response->setNote(row.latencyMs < 0 ? QString() : tr("after %1").arg(latencyOf(row)));
     if (row.correlationId < 0) {
-        m_request->showReason(row.id == 0 ? tr("Select a request to see its fields.") : row.summary);
+        m_request->showReason(row.id == 0 ? tr("Select a request to see its fields.")
+                                          : translated(Phrase::Summary, row.summary));
         return m_response->showReason({});
     }
     // The previous request's fields stay for a moment, so that stepping through the list does not flicker.
@@ -548,7 +558,7 @@ void TrafficPage::showDetails(const models::Result<QJsonObject>& answer) {
     else if (m_shown.result == u"Waiting")
         m_response->showReason(tr("The broker has not answered yet."));
     else
-        m_response->showReason(tr("The client got no response: %1").arg(m_shown.result));
+        m_response->showReason(tr("The client got no response: %1").arg(translated(Phrase::Outcome, m_shown.result)));
 }
 
 void TrafficPage::goToFirst() {

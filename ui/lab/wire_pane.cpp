@@ -1,6 +1,7 @@
 #include "ui/lab/wire_pane.h"
 
 #include "models/base/format.h"
+#include "models/lab/engine_sentences.h"
 #include "ui/lab/rows.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
@@ -16,6 +17,7 @@
 namespace ui::lab {
 
 using namespace Qt::StringLiterals;
+using models::lab::Phrase;
 
 namespace {
 
@@ -142,11 +144,12 @@ void WirePane::addFields(QTreeWidgetItem* parent, const QList<models::lab::WireF
             (new QTreeWidgetItem(parent, {u"…"_s}))->setData(1, NoteRole, tr("The rest is under JSON."));
             return;
         }
-        auto* item = new QTreeWidgetItem(parent, {field.name, field.valueText()});
+        const QString note = field.translatedNote();
+        auto* item = new QTreeWidgetItem(parent, {translated(Phrase::FieldName, field.name), field.valueText()});
         item->setData(0, PositionRole, field.position);
         item->setData(0, LengthRole, field.length);
-        item->setData(1, NoteRole, field.note);
-        item->setData(1, Qt::AccessibleTextRole, (field.valueText() + u' ' + field.note).trimmed());
+        item->setData(1, NoteRole, note);
+        item->setData(1, Qt::AccessibleTextRole, (field.valueText() + u' ' + note).trimmed());
         const bool isOpen = m_itemCount < kOpenItemsMax && field.name != u"header";
         addFields(item, field.fields);
         item->setExpanded(isOpen);
@@ -159,7 +162,7 @@ void WirePane::showMessage(const models::lab::WireMessage& message) {
     m_tree->clear();
     addFields(m_tree->invisibleRootItem(), message.fields);
     if (!message.note.isEmpty())
-        (new QTreeWidgetItem(m_tree, {u"…"_s}))->setData(1, NoteRole, message.note);
+        (new QTreeWidgetItem(m_tree, {u"…"_s}))->setData(1, NoteRole, translated(Phrase::Summary, message.note));
     m_bytes.setBytes(message.bytes);
     m_json->setText({});
     showChosenView();

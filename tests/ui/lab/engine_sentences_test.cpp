@@ -2,6 +2,7 @@
 #include "embedded-broker/faults/catalog.h"
 #include "embedded-broker/faults/describe.h"
 #include "embedded-broker/faults/script.h"
+#include "embedded-broker/inspect/traffic.h"
 #include "models/base/language.h"
 #include "models/lab/engine_templates.h"
 #include "models/lab/lab_values.h"
@@ -12,6 +13,7 @@
 #include <QScopeGuard>
 #include <QSet>
 #include <QTest>
+#include <nlohmann/json.hpp>
 
 using namespace Qt::StringLiterals;
 using models::lab::Phrase;
@@ -20,6 +22,18 @@ static void loadLabTranslations() {
     Q_INIT_RESOURCE(samsa_translations);
 }
 
+/// Every sentence in these files of the engine has a template.
+static const QString kWholeFiles =
+    u"inspect/checkup* inspect/frame_text inspect/traffic inspect/captured_frame inspect/segment_reader faults/rule "
+    "faults/script faults/words faults/error_table cluster/lab_* cluster/snapshot_* cluster/supervisor_snapshots "
+    "cluster/fork cluster/rewind_commit control/channel lab/client_tap* lab/cluster_faults* lab/link lab/snapshot_* "
+    "lab/sweeps metadata/partition_timeline metadata/controller_faults node/share_partition_dead_letters"_s;
+/// Some sentences in these do.
+static const QString kOtherFiles =
+    u"inspect/delivery_ledger faults/* cluster/wire lab/client_gate groups/rebalance_cause metadata/controller_* "
+    "raft/raft_driver replication/* storage/* protocol/record_* protocol/frame_walker node/node node/format "
+    "node/lost_replicas node/quorum_repair"_s;
+
 class EngineSentencesTest : public QObject {
     Q_OBJECT
     QStringList m_problems;
@@ -27,7 +41,8 @@ class EngineSentencesTest : public QObject {
     /// The string literals of the engine's files that match "folder/glob", with adjacent ones joined.
     static QStringList literalsOf(const QString& globs) {
         static const QRegularExpression literal(u"\"((?:[^\"\\\\\\n]|\\\\.)*)\""_s), joint(u"\"\\s*\\n\\s*\""_s),
-            comment(u"^\\s*(//|#include).*$"_s, QRegularExpression::MultilineOption);
+            comment(u"^\\s*(//|#include).*$|///<.*$|'\\\\?\"'|log::(warning|error|info)\\([^;]*;"_s,
+                    QRegularExpression::MultilineOption);
         QStringList all;
         for (const QString& glob : globs.split(u' ')) {
             const QDir folder(QString::fromUtf8(SAMSA_ENGINE_DIR) + u'/' + glob.section(u'/', 0, 0));
@@ -62,8 +77,7 @@ class EngineSentencesTest : public QObject {
     }
     static QList<models::lab::EngineTemplate> templates() {
         QList<models::lab::EngineTemplate> all;
-        for (const auto& part :
-             {models::lab::faultTemplates(), models::lab::eventTemplates(), models::lab::checkupTemplates()})
+        for (const auto& part : models::lab::allEngineTemplates())
             all.append(QList<models::lab::EngineTemplate>(part.begin(), part.end()));
         return all;
     }
@@ -119,30 +133,144 @@ private slots:
         reportProblems();
     }
 
-    void theWordsOfFindingsAndEventsAreInTemplates() {
+    void everyErrorInAScriptHasATemplate() {
+        QStringList scripts =
+            QString::fromUtf8(
+                "kil 2|when group|at|at 5|every 5s.. kill 1|every 9s..1s kill 1|every 1ms kill 1|at 5s|at 99999d heal|"
+                "heal 1|like-kafka no|start|resume x|kill \x01|kill 'a|kill|kill 1 2|kill 1 --x|restart 1 --x|cut|cut "
+                "a|"
+                "cut 1 1|cut 1 --one-way=a|cut 1 --for|cut 1 --for 1s --for 2s|cut 1 --pid 2|cut --pid x|"
+                "cut --client samsa|delay|delay 0s|delay 1s --one-way|delay 1s --seed 1|delay 1s --chance 2|bandwidth|"
+                "bandwidth 1|disconnect --topic a|disconnect --partition 1|disconnect --group a|disconnect --topic a:1|"
+                "hold|hold X|error X|error Produce|error Produce X|error Produce NOT_COORDINATOR|"
+                "error Fetch NOT_LEADER_OR_FOLLOWER --after|error Produce INVALID_RECORD --after|disk 1|disk 1 "
+                "x|rebalance|"
+                "evict a|fence|move-leader|move-leader a|move-leader a:x|lose-unreplicated a:0 --for 1m")
+                .split(u'|');
+        scripts << u"kill"_s + u" 1"_s.repeated(70) << u"kill "_s + u"1"_s.repeated(1100)
+                << u"heal\n"_s.repeated(broker::faults::kScriptStepsMax + 1)
+                << u" "_s.repeated(broker::faults::kScriptBytesMax + 1);
+        for (const QString& script : std::as_const(scripts)) {
+            const auto steps = broker::faults::parseScript(script.toStdString());
+            QVERIFY2(!steps.has_value(), qPrintable(script.left(80)));
+            // Any reason would fit after the number of the line.
+            expectKnown(Phrase::Refusal,
+                        QString::fromStdString(steps.error().message).remove(u"line 1: "_s).toStdString());
+        }
+        reportProblems();
+    }
+
+    void exchangesHaveTemplates() {
+        using broker::inspect::TrafficEvent;
+        broker::inspect::Traffic traffic;
+        const auto tooLarge = broker::inspect::oversizedFrame(1U << 30);
+        for (int id = 1; id <= 4; ++id)
+            traffic.add({}, {.kind = TrafficEvent::Kind::Request, .correlationId = id, .frame = tooLarge});
+        traffic.add({}, {.kind = TrafficEvent::Kind::Response, .correlationId = 1, .isLost = true});
+        traffic.add({}, {.kind = TrafficEvent::Kind::Response, .correlationId = 2});
+        traffic.add({}, {.kind = TrafficEvent::Kind::Response, .correlationId = 3, .frame = tooLarge});
+        traffic.add({}, {.kind = TrafficEvent::Kind::Closed});
+        traffic.add({}, {.kind = TrafficEvent::Kind::Request, .correlationId = 5, .frame = tooLarge});
+        traffic.add({}, {.kind = TrafficEvent::Kind::Closed, .connection = 1, .byBroker = true});
+        const auto exchanges =
+            traffic.list(0, 10, [](const std::string&, const std::string&) { return true; }).at("exchanges");
+        QCOMPARE(std::ssize(exchanges), 7);
+        loadLabTranslations();
+        const models::language::Translation chinese(u"zh_CN"_s);
+        const QRegularExpression englishWord(u"\\b[a-z]{2}"_s);
+        for (const auto& exchange : exchanges) {
+            for (const auto& [field, kind] :
+                 {std::pair("summary", Phrase::Summary), {"result", Phrase::Outcome}, {"note", Phrase::Remark}}) {
+                const QString english = QString::fromStdString(exchange.value(field, ""));
+                const QString shown = translated(kind, english);
+                if (!english.isEmpty() && (shown == english || shown.contains(englishWord)))
+                    m_problems.append(shown);
+            }
+        }
+        reportProblems();
+    }
+
+    void theWordsOfTheEngineAreInTemplates() {
         QString known;
         for (const auto& each : templates())
             known += runsOf(QString::fromUtf8(each.text.source)).join(u'|') + u'|';
-        for (const QString& literal : literalsOf(u"inspect/checkup* metadata/partition_timeline"_s))
+        // The window never shows these: they are for commands, for other programs, or comments in a script.
+        const QRegularExpression notShown(
+            u"^# |^'(words|id|on|text)' must|the seed must|JSON object|is malformed|the call needs|"
+            "^its time did not|^nothing matched|^no client sent|did not become stable|^key \\{\\} value|"
+            "a fork has the shape|a fork needs Samsa|^has --|^is not secure|does not name a snapshot|no rewind has "
+            "been|"
+            "create a directory in|no node to restore|this broker has no replica"_s);
+        for (const QString& literal : literalsOf(kWholeFiles))
             for (const QString& run : runsOf(literal))
-                if (literal.contains(u' ') && !known.contains(run))
+                if (literal.contains(u' ') && !known.contains(run) && !literal.contains(notShown))
                     m_problems.append(literal);
         reportProblems();
     }
 
     void theWordsOfTemplatesAreInTheEngine() {
         QSet<QString> runs;
-        for (const QString& literal :
-             literalsOf(u"inspect/checkup* inspect/delivery_ledger faults/* cluster/lab_* cluster/supervisor_snapshots "
-                        "lab/cl* groups/rebalance_cause metadata/partition_timeline metadata/controller_* "
-                        "node/share_partition_dead_letters raft/raft_driver replication/damage_repair"_s))
+        for (const QString& literal : literalsOf(kWholeFiles + u' ' + kOtherFiles))
             for (const QString& run : runsOf(literal))
                 runs.insert(run);
         for (const auto& each : templates())
-            for (const QString& run : runsOf(QString::fromUtf8(each.text.source)))
+            // The engine appends the "s" of this plural.
+            for (const QString& run : runsOf(QString::fromUtf8(each.text.source).replace(u"IDs %1"_s, u"ID(s) %1"_s)))
                 if (each.kind != Phrase::Advice && !isMadeOf(run.split(u' '), runs))
                     m_problems.append(QString::fromUtf8(each.text.source));
         reportProblems();
+    }
+
+    void fillsTranslations_data() {
+        QTest::addColumn<int>("kind");
+        QTest::addColumn<QString>("english");
+        QTest::addColumn<QString>("german");
+        QTest::addColumn<QString>("chinese");
+        const auto row = [](Phrase kind, const char* english, const char* german, const char* chinese) {
+            QTest::newRow(english) << static_cast<int>(kind) << QString::fromUtf8(english) << QString::fromUtf8(german)
+                                   << QString::fromUtf8(chinese);
+        };
+        using enum Phrase;
+        row(Summary, "group billing, generation -1, orders partition 4, offset 1,204",
+            "Gruppe billing, Generation -1, orders (Partition 4), Offset 1.204",
+            "组 billing，第 -1 代，orders 分区 4，偏移量 1,204");
+        row(Summary, "commit, abort, 12 partitions, no records", "commit, abort, 12 Partitionen, keine Records",
+            "commit，abort，12 个分区，无记录");
+        row(Summary, "group a, group is already rebalancing", "Gruppe a, group is already rebalancing",
+            "组 a，group is already rebalancing");
+        row(Summary, "transactional ID pay, abort", "Transaktions-ID pay, Abbruch", "事务 ID pay，中止");
+        row(Outcome, "NOT_LEADER_OR_FOLLOWER and 2 more, stored twice",
+            "NOT_LEADER_OR_FOLLOWER und 2 weitere, doppelt gespeichert",
+            "NOT_LEADER_OR_FOLLOWER，另有 2 个，存储了两次");
+        row(FieldNote, "2 batches, 1,200 records, lz4 and not compressed",
+            "2 Batches, 1.200 Records, lz4 und nicht komprimiert", "2 个批次，1,200 条记录，lz4 和未压缩");
+        row(LogGaps, "0.log cannot be read from byte 61 on (no batch). The batch at offset 7 is damaged.",
+            "0.log ist ab Byte 61 nicht lesbar (kein Batch). Der Batch an Offset 7 ist beschädigt.",
+            "0.log 从第 61 字节起无法读取（没有批次）。 偏移量 7 处的批次已损坏。");
+        row(Refusal, "line 3: the cluster has no broker 7; it has brokers 1, 2 and 3",
+            "Zeile 3: der Cluster hat keinen Broker 7; er hat Broker 1, 2 und 3",
+            "第 3 行：集群没有 Broker 7；现有 Broker 1、2 和 3");
+        row(Refusal, "evict was not carried out: broker 1 is paused; broker 2 did not answer within 5 s",
+            "evict wurde nicht ausgeführt: Broker 1 ist angehalten; Broker 2 hat nicht innerhalb von 5 s geantwortet",
+            "evict 未执行：Broker 1 已暂停；Broker 2 未在 5 秒内响应");
+        row(Refusal, "the group 'a' has no member 'b'; the choices are m-1 (client c), m-2 (client d)",
+            "die Gruppe „a“ hat kein Mitglied „b“; zur Wahl stehen: m-1 (Client c), m-2 (Client d)",
+            "组“a”没有成员“b”；可选项有：m-1（客户端 c）、m-2（客户端 d）");
+        row(Event, "Broker 2: /d/a-0/0.log: rebuilding its damaged index",
+            "Broker 2: /d/a-0/0.log: Der beschädigte Index wird neu aufgebaut",
+            "Broker 2：/d/a-0/0.log：正在重建损坏的索引");
+        row(Fault, "Delay all clients by 2 s", "Alle Clients um 2 s verzögern", "将所有客户端延迟 2 秒");
+    }
+    void fillsTranslations() {
+        QFETCH(int, kind);
+        QFETCH(QString, english);
+        loadLabTranslations();
+        const auto restore = qScopeGuard([before = QLocale()] { QLocale::setDefault(before); });
+        for (const auto& [code, column] : {std::pair(u"de"_s, "german"), {u"zh_CN"_s, "chinese"}}) {
+            QLocale::setDefault(QLocale(code));
+            const models::language::Translation translation(code);
+            QTEST(translated(static_cast<Phrase>(kind), english), column);
+        }
     }
 
     void speaksGerman() {
@@ -169,7 +297,8 @@ private slots:
                  u"Von Broker 1, 2 und 3 an shop, nur die 3. Anfrage, noch 1,5 s"_s);
         QCOMPARE(translated(Phrase::Conditions, u"For 3 min 53 s"_s), u"Für 3 Min. 53 s"_s);
         QCOMPARE(translated(Phrase::Fault, u"Limit all clients to 1.5 MB/s"_s),
-                 u"alle Clients auf 1,5 MB/s begrenzen"_s);
+                 u"Alle Clients auf 1,5 MB/s begrenzen"_s);
+        QCOMPARE(translated(Phrase::Fault, u"Disconnect shop"_s), u"shop trennen"_s);
         for (const QString& unknown :
              {u"Broker 2 sang a song"_s, QString(), QString(u"Delay 1 s"_s + u" 1 s"_s.repeated(400))})
             QCOMPARE(translated(Phrase::Event, unknown), unknown);

@@ -1,4 +1,5 @@
 // The lab's pages on a lab with prepared answers: what they show, what they ask, and which actions they start.
+#include "models/base/language.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/local_filler.h"
 #include "tests/support/session_filler.h"
@@ -22,12 +23,17 @@
 #include <QLabel>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTreeWidget>
 
 using namespace Qt::StringLiterals;
 using namespace ui::lab;
 using models::lab::LabAction;
 using tests::FakeLab;
 using ui::widgets::TableView;
+
+static void loadPageTranslations() {
+    Q_INIT_RESOURCE(samsa_translations);
+}
 
 class LabPagesTest : public QObject {
     Q_OBJECT
@@ -89,6 +95,19 @@ class LabPagesTest : public QObject {
         QVERIFY2(button && button->isEnabled(), qPrintable(name));
         button->click();
         settle();
+    }
+    /// What the table shows, and what an export of it says.
+    static std::pair<QString, QString> shownAndExported(const TableView* table) {
+        const auto cells = [rows = table->model()] {
+            QStringList all;
+            for (int row = 0; row < rows->rowCount(); ++row)
+                for (int column = 0; column < rows->columnCount(); ++column)
+                    all.append(rows->index(row, column).data().toString());
+            return all.join(u'|');
+        };
+        const QString shown = cells();
+        const models::language::InEnglish english;
+        return {shown, cells()};
     }
     [[nodiscard]] bool started(LabAction::Kind kind, const QString& words) {
         const auto action = m_actions.isEmpty() ? LabAction() : m_actions.takeFirst();
@@ -349,6 +368,56 @@ private slots:
         named<TableView>(u"Requests"_s)->selectKey(u"1"_s);
         settle();
         QVERIFY(says(u"is withheld"_s) && named(u"Request: fields"_s) == nullptr);
+    }
+
+    void requestsAreShownAndFilteredInGerman() {
+        loadPageTranslations();
+        const models::language::Translation german(u"de"_s);
+        const auto fake = FakeLab::busy(1, u"checkout"_s);
+        fake->setText(u"exchange"_s, u"{'request': {'fields': [{'name': 'keys and values', 'note': 'not captured'}, "
+                                     "{'name': 'topic_id', 'value': 'AAAB', 'note': 'empty'}]}}"_s);
+        auto* page = open<TrafficPage>(fake);
+        auto* table = page->findChild<TableView*>();
+        table->setFilterText(u"antwort verloren"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(table->shownCount(), 1, 60'000);
+        const auto [shown, exported] = shownAndExported(table);
+        QVERIFY2(shown.contains(u"|orders (Partition 4), 6 Records|Antwort verloren, Störung 2|"), qPrintable(shown));
+        QVERIFY2(exported.contains(u"|orders partition 4, 6 records|Response lost, fault 2|"), qPrintable(exported));
+        table->selectKey(u"2"_s);
+        settle();
+        const auto* fields = page->findChild<QTreeWidget*>();
+        QCOMPARE(fields->topLevelItemCount(), 2);
+        QCOMPARE(fields->topLevelItem(0)->text(0), u"Keys und Werte"_s);
+        QCOMPARE(fields->topLevelItem(0)->data(1, Qt::AccessibleTextRole).toString(), u"nicht aufgezeichnet"_s);
+        QCOMPARE(fields->topLevelItem(1)->data(1, Qt::AccessibleTextRole).toString(), u"AAAB empty"_s);
+    }
+
+    void theMetadataLogIsShownInGerman() {
+        loadPageTranslations();
+        const models::language::Translation german(u"de"_s);
+        const auto fake = FakeLab::untouched();
+        fake->setText(u"metadata-log"_s, u"{'partial': 'The batch at offset 3 is damaged.', 'records': "
+                                         "[{'offset': 0, 'type': 'Control', 'text': 'control: leader change'}]}"_s);
+        auto* page = open<MetadataLogPage>(fake);
+        const auto [shown, exported] = shownAndExported(page->findChild<TableView*>());
+        QCOMPARE(shown, u"0||Control-Record|Control-Record: Leader-Wechsel"_s);
+        QCOMPARE(exported, u"0||Control|control: leader change"_s);
+        QCOMPARE(page->header().pills.value(0).toolTip, u"Der Batch an Offset 3 ist beschädigt."_s);
+    }
+
+    void errorsAreShownInChinese() {
+        loadPageTranslations();
+        const models::language::Translation chinese(u"zh_CN"_s);
+        const auto fake = FakeLab::untouched();
+        fake->set(u"faults"_s, models::fail(models::ErrorCode::Refused, {}, u"broker 2 is paused"_s));
+        fake->set(u"check-script"_s, models::fail(models::ErrorCode::Invalid, {},
+                                                  u"line 2: '' is not a broker; write its ID, such as 2"_s));
+        auto* page = open<ScriptsPage>(fake);
+        QCOMPARE(m_tools.lab->error(models::lab::LabState::Part::Faults).value().why, u"Broker 2 已暂停"_s);
+        const auto problems = page->findChild<ui::widgets::CodeEditor*>()->problems();
+        QCOMPARE(problems.size(), 1);
+        QCOMPARE(problems[0].headline, u"“”不是 Broker"_s);
+        QCOMPARE(problems[0].advice, u"请写出其 ID，例如 2"_s);
     }
 
     void aBatchLeadsToItsMessages() {
