@@ -390,6 +390,10 @@ private slots:
         QCOMPARE(fields->topLevelItem(0)->text(0), u"Keys und Werte"_s);
         QCOMPARE(fields->topLevelItem(0)->data(1, Qt::AccessibleTextRole).toString(), u"nicht aufgezeichnet"_s);
         QCOMPARE(fields->topLevelItem(1)->data(1, Qt::AccessibleTextRole).toString(), u"AAAB empty"_s);
+        table->setFilterText({});
+        QVERIFY(table->selectKey(u"3"_s));
+        settle();
+        QVERIFY(says(u"aber die Antwort ging verloren. Setzen Sie enable.idempotence=true."_s));
     }
 
     void theMetadataLogIsShownInGerman() {
