@@ -1,5 +1,7 @@
 #include "models/alerts/alert_rows.h"
 
+#include "models/alerts/alert_wording.h"
+
 namespace models::alerts {
 
 using namespace Qt::StringLiterals;
@@ -47,7 +49,7 @@ Result<StoredAlerts> readAlerts(store::Connection& connection, const QString& ke
                                   {.group = row[3].toString(), .kind = *kind, .pattern = row[8].toString()},
                                   static_cast<Status>(row[4].toInt()),
                                   std::nullopt,
-                                  row[5].toString(),
+                                  rewordedAlert(row[5].toString()),
                                   static_cast<Delivery>(row[6].toInt()),
                                   row[7].toString()});
     const auto webhooks = TRY(connection.query(

@@ -8,6 +8,7 @@
 #include <QDateTime>
 #include <QLocale>
 #include <QRegularExpression>
+#include <algorithm>
 #include <cmath>
 #include <optional>
 
@@ -56,21 +57,31 @@ std::optional<qint64> unitMs(const QString& unit) {
     return found == units.cend() ? std::nullopt : std::optional(*found);
 }
 
-/// German "1.500" and Chinese "1,500" are 1500. In English, and so in commands, both have always meant 1.5.
-QString withoutGroups(QString text) {
-    static const QRegularExpression grouped(u"(?<![\\d.,])[1-9]\\d{0,2}([.,])\\d{3}(?:\\1\\d{3})*(?!\\d)"_s);
+/// German or Chinese words decide how the number beside them is read, so that it means the same everywhere. Otherwise
+/// the locale does. The result is empty for English, in which both "1.500 h" and "1,500 h" have always meant 1.5 h.
+QString decimalPointIn(const QString& typed) {
+    if (std::ranges::any_of(typed, [](QChar c) { return c.script() == QChar::Script_Han; }))
+        return u"."_s;
+    if (const QString english = withEnglishTimeWords(typed);
+        english != typed && english != typed.normalized(QString::NormalizationForm_KC).simplified())
+        return u","_s;
     const QLocale locale;
-    if (language::InEnglish::isActive() || locale.language() == QLocale::English || locale.language() == QLocale::C)
-        return text;
+    const bool isEnglish = locale.language() == QLocale::English || locale.language() == QLocale::C;
+    return isEnglish || language::InEnglish::isActive() ? QString() : locale.decimalPoint();
+}
+
+/// German "1.500" and Chinese "1,500" are 1500. `text` is `typed` with English words.
+QString withoutGroups(QString text, const QString& typed) {
+    static const QRegularExpression grouped(u"(?<![\\d.,])[1-9]\\d{0,2}([.,])\\d{3}(?:\\1\\d{3})*(?!\\d)"_s);
     for (auto match = grouped.match(text); match.hasMatch(); match = grouped.match(text, match.capturedStart() + 1))
-        if (match.captured(1) != locale.decimalPoint())
+        if (const QString point = decimalPointIn(typed); !point.isEmpty() && match.captured(1) != point)
             text.replace(match.capturedStart(), match.capturedLength(), match.captured().remove(match.captured(1)));
     return text;
 }
 
 /// "90 min", "1h30m", "1.5 h"; every number has its unit.
-std::optional<qint64> lengthOf(const QString& typed) {
-    const QString text = withoutGroups(typed);
+std::optional<qint64> lengthOf(const QString& english, const QString& typed) {
+    const QString text = withoutGroups(english, typed);
     static const QRegularExpression whole(u"^(?:\\d{1,9}(?:[.,]\\d{1,3})?\\s*[a-z]+[\\s,]*)+$"_qs);
     static const QRegularExpression part(u"(\\d+(?:[.,]\\d+)?)\\s*([a-z]+)"_qs);
     if (!whole.match(text).hasMatch())
@@ -214,7 +225,7 @@ Result<qint64> parseMoment(const QString& text, qint64 nowMs) {
     QString length = clean;
     length.remove(ago);
     if (const auto before =
-            lengthOf(length.startsWith(u'-') ? length.sliced(1).trimmed() : length.replace(one, u"1 "_qs)))
+            lengthOf(length.startsWith(u'-') ? length.sliced(1).trimmed() : length.replace(one, u"1 "_qs), text))
         return *before <= nowMs ? Result<qint64>(nowMs - *before) : none(text, Text::tr("That is before 1970."));
     if (const auto since = ofDigits(clean))
         return *since;
@@ -257,7 +268,7 @@ Result<qint64> parseDuration(const QString& text) {
     const QString clean = withEnglishTimeWords(text).simplified().toLower();
     if (clean == u"0")
         return 0;
-    if (const auto length = lengthOf(clean))
+    if (const auto length = lengthOf(clean, text))
         return *length;
     return fail(ErrorCode::Invalid, text, Text::tr("Enter a duration such as 30 s, 5 min or 2 h."));
 }

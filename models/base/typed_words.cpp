@@ -1,5 +1,11 @@
 #include "models/base/typed_words.h"
 
+#include "models/base/format.h"
+#include "models/base/language.h"
+#include "models/base/moment.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
 #include <QRegularExpression>
 #include <algorithm>
 
@@ -72,6 +78,36 @@ QList<Rewrite> makeRewrites() {
     return rewrites;
 }
 
+struct PortableTimeText {
+    Q_DECLARE_TR_FUNCTIONS(PortableTime)
+};
+
+/// Whether the moment moves with the clock, as "2 h ago" does.
+bool movesWithClock(const QString& text, qint64 moment, qint64 nowMs) {
+    return parseMoment(text, nowMs + 1).value_or(-1) == moment + 1;
+}
+
+/// In the largest unit that needs no fraction.
+QString exactAge(qint64 ms) {
+    if (ms % 86'400'000 == 0)
+        return format::age(ms);
+    if (ms % 3'600'000 == 0)
+        return PortableTimeText::tr("%1 h ago").arg(ms / 3'600'000);
+    if (ms % 60'000 == 0)
+        return PortableTimeText::tr("%1 min ago").arg(ms / 60'000);
+    return ms % 1000 == 0 ? PortableTimeText::tr("%1 s ago").arg(ms / 1000) : u"%1 ms ago"_s.arg(ms);
+}
+
+/// The local word for a text that begins with "today", "yesterday" or a day of the week.
+QString localDayWord(const QString& text) {
+    if (text.startsWith(u"today"))
+        return PortableTimeText::tr("today");
+    if (text.startsWith(u"yesterday"))
+        return PortableTimeText::tr("yesterday");
+    const auto day = u"mon tue wed thu fri sat sun"_s.split(u' ').indexOf(text.left(3));
+    return day < 0 ? QString() : QLocale().dayName(static_cast<int>(day) + 1);
+}
+
 } // namespace
 
 QString withEnglishTimeWords(const QString& typed) {
@@ -85,6 +121,54 @@ QString withEnglishTimeWords(const QString& typed) {
     for (const auto& [pattern, replacement] : rewrites)
         text.replace(pattern, replacement);
     return text.simplified();
+}
+
+Result<qint64> parsePortableMoment(const QString& text) {
+    const auto local = parseMoment(text);
+    if (!local) // Its reason is translated.
+        return std::unexpected(local.error());
+    const language::InEnglish english;
+    return parseMoment(text);
+}
+
+QString portableTime(const QString& typed) {
+    static const QRegularExpression thousands(u"[.,]\\d{3}"_s);
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const auto moment = parseMoment(typed, now);
+    if (!moment)
+        return typed;
+    const bool moves = movesWithClock(typed, *moment, now);
+    const language::InEnglish english;
+    QString text = withEnglishTimeWords(typed);
+    if (moves && text.contains(thousands))
+        text = exactAge(now - *moment).remove(u',');
+    return parseMoment(text, now).value_or(-1) == *moment ? text : typed;
+}
+
+QString localTime(const QString& portable) {
+    static const QRegularExpression month(u"jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec"_s);
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const auto moment = parseMoment(portable, now);
+    if (!moment || !language::isTranslated())
+        return portable;
+    QString text = portable;
+    if (movesWithClock(portable, *moment, now)) {
+        text = exactAge(now - *moment);
+    } else if (const QString word = localDayWord(portable.toLower()); !word.isEmpty()) {
+        const QString clock = format::clock(*moment).left(*moment % 60'000 == 0 ? 5 : *moment % 1000 == 0 ? 8 : 12);
+        text = clock == u"00:00" ? word : word + u' ' + clock;
+    } else if (portable.toLower().contains(month)) {
+        text = format::dateTime(*moment);
+    }
+    return parseMoment(text, now).value_or(-1) == *moment ? text : portable;
+}
+
+QString localDuration(const QString& portable) {
+    const qint64 ms = parseDuration(portable).value_or(0);
+    if (ms == 0 || !language::isTranslated())
+        return portable;
+    const QString text = format::duration(ms);
+    return parseDuration(text).value_or(0) == ms ? text : portable;
 }
 
 } // namespace models

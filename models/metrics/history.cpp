@@ -1,6 +1,7 @@
 #include "models/metrics/history.h"
 
 #include "models/metrics/downsampler.h"
+#include "models/metrics/event_wording.h"
 
 #include <QDateTime>
 #include <QFile>
@@ -301,7 +302,8 @@ QFuture<Result<Past>> History::read(const QString& cluster, const QList<SeriesKe
                                           "time_ms>=? AND time_ms<? AND on_chart=1 ORDER BY time_ms DESC LIMIT 2000",
                                           {cluster, fromMs, toMs}));
         for (auto row = marks.crbegin(); row != marks.crend(); ++row)
-            past.marks.append({(*row)[0].toLongLong(), (*row)[1].toString(), (*row)[2].toString(), std::max(0, (*row)[3].toInt())});
+            past.marks.append({(*row)[0].toLongLong(), (*row)[1].toString(), rewordedEvent((*row)[2].toString()),
+                               std::max(0, (*row)[3].toInt())});
         return past;
     });
 }
@@ -328,6 +330,11 @@ QFuture<Result<QList<PastEvent>>> History::readEvents(const QString& cluster, qi
         for (auto row = rows.crbegin(); row != rows.crend(); ++row)
             events.append({(*row)[0].toLongLong(), (*row)[1].toString(), (*row)[2].toInt(), (*row)[3].toInt(), (*row)[4].toString(), (*row)[5].toString(), (*row)[6].toString(),
                 (*row)[7].toString(), (*row)[8].toLongLong(), (*row)[9].toBool()});
+        for (auto& event : events) {
+            event.title = rewordedEvent(event.title);
+            if (event.detail != event.topic && event.detail != event.group) // A name may read like a sentence.
+                event.detail = rewordedEvent(event.detail);
+        }
         return events;
     });
 }

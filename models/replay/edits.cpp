@@ -1,6 +1,6 @@
 #include "models/replay/edits.h"
 
-#include "models/base/moment.h"
+#include "models/base/typed_words.h"
 #include "models/client/registry_settings.h"
 #include "models/deadletters/dead_letter.h"
 #include "models/messages/topic_decoding.h"
@@ -98,7 +98,7 @@ Result<Rule> ruleOf(const Edit& edit) {
         if (edit.text.trimmed() == QLatin1String("now")) {
             rule.timestampMs = QDateTime::currentMSecsSinceEpoch();
         } else {
-            const auto moment = parseMoment(edit.text);
+            const auto moment = parsePortableMoment(edit.text);
             if (!moment)
                 return refuse(moment.error().why);
             rule.timestampMs = std::max<qint64>(1, *moment); // 0 means "now" to the client library

@@ -1,7 +1,7 @@
 // Text -> tokens -> Program. Recursion is bounded by kDepthMax, everything else by the length of the text.
 #include "models/search/expression.h"
 
-#include "models/base/moment.h"
+#include "models/base/typed_words.h"
 #include "models/search/program.h"
 #include "models/search/text_finder.h"
 
@@ -284,7 +284,7 @@ private:
         if (m_program->operands[static_cast<std::size_t>(place)].kind != Operand::Kind::Timestamp ||
             to.literal.kind != Scalar::Kind::Text)
             return wrong(Kind::NeverTrue, at).has_value();
-        const auto ms = parseMoment(QString::fromStdString(to.name));
+        const auto ms = parsePortableMoment(QString::fromStdString(to.name));
         if (!ms)
             return wrong(Kind::BadTime, at, ms.error().why).has_value();
         to.literal = {};

@@ -3,11 +3,11 @@
 #include "models/access/names.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/number_box.h"
 
 #include <QComboBox>
 #include <QFormLayout>
 #include <QLineEdit>
-#include <QSpinBox>
 
 namespace ui::access {
 
@@ -31,7 +31,7 @@ UserDialog::UserDialog(const QString& cluster, const models::client::ScramUser& 
     for (const auto mechanism : {ScramMechanism::Sha512, ScramMechanism::Sha256})
         m_mechanism->addItem(models::access::nameOf(mechanism), static_cast<int>(mechanism));
     form->addRow(tr("Mechanism"), m_mechanism);
-    m_iterations = new QSpinBox(this);
+    m_iterations = new widgets::NumberBox(this);
     m_iterations->setRange(models::client::kScramIterationsMin, models::client::kScramIterationsMax);
     m_iterations->setSingleStep(1024);
     m_iterations->setValue(8192);

@@ -1,6 +1,7 @@
 #include "ui/alerts/rule_editor.h"
 
 #include "models/base/moment.h"
+#include "models/base/typed_words.h"
 #include "models/session/cluster_session.h"
 #include "ui/widgets/label.h"
 
@@ -126,8 +127,8 @@ Kind RuleEditor::kind() const {
 void RuleEditor::fill(const Rule& rule) {
     m_form->setRowVisible(m_scope, watchesGroups(rule.kind));
     m_form->setRowVisible(m_threshold, hasLimit(rule.kind));
-    m_threshold->setText(typedThreshold(rule));
-    m_duration->setText(typedDuration(rule.forMs));
+    m_threshold->setText(models::localDuration(typedThreshold(rule)));
+    m_duration->setText(models::localDuration(typedDuration(rule.forMs)));
     check();
 }
 

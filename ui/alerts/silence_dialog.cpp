@@ -1,6 +1,7 @@
 #include "ui/alerts/silence_dialog.h"
 
 #include "models/base/moment.h"
+#include "models/base/typed_words.h"
 #include "ui/widgets/fields.h"
 
 #include <QDateTime>
@@ -18,7 +19,7 @@ SilenceDialog::SilenceDialog(models::alerts::Monitor& monitor, const QStringList
     if (!selectedIds.isEmpty())
         scope->addItem(tr("%n selected rule(s)", nullptr, static_cast<int>(selectedIds.size())), selectedIds);
     scope->addItem(tr("all rules of this cluster"), QStringList(monitor.rules().keys()));
-    auto* duration = new QLineEdit(QStringLiteral("1 h"), this);
+    auto* duration = new QLineEdit(models::localDuration(QStringLiteral("1 h")), this);
     duration->setAccessibleName(tr("For"));
     widgets::setMono(duration);
     auto* form = widgets::formLayout();

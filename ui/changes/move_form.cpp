@@ -2,11 +2,11 @@
 
 #include "models/maintenance/move_partitions.h"
 #include "models/maintenance/quotas.h"
+#include "ui/widgets/number_box.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
-#include <QSpinBox>
 
 namespace ui::changes {
 
@@ -26,7 +26,7 @@ MoveForm::MoveForm(const models::maintenance::MovePartitions& wish, const QList<
     auto* broker = addChoices(tr("Broker"), {});
     for (const int id : brokers)
         broker->addItem(QString::number(id), id);
-    auto* factor = new QSpinBox(this);
+    auto* factor = new widgets::NumberBox(this);
     factor->setRange(1, std::max(1, static_cast<int>(brokers.size())));
     addField(tr("Replication factor"), factor);
     if (wish.goal == Goal::ReplicationFactor)

@@ -22,11 +22,18 @@ using models::operations::Parameter;
 
 constexpr qint64 kFormFileBytesMax = 64'000'000;
 
-/// "Max moves" for "max-moves".
+/// The labels of the forms that pages open. They are listed here so that lupdate finds them.
+[[maybe_unused]] constexpr const char* kParameterLabels[] = {
+    QT_TRANSLATE_NOOP("OperationForm", "Assignment"), QT_TRANSLATE_NOOP("OperationForm", "File"),
+    QT_TRANSLATE_NOOP("OperationForm", "Group"),      QT_TRANSLATE_NOOP("OperationForm", "Replace throttle"),
+    QT_TRANSLATE_NOOP("OperationForm", "Throttle"),   QT_TRANSLATE_NOOP("OperationForm", "Tolerance"),
+    QT_TRANSLATE_NOOP("OperationForm", "Topic")};
+
+/// "Max moves" for "max-moves", translated.
 QString fieldLabel(const Parameter& parameter) {
     QString label = parameter.name;
     label.replace(u'-', u' ');
-    return label.left(1).toUpper() + label.mid(1);
+    return QCoreApplication::translate("OperationForm", qUtf8Printable(label.left(1).toUpper() + label.mid(1)));
 }
 
 /// Replaces the paths of File parameters with the content of those files. It blocks.

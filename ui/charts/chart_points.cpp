@@ -73,15 +73,25 @@ ValueScale scaleFor(double highest, Unit unit, const ValueScale& before) {
 
 QString axisLabel(double value, const ValueScale& scale, Unit unit, const QLocale& locale) {
     static const std::array<const char*, 6> kCounts{"", "k", "M", "G", "T", "P"};
+    static const std::array<const char*, 6> kGerman{"", "Tsd.", "Mio.", "Mrd.", "Bio.", "Brd."};
+    static const std::array<const char*, 6> kChinese{"", "万", "亿", "万亿", "亿亿", "万亿亿"};
     static const std::array<const char*, 6> kBytes{"B", "kB", "MB", "GB", "TB", "PB"};
     if (value < scale.step / 2)
         return locale.toString(0);
     if (unit == Unit::Milliseconds || unit == Unit::Percent)
         return valueText(value, unit, locale);
+    // Counts have the units of format::countShort().
+    const bool isChinese =
+        !isBytes(unit) && locale.language() == QLocale::Chinese && locale.script() == QLocale::SimplifiedHanScript;
+    const auto& units = isBytes(unit)                          ? kBytes
+                        : isChinese                            ? kChinese
+                        : locale.language() == QLocale::German ? kGerman
+                                                               : kCounts;
+    const double base = isChinese ? 10'000 : 1000;
     std::size_t power = 0;
     double factor = 1;
-    while (power + 1 < kCounts.size() && scale.top >= factor * 1000) {
-        factor *= 1000;
+    while (power + 1 < units.size() && scale.top >= factor * base) {
+        factor *= base;
         ++power;
     }
     const double step = scale.step / factor;
@@ -89,8 +99,8 @@ QString axisLabel(double value, const ValueScale& scale, Unit unit, const QLocal
     for (double scaled = step; decimals < 3 && std::abs(scaled - std::round(scaled)) > 1e-6; scaled *= 10)
         ++decimals;
     const QString number = locale.toString(value / factor, 'f', decimals);
-    const QString suffix = QString::fromLatin1(isBytes(unit) ? kBytes[power] : kCounts[power]);
-    const QString text = suffix.isEmpty() ? number : number + u' ' + suffix;
+    const QString suffix = QString::fromUtf8(units[power]);
+    const QString text = suffix.isEmpty() || isChinese ? number + suffix : number + u' ' + suffix;
     return unit == Unit::BytesPerSecond ? Text::tr("%1/s").arg(text) : text;
 }
 

@@ -129,6 +129,8 @@ QString ComposePage::sendRefusal() const {
         return tr("The draft is still loading.");
     if (!m_composer->timestampProblem().isEmpty())
         return tr("Fix the timestamp to send.");
+    if (QString problem = m_preview->numberProblem(); !problem.isEmpty())
+        return problem;
     const auto* error = firstError(*m_composer);
     return error != nullptr ? whatToFix(*error) : QString();
 }
@@ -218,6 +220,8 @@ void ComposePage::showFirstProblem() {
     const auto& problems = m_composer->check().problems;
     if (!m_composer->timestampProblem().isEmpty())
         m_card->showProblem({.place = Problem::Place::Options});
+    else if (const QString problem = m_preview->numberProblem(); !problem.isEmpty())
+        context().notify({problem, theme::Tone::Warn});
     else if (problems.isEmpty())
         context().notify({tr("No problem was found in the draft."), theme::Tone::Info});
     else if (problems.first().place != Problem::Place::Options)
@@ -227,6 +231,8 @@ void ComposePage::showFirstProblem() {
 }
 
 void ComposePage::showCommand() {
+    if (const QString problem = m_preview->numberProblem(); !problem.isEmpty())
+        return context().notify({problem, theme::Tone::Warn});
     const auto destination = m_composer->destination();
     if (!destination || !m_composer->timestampProblem().isEmpty())
         return context().notify({destination ? tr("Fix the timestamp first.")

@@ -2,10 +2,11 @@
 
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
+#include "ui/widgets/number_box.h"
 
 #include <QAbstractItemView>
+#include <QFocusEvent>
 #include <QHBoxLayout>
-#include <QRegularExpressionValidator>
 #include <QStylePainter>
 
 namespace ui::compose {
@@ -16,6 +17,7 @@ constexpr int kLabelGap = 6;
 constexpr int kCardHeadHeight = 36;
 constexpr int kChoiceRoomMin = 110;
 constexpr int kTabNoteMax = 130;
+constexpr int kNumberLengthMax = 18;
 constexpr Qt::Alignment kLeadingMiddle = Qt::AlignLeading | Qt::AlignVCenter;
 
 /// Draws `text` at the leading edge of `room`, and takes that part away from it.
@@ -89,38 +91,57 @@ NumberField::NumberField(const QString& label, const QString& unit, qint64 maxim
     setAccessibleDescription(unit);
     setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    const QString separator = QRegularExpression::escape(QLocale().groupSeparator());
-    setValidator(
-        new QRegularExpressionValidator(QRegularExpression(QStringLiteral("([0-9 ]|%1){0,14}").arg(separator)), this));
+    // There is no validator, because refusing a separator would join the digits around it.
+    setMaxLength(kNumberLengthMax);
     connect(this, &QLineEdit::textEdited, this, [this, maximum] {
-        m_number = std::min(number(), maximum);
-        if (m_number != number())
-            rewrite();
+        if (const auto typed = number()) {
+            m_number = std::min(*typed, maximum);
+            if (m_number != *typed)
+                rewrite();
+        }
         emit numberEdited(m_number);
     });
-    connect(this, &QLineEdit::textChanged, this, [this] { fitMargins(); });
-    connect(this, &QLineEdit::editingFinished, this, [this] { rewrite(); });
+    connect(this, &QLineEdit::textChanged, this, [this] {
+        fitMargins();
+        widgets::setFieldState(this, number() ? widgets::FieldState::Neutral : widgets::FieldState::Invalid);
+    });
 }
 
-qint64 NumberField::number() const {
-    qint64 value = 0;
-    for (const QChar c : text())
-        if (c.isDigit())
-            value = value * 10 + c.digitValue();
-    return value;
+std::optional<qint64> NumberField::number() const {
+    return text().trimmed().isEmpty() ? 0 : widgets::wholeNumber(text());
+}
+
+QString NumberField::problem() const {
+    return number() ? QString() : tr("%1 must be a whole number.").arg(m_label);
 }
 
 void NumberField::setNumber(qint64 number) {
-    m_number = number;
-    if (number != this->number() || (text().isEmpty() && !hasFocus()))
+    const bool isNew = std::exchange(m_number, number) != number;
+    if (isNew || (text().isEmpty() && !hasFocus()))
         rewrite();
 }
 
+// The digits are not grouped during editing, or one more digit would turn "1,000" into a fraction.
 void NumberField::rewrite() {
     QString digits = QString::number(m_number);
-    for (qsizetype at = digits.size() - 3; m_groupsDigits && at > 0; at -= 3)
+    for (qsizetype at = digits.size() - 3; m_groupsDigits && !hasFocus() && at > 0; at -= 3)
         digits.insert(at, QLocale().groupSeparator());
-    setText(m_number == 0 && !placeholderText().isEmpty() ? QString() : digits);
+    if (m_number == 0 && !placeholderText().isEmpty())
+        digits.clear();
+    if (digits != text())
+        setText(digits);
+}
+
+void NumberField::focusInEvent(QFocusEvent* event) {
+    if (number())
+        rewrite();
+    QLineEdit::focusInEvent(event);
+}
+
+void NumberField::focusOutEvent(QFocusEvent* event) {
+    QLineEdit::focusOutEvent(event);
+    if (number() && event->reason() != Qt::PopupFocusReason)
+        rewrite();
 }
 
 int NumberField::widthOf(const QString& text) const {

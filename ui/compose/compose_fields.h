@@ -5,6 +5,7 @@
 #include "ui/widgets/fields.h"
 
 #include <QTabBar>
+#include <optional>
 
 namespace ui::compose {
 
@@ -33,6 +34,8 @@ public:
     NumberField(const QString& label, const QString& unit, qint64 maximum, QWidget* parent);
     /// While the user types, a text that means the same number stays as it is.
     void setNumber(qint64 number);
+    /// Why the text is not a number, or an empty string. The field keeps its last number meanwhile.
+    [[nodiscard]] QString problem() const;
     void setGroupsDigits(bool on) { m_groupsDigits = on; }
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
@@ -43,9 +46,11 @@ signals:
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void focusInEvent(QFocusEvent* event) override;
+    void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    [[nodiscard]] qint64 number() const;
+    [[nodiscard]] std::optional<qint64> number() const;
     [[nodiscard]] int widthOf(const QString& text) const;
     void rewrite();
     void fitMargins();

@@ -122,6 +122,7 @@ ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, 
                 m_schemasChanged = m_schemasChanged || (plan.change && plan.change->type().needs.registry);
             });
     context.onTick(this, [this] {
+        m_composer->followRegistry();
         if (m_sending && !m_sending->isFinished)
             refreshActions();
     });

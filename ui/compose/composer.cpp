@@ -271,13 +271,20 @@ void Composer::update(int checkDelayMs) {
 }
 
 void Composer::resume() {
-    if (m_loadError || m_registryUrl != config().properties.value(kRegistrySetting))
+    if (m_loadError)
         return reload();
+    followRegistry();
     load();
     emit changed();
 }
 
+void Composer::followRegistry() {
+    if (m_registryUrl != config().properties.value(kRegistrySetting))
+        reload();
+}
+
 void Composer::reload() {
+    m_registryUrl = config().properties.value(kRegistrySetting);
     ++m_loadNumber;
     m_loading = false;
     m_loadError.reset();

@@ -77,6 +77,8 @@ public:
 
     /// Loads what the draft needs, if that is missing or has failed.
     void resume();
+    /// Reloads if the registry's address has changed. A local cluster's registry starts after its brokers.
+    void followRegistry();
     /// Reads the topic, its schemas and the subjects again.
     void reload();
     [[nodiscard]] bool isLoading() const { return m_loading; }

@@ -134,6 +134,13 @@ void PreviewCard::setVerdict(const QString& text, theme::Ink ink) {
     m_verdict->setInk(ink);
 }
 
+QString PreviewCard::numberProblem() const {
+    for (const auto* field : {m_count, m_rate, m_seed})
+        if (QString problem = field->problem(); !problem.isEmpty())
+            return problem;
+    return {};
+}
+
 void PreviewCard::refresh() {
     const auto& draft = m_composer->draft();
     m_seed->setNumber(draft.seed);

@@ -31,6 +31,8 @@ public:
     void setRowsShown(int rows);
     /// The sentence beside the buttons, such as "Fix line 3 to send."
     void setVerdict(const QString& text, theme::Ink ink);
+    /// Why Count, Rate or Seed is not a number, or an empty string.
+    [[nodiscard]] QString numberProblem() const;
 
 signals:
     void verdictClicked();

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/moment.h"
+#include "models/base/typed_words.h"
 #include "models/groups/alert_service.h"
 #include "models/topics/typed_number.h"
 #include "ui/widgets/fields.h"
@@ -35,11 +36,11 @@ AlertDialog::AlertDialog(models::groups::AlertService* alerts, const QString& gr
     m_measure->addItem(tr("age of the oldest unread message"), static_cast<int>(Measure::Seconds));
     m_measure->setCurrentIndex(rule.measure == Measure::Seconds ? 1 : 0);
     form->addRow(tr("Based on"), m_measure);
-    m_threshold = new QLineEdit(models::alerts::typedThreshold(rule), this);
+    m_threshold = new QLineEdit(models::localDuration(models::alerts::typedThreshold(rule)), this);
     m_threshold->setAccessibleName(tr("More than"));
     widgets::setMono(m_threshold);
     form->addRow(tr("More than"), m_threshold);
-    m_length = new QLineEdit(models::alerts::typedDuration(rule.forMs), this);
+    m_length = new QLineEdit(models::localDuration(models::alerts::typedDuration(rule.forMs)), this);
     m_length->setAccessibleName(tr("For at least"));
     m_length->setPlaceholderText(tr("5 min, 30 s, 0"));
     widgets::setMono(m_length);
@@ -62,7 +63,8 @@ AlertDialog::AlertDialog(models::groups::AlertService* alerts, const QString& gr
         }
     });
     connect(m_measure, &QComboBox::currentIndexChanged, this, [this] {
-        m_threshold->setText(m_measure->currentIndex() == 0 ? QStringLiteral("10000") : QStringLiteral("5 min"));
+        m_threshold->setText(m_measure->currentIndex() == 0 ? QStringLiteral("10000")
+                                                            : models::format::duration(300'000));
         check();
     });
     connect(m_threshold, &QLineEdit::textChanged, this, [this] { check(); });

@@ -3,13 +3,13 @@
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/number_box.h"
 
 #include <QCheckBox>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
-#include <QSpinBox>
 
 namespace ui::localcluster {
 
@@ -78,21 +78,21 @@ void StartClusterDialog::make(const StartOptions& now) {
     };
     m_name = add(tr("Name"), new QLineEdit(now.name, this));
     widgets::setMono(m_name);
-    m_brokers = add(tr("Brokers"), new QSpinBox(this));
+    m_brokers = add(tr("Brokers"), new widgets::NumberBox(this));
     m_brokers->setRange(1, kBrokersMax);
     m_brokers->setValue(now.brokers.value_or(kBrokersDefault));
-    m_port = add(tr("First port"), new QSpinBox(this));
+    m_port = add(tr("First port"), new widgets::NumberBox(this));
     m_port->setRange(kPortMin - 1, kPortMax);
     m_port->setSpecialValueText(tr("automatic"));
     m_port->setValue(now.firstPort.value_or(kPortMin - 1));
     m_port->setToolTip(
         tr("The other brokers use the next ports. Ports stay the same for as long as the cluster exists."));
-    m_racks = add(tr("Racks"), new QSpinBox(this));
+    m_racks = add(tr("Racks"), new widgets::NumberBox(this));
     m_racks->setRange(0, kBrokersMax);
     m_racks->setSpecialValueText(tr("none"));
     m_racks->setToolTip(tr("Brokers are spread over rack-1, rack-2 and so on. Consumers that set client.rack read "
                            "from their own rack."));
-    m_logDirectories = add(tr("Log directories"), new QSpinBox(this));
+    m_logDirectories = add(tr("Log directories"), new widgets::NumberBox(this));
     m_logDirectories->setRange(1, kLogDirectoriesMax);
     m_logDirectories->setToolTip(tr("Per broker. With more than one, you can move replicas between them."));
     const auto text = [&](const QString& label, const QString& example, const QString& tip) {

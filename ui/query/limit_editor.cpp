@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/moment.h"
+#include "models/base/typed_words.h"
 #include "models/topics/typed_number.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
@@ -26,14 +27,10 @@ namespace {
 
 constexpr int kEditorWidth = 360;
 
-/// A pinned moment, or the day of a preset, in the form in which people write one.
+/// A query's time in the form in which people write one.
 QString editableTime(const QString& text) {
     const auto moment = models::parseMoment(text);
-    if (moment && (text == u"today" || text == u"yesterday")) {
-        const QString word = text == u"today" ? Query::tr("today") : Query::tr("yesterday");
-        return models::parseMoment(word).value_or(-1) == *moment ? word : text;
-    }
-    return moment && text == models::momentText(*moment) ? models::format::dateTime(*moment) : text;
+    return moment && text == models::momentText(*moment) ? models::format::dateTime(*moment) : models::localTime(text);
 }
 
 QString missingPartition(int partition, int count) {
@@ -131,8 +128,8 @@ void LimitEditor::editTime() {
     preset(tr("Today"), u"today"_s, {});
     preset(tr("Yesterday"), u"yesterday"_s, u"today"_s);
     m_read = [from, until](Query& query) {
-        query.since = from->text().trimmed();
-        query.until = until->text().trimmed();
+        query.since = models::portableTime(from->text().trimmed());
+        query.until = models::portableTime(until->text().trimmed());
         const auto range = query.times();
         return range ? QString() : range.error().why;
     };
@@ -171,7 +168,7 @@ void LimitEditor::editStart(int partitionCount) {
     m_read = [kind, offset, time, partitionCount](Query& query) {
         query.start = {.kind = static_cast<Start::Kind>(kind->current() + 1)};
         if (query.start.kind == Start::Kind::Time) {
-            query.start.time = time->text().trimmed();
+            query.start.time = models::portableTime(time->text().trimmed());
             const auto moment = models::parseMoment(query.start.time);
             return moment ? QString() : moment.error().why;
         }

@@ -4,6 +4,7 @@
 #include "models/base/language.h"
 #include "models/base/moment.h"
 #include "models/base/time_zone.h"
+#include "models/base/typed_words.h"
 
 #include <QRegularExpression>
 
@@ -53,14 +54,13 @@ std::optional<qint64> fixedMoment(const QString& text) {
 
 QString momentName(const QString& text) {
     const auto ms = fixedMoment(text);
-    // Presets and links are English. An age is reworded only if that loses nothing.
-    if (!ms && models::language::isTranslated() && text.endsWith(u" ago")) {
-        const auto length = models::parseDuration(text.chopped(4));
-        const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        if (length && models::parseMoment(format::age(*length), now) == now - *length)
-            return format::age(*length);
-    }
-    return ms ? dayName(models::zone::at(*ms).date()) + u' ' + shortClock(*ms) : text;
+    return ms ? dayName(models::zone::at(*ms).date()) + u' ' + shortClock(*ms) : models::localTime(text);
+}
+
+/// Whoever opens a link, its numbers are English.
+QString timeOfLink(const QString& text) {
+    const models::language::InEnglish english;
+    return models::portableTime(text.trimmed());
 }
 
 QString rangeName(const QString& since, const QString& until) {
@@ -133,8 +133,8 @@ Query Query::fromView(const QString& topic, const View& view) {
             query.text = *text;
             break;
         }
-    query.since = view.value(u"since"_s).trimmed();
-    query.until = view.value(u"until"_s).trimmed();
+    query.since = timeOfLink(view.value(u"since"_s));
+    query.until = timeOfLink(view.value(u"until"_s));
     const QString partitions = view.value(u"partitions"_s, view.value(u"partition"_s));
     if (const auto numbers = parsePartitions(partitions))
         query.partitions = *numbers;
@@ -146,7 +146,7 @@ Query Query::fromView(const QString& topic, const View& view) {
     if (hasOffset && offset >= 0)
         query.start = {Start::Kind::Offset, hasPartition ? partition : -1, offset};
     else if (!view.value(u"time"_s).isEmpty())
-        query.start = {.kind = Start::Kind::Time, .time = view.value(u"time"_s)};
+        query.start = {.kind = Start::Kind::Time, .time = timeOfLink(view.value(u"time"_s))};
     else if (view.value(u"start"_s) == u"beginning")
         query.start.kind = Start::Kind::Beginning;
     query.committed = view.value(u"committed"_s) == u"1";

@@ -24,7 +24,7 @@ struct Start {
     enum class Kind { Newest, Beginning, Offset, Time } kind = Kind::Newest;
     int partition = -1; ///< For Offset; -1 means this offset in every partition.
     qint64 offset = 0;
-    QString time = {}; ///< For Time, as it was typed.
+    QString time = {}; ///< For Time, in the form of `Query::since`.
     bool operator==(const Start&) const = default;
 };
 
@@ -36,7 +36,7 @@ public:
     QStringList topics = {}; ///< The first is the Location's name, and the others are `also`.
     models::search::PatternKind kind = models::search::PatternKind::Text;
     QString text = {};  ///< An empty text matches every message, whatever its kind.
-    QString since = {}; ///< A time as it was typed, such as "2 h ago". Empty means no limit.
+    QString since = {}; ///< A time in English, such as "2 h ago". Empty means no limit.
     QString until = {};
     QList<int> partitions = {}; ///< In ascending order. Empty means all.
     Start start = {};
@@ -48,7 +48,7 @@ public:
     /// "0-2" or "all"); `partition`; `offset`, `time` or `start=beginning`; `committed=1`; `limit` and `rate` (bytes).
     /// Times and partitions that are not valid are kept, so that problem() reports them instead of widening the query.
     [[nodiscard]] static Query fromView(const QString& topic, const View& view);
-    /// Has no key for what is not limited. Times stay as they were typed; see pinned().
+    /// Has no key for what is not limited. Relative times stay relative; see pinned().
     [[nodiscard]] View toView() const;
     /// The same query with its times as absolute moments, so that it means the same tomorrow and in another zone.
     [[nodiscard]] Query pinned() const;

@@ -3,6 +3,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/number_box.h"
 #include "ui/widgets/pill.h"
 
 #include <QBoxLayout>
@@ -10,7 +11,6 @@
 #include <QCompleter>
 #include <QLineEdit>
 #include <QPainter>
-#include <QSpinBox>
 #include <QStringListModel>
 
 namespace ui::replay {
@@ -84,7 +84,7 @@ void offerNames(QLineEdit* field, const QStringList& names) {
 }
 
 QSpinBox* rateField(QWidget* parent) {
-    auto* rate = new QSpinBox(parent);
+    auto* rate = new widgets::NumberBox(parent);
     rate->setRange(0, kRateMax);
     rate->setSpecialValueText(PartitionerField::tr("No rate limit"));
     rate->setAccessibleName(PartitionerField::tr("Messages per second"));

@@ -8,12 +8,12 @@
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/number_box.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QFileDialog>
 #include <QScopedValueRollback>
-#include <QSpinBox>
 
 namespace ui::replay {
 
@@ -140,7 +140,7 @@ void ImportPage::makeFileSection() {
 
 ImportPage::Encoding ImportPage::addEncoding(QVBoxLayout* section, bool ofKey) {
     QWidget* owner = section->parentWidget();
-    const Encoding encoding{new widgets::ChoiceBox(owner), new QSpinBox(owner), new QLineEdit(owner)};
+    const Encoding encoding{new widgets::ChoiceBox(owner), new widgets::NumberBox(owner), new QLineEdit(owner)};
     encoding.subject->setAccessibleName(ofKey ? tr("Key subject") : tr("Value subject"));
     encoding.subject->setChoices({ofKey ? tr("Keys as they are") : tr("Values as they are")});
     encoding.subject->setCurrentIndex(0);

@@ -3,5 +3,5 @@ samsa_ui_library(ui_shell
           location.cpp main_window.cpp main_window_commands.cpp main_window_geometry.cpp main_window_tabs.cpp
           other_page_commands.cpp overlays.cpp page.h page_registry.cpp palette.cpp pieces.cpp preferences.cpp sidebar.cpp
           sidebar_health.cpp single_instance.cpp status_bar.cpp tab.cpp tab_list.cpp tab_strip.cpp task_list.cpp
-          unreachable.cpp window_input.cpp window_state.cpp window_language.cpp
+          page_keys.cpp unreachable.cpp window_input.cpp window_state.cpp window_language.cpp
   LINKS ui_widgets models_base models_session Qt6::DBus Qt6::Network)

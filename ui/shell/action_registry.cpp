@@ -3,6 +3,7 @@
 #include "ui/theme/icons.h"
 
 #include <QWidget>
+#include <utility>
 
 namespace ui::shell {
 
@@ -12,6 +13,11 @@ Action::Action(ActionSpec spec, QObject* parent) : QAction(spec.text, parent), m
         setIcon(theme::icon(m_spec.icon));
     setIconVisibleInMenu(!m_spec.icon.isEmpty());
     updateToolTip();
+    // The palette and the list of keys read the spec, so it follows a key that is reassigned.
+    connect(this, &QAction::changed, this, [this] {
+        if (std::exchange(m_spec.key, shortcut()) != shortcut())
+            updateToolTip();
+    });
 }
 
 void Action::setRefusal(const QString& reason) {

@@ -5,6 +5,7 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/number_box.h"
 #include "ui/widgets/pill.h"
 #include "ui/widgets/plan_dialog.h"
 #include "ui/widgets/state_view.h"
@@ -17,7 +18,6 @@
 #include <QRadioButton>
 #include <QScrollArea>
 #include <QSlider>
-#include <QSpinBox>
 #include <QVBoxLayout>
 
 namespace ui::shell {
@@ -205,20 +205,20 @@ QWidget* GalleryPage::fields() {
     form->addRow(tr("Search"), new SearchField(tr("Filter by name, setting or state"), card));
     auto* text = new QLineEdit(QStringLiteral("analytics"), card);
     form->addRow(tr("Name"), text);
-    auto* wrong = new QLineEdit(QStringLiteral("a name with / in it"), card);
+    auto* wrong = new QLineEdit(tr("a name with / in it"), card);
     setFieldState(wrong, FieldState::Invalid);
     form->addRow(tr("Wrong"), wrong);
     auto* right = new QLineEdit(QStringLiteral("value.amount > 900"), card);
     setMono(right);
     setFieldState(right, FieldState::Valid);
     form->addRow(tr("Right"), right);
-    auto* off = new QLineEdit(QStringLiteral("cannot be changed"), card);
+    auto* off = new QLineEdit(tr("cannot be changed"), card);
     off->setEnabled(false);
     form->addRow(tr("Off"), off);
     auto* combo = new QComboBox(card);
-    combo->addItems({QStringLiteral("SASL over TLS"), tr("plain text"), QStringLiteral("TLS")});
+    combo->addItems({tr("SASL over TLS"), tr("plain text"), QStringLiteral("TLS")});
     form->addRow(tr("Security"), combo);
-    auto* spin = new QSpinBox(card);
+    auto* spin = new widgets::NumberBox(card);
     spin->setRange(1, 100);
     spin->setValue(6);
     form->addRow(tr("Partitions"), spin);

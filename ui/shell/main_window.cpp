@@ -3,6 +3,7 @@
 
 #include "models/base/time_zone.h"
 #include "ui/shell/header_bar.h"
+#include "ui/shell/page_keys.h"
 #include "ui/shell/pieces.h"
 #include "ui/shell/status_bar.h"
 #include "ui/shell/tab_strip.h"
@@ -306,6 +307,7 @@ void MainWindow::setSidebar(const QList<SidebarSection>& sections) {
     if (sections != m_sidebar->sections()) {
         m_sidebar->setSections(sections);
         assignClusterColors();
+        assignPageKeys(m_actions, m_pages, place().cluster);
         refreshStrip();
     }
     refreshHeader(); // The counts of the sub-tabs and the bands come from the same sources.

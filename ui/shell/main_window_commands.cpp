@@ -1,5 +1,6 @@
 // The window's own actions, its menus, and the places that it gives to the palette.
 #include "ui/shell/main_window.h"
+#include "ui/shell/page_keys.h"
 #include "ui/shell/task_list.h"
 
 #include <QMenu>
@@ -45,8 +46,7 @@ void MainWindow::makeGoActions() {
     add(
         u"go.forward"_s, tr("Forward"), Qt::ALT | Qt::Key_Right, 1, [this] { step(1); }, u"forward"_s)
         ->setRefusal(tr("There is no next page"));
-    const auto listed = m_pages.sidebarEntries();
-    const auto addPlace = [this](const PageSpec& spec, const QString& menu, const QKeySequence& key) {
+    const auto addPlace = [this](const PageSpec& spec, const QString& menu) {
         const auto run = [this, kind = spec.kind] {
             if (const QString cluster = place().cluster; !cluster.isEmpty() || kind == m_commands.allClustersPage)
                 go({cluster, kind, {}, {}});
@@ -55,18 +55,18 @@ void MainWindow::makeGoActions() {
         };
         m_actions.add({.id = u"go.place."_s + spec.kind,
                        .text = tr("Go to %1").arg(spec.name()),
-                       .key = key,
                        .icon = spec.icon,
                        .menu = menu,
                        .run = run,
                        .group = 2},
                       this);
     };
-    for (int i = 0; i < listed.size(); ++i)
-        addPlace(*listed[i], u"go"_s, i < 9 ? QKeySequence(u"Alt+%1"_s.arg(i + 1)) : QKeySequence());
+    for (const PageSpec* spec : m_pages.sidebarEntries())
+        addPlace(*spec, u"go"_s);
+    assignPageKeys(m_actions, m_pages, {});
     for (const PageSpec& spec : m_pages.entries())
         if (spec.title.isEmpty() && !spec.subTab.title.isEmpty() && spec.subTab.family != kTopicFamily)
-            addPlace(spec, u"none"_s, {});
+            addPlace(spec, u"none"_s);
     add(u"go.sidebar"_s, tr("Focus the sidebar"), Qt::ALT | Qt::Key_0, 3, [this] {
         setDrawerOpen(true);
         m_sidebar->list()->setFocus(Qt::ShortcutFocusReason);

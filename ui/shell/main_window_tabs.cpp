@@ -1,6 +1,7 @@
 // Which tab shows a place, and how tabs are opened, closed, saved and restored.
 #include "ui/shell/header_bar.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/page_keys.h"
 #include "ui/shell/tab_strip.h"
 #include "ui/shell/window_input.h"
 #include "ui/widgets/notice_bar.h"
@@ -192,6 +193,7 @@ void MainWindow::present(Tab* tab) {
     const Location here = place();
     const PageSpec* entry = m_pages.sidebarEntryOf(here.kind);
     m_sidebar->setCurrent(tab->cluster(), entry != nullptr ? entry->kind : QString());
+    assignPageKeys(m_actions, m_pages, tab->cluster());
     refreshStrip();
     refreshHeader();
     // The page takes the focus, unless the user is moving through the sidebar or the sub-tabs.

@@ -1,5 +1,7 @@
 #include "ui/shell/tab.h"
 
+#include "ui/shell/window_language.h"
+
 #include <QJsonArray>
 #include <QStackedWidget>
 #include <QTimer>
@@ -238,6 +240,8 @@ void Tab::updateLabel() {
     }
     if (label.title.isEmpty())
         label.title = here.name.isEmpty() ? spec->name() : here.name;
+    if (label.title.isEmpty()) // The program's own pages have no name in the registry.
+        label.title = u"Samsa"_s;
     if (label.icon.isEmpty())
         label.icon = spec->icon;
     if (const PageSpec* entry = m_specs.sidebarEntryOf(here.kind); label.icon.isEmpty() && entry != nullptr)
@@ -303,6 +307,7 @@ QJsonObject Tab::toJson(const std::function<bool(const QString&)>& savesQueries)
                      {u"work"_s, saved}};
     if (savable(here) == here) { // The title may quote the query.
         json.insert(u"title", m_label.title);
+        json.insert(u"language", windowLanguageCode());
         json.insert(u"icon", m_label.icon);
     }
     return json;
@@ -324,8 +329,10 @@ bool Tab::restore(const QJsonObject& json) {
     const QJsonObject work = json[u"work"].toObject();
     for (auto it = work.begin(); it != work.end(); ++it)
         if (m_specs.find(it.key()) != nullptr)
-            m_savedWork.insert(it.key(), it.value().toString());
-    m_label = {json[u"title"].toString(), json[u"icon"].toString(), {}};
+            m_savedWork.insert(it.key(), tr("draft"));
+    // A title of another language gives way to the name of the place, until the page is made and words a new one.
+    const bool isOfThisLanguage = json[u"language"].toString(u"en"_s) == windowLanguageCode();
+    m_label = {isOfThisLanguage ? json[u"title"].toString() : QString(), json[u"icon"].toString(), {}};
     updateLabel();
     return m_at >= 0;
 }

@@ -22,6 +22,11 @@ QString chineseFamily() {
     return installed.value(0);
 }
 
+QString& chosenLanguageCode() {
+    static QString code = u"en"_s;
+    return code;
+}
+
 } // namespace
 
 bool canShowLanguage(const QString& code) {
@@ -51,7 +56,12 @@ WindowLanguage prepareLanguage(const QString& preferred) {
     const QLocale spoken(language.code);
     const bool isOverruled = (!preferred.isEmpty() || language.lacksFont) && spoken.language() != system.language();
     QLocale::setDefault(isOverruled ? QLocale(spoken.language(), spoken.script(), system.territory()) : system);
+    chosenLanguageCode() = language.code;
     return language;
+}
+
+QString windowLanguageCode() {
+    return chosenLanguageCode();
 }
 
 } // namespace ui::shell

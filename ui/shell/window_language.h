@@ -20,4 +20,7 @@ struct WindowLanguage {
 /// so call it before the first widget is made.
 WindowLanguage prepareLanguage(const QString& preferred);
 
+/// The code that prepareLanguage() chose last. Before that, it is "en".
+QString windowLanguageCode();
+
 } // namespace ui::shell

@@ -4,13 +4,13 @@
 #include "ui/changes/change_flow.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/number_box.h"
 
 #include <QComboBox>
 #include <QCoreApplication>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QRegularExpression>
-#include <QSpinBox>
 
 namespace ui::topics {
 
@@ -41,12 +41,12 @@ CreateTopicDialog::CreateTopicDialog(const Facts& facts, QWidget* near)
     m_name->setPlaceholderText(tr("orders"));
     widgets::setMono(m_name);
     form->addRow(tr("Name"), m_name);
-    m_partitions = new QSpinBox(this);
+    m_partitions = new widgets::NumberBox(this);
     m_partitions->setRange(1, kPartitionsMax);
     m_partitions->setValue(6);
     m_partitions->setAccessibleName(tr("Partitions"));
     form->addRow(tr("Partitions"), m_partitions);
-    m_replicas = new QSpinBox(this);
+    m_replicas = new widgets::NumberBox(this);
     m_replicas->setRange(1, m_facts.brokers > 0 ? m_facts.brokers : 9);
     m_replicas->setValue(m_facts.brokers > 0 ? qMin(3, m_facts.brokers) : 3);
     m_replicas->setAccessibleName(tr("Replicas"));
@@ -104,7 +104,7 @@ void promptForPartitions(const QString& topic, int present, changes::ChangeFlow*
         CreateTopicDialog::tr("%1 has %n partition(s). The count can only be increased.", nullptr, present).arg(topic),
         near);
     auto* form = widgets::formLayout();
-    auto* count = new QSpinBox(dialog);
+    auto* count = new widgets::NumberBox(dialog);
     count->setRange(present + 1, kPartitionsMax);
     count->setAccessibleName(tr("New number of partitions"));
     form->addRow(tr("New total"), count);

@@ -9,10 +9,10 @@
 #include "models/topics/typed_number.h"
 #include "ui/changes/change_form.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/number_box.h"
 
 #include <QComboBox>
 #include <QLineEdit>
-#include <QSpinBox>
 #include <QVBoxLayout>
 
 namespace ui::topics {
@@ -45,7 +45,7 @@ void askForPurge(const QStringList& topics, int partitions, changes::ChangeFlow*
     if (topics.size() == 1)
         range->addItem(FormText::tr("Messages before an offset"));
     auto* time = form->addLine(FormText::tr("Time"), FormText::tr("yesterday 14:00, 2 h ago"));
-    auto* partition = new QSpinBox(form);
+    auto* partition = new widgets::NumberBox(form);
     partition->setRange(0, std::max(0, partitions - 1));
     form->addField(FormText::tr("Partition"), partition);
     auto* offset = form->addLine(FormText::tr("Offset"), FormText::tr("the first one to keep"));

@@ -71,6 +71,10 @@ private slots:
         QCOMPARE(axisLabel(0, {3200, 800}, Unit::MessagesPerSecond, c), QStringLiteral("0"));
         QCOMPARE(axisLabel(3, {4, 1}, Unit::Messages, c), QStringLiteral("3"));
         QCOMPARE(axisLabel(1.2e6, {1.6e6, 4e5}, Unit::BytesPerSecond, c), QStringLiteral("1.2 MB/s"));
+        const QLocale german(QLocale::German), chinese(QLocale::Chinese, QLocale::China);
+        QCOMPARE(axisLabel(1.2e6, {1.6e6, 4e5}, Unit::Messages, german), QStringLiteral("1,2 Mio."));
+        QCOMPARE(axisLabel(1.2e6, {1.6e6, 4e5}, Unit::Messages, chinese), QStringLiteral("120万"));
+        QCOMPARE(axisLabel(1.2e6, {1.6e6, 4e5}, Unit::Bytes, chinese), QStringLiteral("1.2 MB"));
         QCOMPARE(valueText(2431.4, Unit::MessagesPerSecond, c), QStringLiteral("2,431/s"));
         QCOMPARE(valueText(models::metrics::kGap, Unit::Messages, c), QStringLiteral("\u2013"));
     }

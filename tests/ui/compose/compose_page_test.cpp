@@ -67,6 +67,44 @@ private slots:
         QVERIFY(tab.tasks.isEmpty());
     }
 
+    void aRegistryThatStartsLateStillGivesASample() {
+        const auto complete = m_cluster->session->config().client;
+        auto early = complete;
+        early.properties.remove(u"schema.registry.url"_s);
+        m_cluster->session->setClientConfig(early);
+        ComposeTab tab(*m_cluster);
+        const bool isBlank = tab.open(u"orders"_s) && tab.value().isEmpty();
+        m_cluster->session->setClientConfig(complete);
+        QVERIFY(isBlank);
+        tab.tick();
+        QVERIFY(tab.settles());
+        QVERIFY2(tab.value().contains(u"orderId"), qPrintable(tab.value()));
+    }
+
+    void aFractionIsNeverReadAsAnotherCount() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"orders"_s));
+        auto* count = tab.named<QLineEdit>(u"Count"_s);
+        for (const QString& typed : {u"1,5"_s, u"1.5"_s, u"1e3"_s}) {
+            enter(count, typed);
+            QVERIFY(tab.settles());
+            QCOMPARE(count->text(), typed);
+            QCOMPARE(tab.action(u"all"_s)->refusal(), u"Count must be a whole number."_s);
+        }
+        enter(count, u"1,500"_s);
+        QVERIFY(tab.settles());
+        QCOMPARE(tab.composer->draft().count, 1500);
+        QCOMPARE(tab.action(u"all"_s)->refusal(), QString());
+        tab.window.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&tab.window));
+        tab.card->focusEditor();
+        QCOMPARE(count->text(), u"1,500"_s);
+        count->setFocus();
+        QTest::keyClick(count, Qt::Key_End);
+        QTest::keyClick(count, Qt::Key_0);
+        QCOMPARE(tab.composer->draft().count, 15'000);
+    }
+
     void aLockedClusterSendsNothing() {
         ComposeTab tab(*m_cluster);
         QVERIFY(tab.open(u"notes"_s));

@@ -194,6 +194,9 @@ public:
         return record ? std::optional(*record) : std::nullopt;
     }
 
+    void onTick(QWidget*, std::function<void()> f) override { tick = std::move(f); }
+
+    std::function<void()> tick;
     QWidget window;
     ui::compose::ComposePage* page;
     ui::compose::Composer* composer;

@@ -1,4 +1,5 @@
 // A query as a value, and the bar that edits it.
+#include "models/base/language.h"
 #include "tests/support/test_registry.h"
 #include "ui/query/chip.h"
 #include "ui/query/limit_editor.h"
@@ -6,6 +7,7 @@
 #include "ui/theme/style.h"
 
 #include <QLabel>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -80,6 +82,24 @@ private slots:
             QVERIFY(chip->parentWidget()->rect().contains(chip->geometry()));
             QVERIFY(!chip->geometry().intersects(bar.field()->geometry()));
         }
+    }
+
+    void timesAreEditedInGermanAndKeptInEnglish() {
+        Q_INIT_RESOURCE(samsa_translations);
+        const auto restore = qScopeGuard([before = QLocale()] { QLocale::setDefault(before); });
+        QLocale::setDefault(QLocale(QLocale::German));
+        const models::language::Translation german(u"de"_s);
+        QCOMPARE(Query::fromView(u"t"_s, {{u"since"_s, u"1.500 h ago"_s}}).since, u"90 min ago"_s);
+        QueryBar bar(Limit::Time);
+        bar.setQuery({.topics = {u"orders"_s}, .since = u"15 min ago"_s});
+        bar.show();
+        QTest::keyClick(chipsOf(bar).first(), Qt::Key_Return);
+        auto* field = bar.findChild<ui::query::LimitEditor*>()->findChild<QLineEdit*>();
+        QCOMPARE(field->text(), u"vor 15 Min."_s);
+        field->setText(u"vor 1.500 Std."_s);
+        QTest::keyClick(field, Qt::Key_Return);
+        QCOMPARE(bar.query().toView().value(u"since"_s), u"1500 h ago"_s);
+        QVERIFY(bar.query().valueText(Limit::Time).contains(u"vor 1500 Std.", Qt::CaseInsensitive));
     }
 
     void aChipIsEditedAndRemovedByKeyboard() {

@@ -67,6 +67,25 @@ private slots:
         menu->close();
     }
 
+    void altAndADigitCountOnlyListedPages() {
+        Rig rig;
+        auto specs = rig.pages.entries();
+        specs[1].isListed = [](const QString& cluster) { return cluster == u"prod"; };
+        rig.quit();
+        rig.pages = {};
+        rig.pages.addAll(specs);
+        rig.start();
+        rig.window->go(Rig::at("dev", "overview"));
+        rig.press(Qt::Key_2, Qt::AltModifier);
+        QCOMPARE(rig.window->place().kind, u"send"_s);
+        QCOMPARE(rig.actions->find(u"go.place.send"_s)->spec().key, QKeySequence(Qt::ALT | Qt::Key_2));
+        QVERIFY(rig.actions->find(u"go.place.messages"_s)->spec().key.isEmpty());
+        rig.window->go(Rig::at("prod", "overview"));
+        rig.press(Qt::Key_2, Qt::AltModifier);
+        QCOMPARE(rig.window->place().kind, u"messages"_s);
+        QVERIFY(rig.actions->find(u"go.place.send"_s)->toolTip().contains(u"Alt+3"));
+    }
+
     void thePaletteFindsSubTabs() {
         Rig rig;
         rig.window->go(Rig::at("dev", "messages", "orders"));

@@ -2,7 +2,9 @@
 #include "models/base/language.h"
 #include "models/base/moment.h"
 #include "models/base/plain_table.h"
+#include "models/base/typed_words.h"
 #include "tests/support/test_registry.h"
+#include "tests/ui/shell/shell_rig.h"
 #include "ui/shell/window_language.h"
 #include "ui/widgets/table_view.h"
 
@@ -21,7 +23,10 @@ class LanguageTest : public QObject {
 
 private slots:
     void initTestCase() { Q_INIT_RESOURCE(samsa_translations); }
-    void cleanup() { QLocale::setDefault(m_locale); }
+    void cleanup() {
+        ui::shell::prepareLanguage(u"en"_s);
+        QLocale::setDefault(m_locale);
+    }
 
     void theSystemsLanguagesChooseOne_data() {
         QTest::addColumn<QString>("wanted");
@@ -117,6 +122,76 @@ private slots:
         QFETCH(QString, english);
         constexpr qint64 kNow = 1'798'000'000'000;
         QCOMPARE(models::parseMoment(typed, kNow).value_or(-1), models::parseMoment(english, kNow).value_or(-2));
+    }
+
+    void aTimeIsStoredInEnglishAndShownTranslated_data() {
+        QTest::addColumn<QStringList>("row"); // The language, what was typed, what is stored, and what is shown.
+        for (const auto* row :
+             {u"de|vor 1.500 Std.|1500 h ago|vor 1500 Std.", u"de|1.500 h|1500 h ago|vor 1500 Std.",
+              u"de|vor 1,500 Std.|90 min ago|vor 90 Min.", u"de|vor 1.500 Tagen|1500 days ago|vor 1.500 Tagen",
+              u"de|15 min ago|15 min ago|vor 15 Min.", u"de|gestern um 14 Uhr|yesterday at 14:00|gestern 14:00",
+              u"de|Montag 9:00|mon 9:00|Montag 09:00", u"de|03.04.2026|03.04.2026|03.04.2026", u"de|jetzt|now|jetzt",
+              u"de|3. März 2026|3. mar 2026|2026-03-03 00:00:00.000", u"zh_CN|1,500小时前|1500 h ago|1500 小时前",
+              u"zh_CN|1 h ago|1 h ago|1 小时前", u"zh_CN|今天|today|今天", u"en|1.500 h ago|90 min ago|90 min ago",
+              u"en|1.5 h ago|1.5 h ago|1.5 h ago"})
+            QTest::newRow(qUtf8Printable(QString::fromUtf16(row))) << QString::fromUtf16(row).split(u'|');
+    }
+    void aTimeIsStoredInEnglishAndShownTranslated() {
+        QFETCH(QStringList, row);
+        constexpr qint64 kNow = 1'798'000'000'000;
+        QLocale::setDefault(QLocale(row[0]));
+        const Translation translation(row[0]);
+        const qint64 meant = models::parseMoment(row[1], kNow).value_or(-1);
+        QCOMPARE(models::portableTime(row[1]), row[2]);
+        QCOMPARE(models::localTime(row[2]), row[3]);
+        for (const QString& reader : {u"en"_s, u"de"_s, u"zh_CN"_s}) {
+            QLocale::setDefault(QLocale(reader));
+            QCOMPARE(models::parseMoment(row[2], kNow).value_or(-2), meant);
+        }
+    }
+
+    void theWordsOfATimeDecideHowItsNumberIsRead() {
+        constexpr qint64 kHour = 3'600'000;
+        for (const QString& reader : {u"en"_s, u"de"_s, u"zh_CN"_s}) {
+            QLocale::setDefault(QLocale(reader));
+            QCOMPARE(models::parseDuration(u"1.500 Std."_s).value_or(-1), 1500 * kHour);
+            QCOMPARE(models::parseDuration(u"1,500 Std."_s).value_or(-1), 3 * kHour / 2);
+            QCOMPARE(models::parseDuration(u"1,500 小时"_s).value_or(-1), 1500 * kHour);
+            QCOMPARE(models::parseDuration(u"1.500 小时"_s).value_or(-1), 3 * kHour / 2);
+            const qint64 inCondition = models::parsePortableMoment(u"1.500 h ago"_s).value_or(-1);
+            QCOMPARE((QDateTime::currentMSecsSinceEpoch() - inCondition) / kHour, 1);
+        }
+        const Translation chinese(u"zh_CN"_s);
+        QCOMPARE(models::localDuration(u"5 min"_s), u"5 分钟"_s);
+        QCOMPARE(models::localDuration(u"3601 s"_s), u"3601 s"_s);
+        QCOMPARE(models::localDuration(u"5000"_s), u"5000"_s);
+    }
+
+    void restoredTabsFollowTheLanguage() {
+        tests::ShellRig rig;
+        rig.window->go(tests::ShellRig::at("dev", "send", "orders", "Send to orders"));
+        rig.page()->type(u"mine"_s);
+        rig.window->goInNewTab(tests::ShellRig::at("dev", "overview"));
+        rig.quit();
+        QFile file(rig.path()); // Older files name no language.
+        QVERIFY(file.open(QIODevice::ReadWrite));
+        const QByteArray saved = file.readAll();
+        const QByteArray older = QByteArray(saved).replace("\"language\":\"en\",", "");
+        QVERIFY(older != saved && file.resize(0) && file.write(older) == older.size() && file.flush());
+        rig.restart();
+        QCOMPARE(rig.titles().first(), u"Send to orders"_s);
+
+        ui::shell::prepareLanguage(u"de"_s);
+        const Translation german(u"de"_s);
+        rig.quit();
+        QVERIFY(QFile::remove(rig.path()));
+        file.close();
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(saved) == saved.size() && file.flush());
+        rig.restart();
+        QCOMPARE(rig.titles().first(), u"orders"_s);
+        QCOMPARE(rig.window->tabs().first()->label().note, u"Entwurf"_s);
+        rig.window->showTab(rig.window->tabs().first());
+        QCOMPARE(rig.page()->draft(), u"mine"_s);
     }
 
     void shownDurationsCanBeTypedAgain() {
