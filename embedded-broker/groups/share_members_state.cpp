@@ -53,6 +53,16 @@ void ShareMembers::alterOffsets(const std::string& groupId, const StartOffsets& 
 
 void ShareMembers::initializeState(const std::string& groupId, const StartOffsets& offsets, StateReply reply) {
     ShareStateIndex index = groupOf(groupId).index;
+    // An earlier attempt may still arrive, for example from a coordinator that was paused, and would erase the group's
+    // progress. The share coordinator refuses it only if this attempt has a higher epoch.
+    if (std::ranges::any_of(offsets, [&index](const auto& each) { return index.initializing.contains(each.first); })) {
+        const ShareGroup& group = groupOf(groupId);
+        m_seams.store.stage(shareEpochRecord(groupId, group.epoch + 1, group.metadataHash));
+        if (group.members.empty())
+            m_seams.store.stage(shareAssignmentEpochRecord(groupId, group.epoch, 0));
+        else
+            recordRebalance(groupId, group.epoch, {RebalanceCause::Metadata});
+    }
     for (const auto& [partition, offset] : offsets) {
         m_initializing.insert({groupId, partition});
         index.initializing.insert(partition);

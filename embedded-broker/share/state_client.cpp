@@ -78,7 +78,11 @@ void StateClient::sendReady() {
     for (const StateKey& key : std::exchange(m_ready, {})) {
         Pending& first = m_queues.at(key).front();
         ++first.attempts;
-        requests[{m_route.coordinatorOf(key), first.call.kind, key.groupId}].push_back(first.call);
+        // After a pause, another group coordinator may have taken over, and no epoch fences a deletion.
+        const bool erases =
+            first.call.kind == StateCall::Kind::Initialize || first.call.kind == StateCall::Kind::Delete;
+        const NodeId node = erases && m_scheduler.now() >= first.deadline ? kNoNode : m_route.coordinatorOf(key);
+        requests[{node, first.call.kind, key.groupId}].push_back(first.call);
     }
     for (auto& [target, calls] : requests) {
         std::vector<StateKey> keys;

@@ -109,6 +109,27 @@ class ShareCoordinatorTest : public QObject {
 private slots:
     void initTestCase() { log::setLevel(log::Level::Error); }
 
+    void anOverdueCallDoesNotEraseTheState() {
+        for (const bool deletes : {true, false}) {
+            StateRig rig;
+            QVERIFY(rig.initialize());
+            const StoredState progress{.stateEpoch = 1, .leaderEpoch = 0, .startOffset = 40};
+            QVERIFY(rig.write(progress).ok());
+            // The next call waits behind this write until its own time is up.
+            rig.outcome = StateLog::Outcome::Refused;
+            rig.client.write(StateRig::key(), progress,
+                             [&rig](const StateResult&) { rig.outcome = StateLog::Outcome::Committed; });
+            const StateResult late = rig.await([&](auto done) {
+                if (deletes)
+                    rig.client.remove(StateRig::key(), std::move(done));
+                else
+                    rig.client.initialize(StateRig::key(), 1, 0, std::move(done));
+            });
+            QVERIFY(late.error == KafkaError::CoordinatorNotAvailable);
+            QCOMPARE(rig.read().state.startOffset, 40);
+        }
+    }
+
     void batchesAreCombinedByCountAndThenState() {
         const std::vector<StateBatch> expected{{2, 3, 0, 1}, {4, 4, 2, 1}, {5, 9, 0, 2}, {12, 12, 4, 1}};
         QVERIFY(combineBatches({{0, 9, 0, 1}, {4, 6, 2, 1}, {5, 7, 0, 2}, {8, 9, 0, 2}, {12, 12, 4, 1}, {20, 19, 2, 9}},

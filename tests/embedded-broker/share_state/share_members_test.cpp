@@ -16,6 +16,7 @@ struct ShareRig final : ConsumerFixture, ShareStateLink {
     StartOffsets states; ///< of the group "g"
     bool statesFail = false;
     int initializations = 0;
+    std::int32_t stateEpoch = -1; ///< of the last initialization
 
     explicit ShareRig(std::int32_t maxSize = 200) {
         coordinator.addKind([this, maxSize](const GroupKind::Seams& seams) {
@@ -32,7 +33,8 @@ struct ShareRig final : ConsumerFixture, ShareStateLink {
                 errors[partition] = GroupError::CoordinatorNotAvailable;
         scheduler.after(milliseconds(10), [errors, done = std::move(done)]() mutable { done(errors); });
     }
-    void initialize(const std::string&, std::int32_t, const StartOffsets& offsets, Done done) override {
+    void initialize(const std::string&, std::int32_t epoch, const StartOffsets& offsets, Done done) override {
+        stateEpoch = epoch;
         ++initializations;
         PartitionSet partitions;
         for (const auto& [partition, offset] : offsets) {
@@ -113,6 +115,31 @@ private slots:
         QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 5U);
         QCOMPARE(rig.states.begin()->second, kNoOffset);
         QCOMPARE(rig.states.rbegin()->second, 0); // No record of the added partition is skipped.
+    }
+
+    /// The share coordinator accepts an equal epoch, so the first attempt could otherwise erase later progress.
+    void aSuccessorFencesAnUnfinishedInitialization() {
+        ShareRig rig;
+        const auto joined = rig.beat("a");
+        std::int32_t unfinished = rig.stateEpoch;
+        rig.reload();
+        QVERIFY(rig.beat("a", joined.value().epoch));
+        QCOMPARE(rig.initializations, 2);
+        QVERIFY(rig.stateEpoch > unfinished);
+        QCOMPARE(rig.stored()->epoch, rig.stateEpoch);
+        QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 4U);
+
+        QVERIFY(rig.beat("a", kLeaveEpoch));
+        const auto reset = [&rig] {
+            rig.members().alterOffsets("g", {{{FakeClusterView::idOf("t"), 1}, 7}}, [](const auto&) {});
+            rig.scheduler.run();
+        };
+        reset();
+        unfinished = rig.stateEpoch;
+        rig.reload();
+        reset();
+        QVERIFY(rig.stateEpoch > unfinished);
+        QCOMPARE(rig.stored()->assignmentEpoch, rig.stateEpoch);
     }
 
     void silentMembersAreRemovedAndTheGroupHasALimit() {
