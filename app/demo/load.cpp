@@ -60,16 +60,13 @@ public:
             member->requestStop();
         for (auto& member : m_warehouse)
             member->requestStop();
-        const auto deadline = Clock::now() + std::chrono::seconds(10);
-        for (rd_kafka_t* producer : {m_producer.get(), m_checkout.get()})
-            if (producer != nullptr)
-                rd_kafka_flush(producer, static_cast<int>(std::max<std::int64_t>(0, toMs(deadline - Clock::now()))));
+        flush();
         m_failed = m_produced - m_acknowledged; // What is still unacknowledged is given up.
         const Progress last = progress();
-        m_billing.clear();
-        m_warehouse.clear();
         if (m_events.progress)
             m_events.progress(last);
+        if (m_events.finished)
+            m_events.finished(last);
         return last;
     }
 
@@ -242,6 +239,15 @@ private:
             }
         }
         return {};
+    }
+
+    void flush() {
+        auto deadline = Clock::now() + std::chrono::seconds(10);
+        for (rd_kafka_t* producer : {m_producer.get(), m_checkout.get()})
+            while (producer != nullptr && rd_kafka_flush(producer, 50) == RD_KAFKA_RESP_ERR__TIMED_OUT &&
+                   Clock::now() < deadline)
+                if (m_stop)
+                    deadline = std::min(deadline, Clock::now() + kFlushAfterStop);
     }
 
     /// False: librdkafka's queue is full (the cluster is slower than the load, or away); the message is dropped.

@@ -18,6 +18,9 @@
 
 namespace app::demo {
 
+/// How long run() waits for outstanding acknowledgements once `stop` is set.
+inline constexpr std::chrono::seconds kFlushAfterStop{4};
+
 struct LoadOptions {
     std::string bootstrapServers;
     std::vector<std::pair<std::string, std::string>> properties; ///< librdkafka's, over ours
@@ -49,6 +52,8 @@ struct LoadEvents {
     std::function<void(const Progress&)> progress; ///< every second, and once at the end
     std::function<void(std::int64_t afterMs)> firstAcknowledged;
     std::function<void(const std::string&)> notice; ///< a sentence: topics made, a broker lost
+    /// The final counts. The clients close afterwards, which may never end if the cluster has gone.
+    std::function<void(const Progress&)> finished;
 };
 
 /// Makes the topics, then loads. AlreadyExists: topics or groups of these names are there that no demo made; nothing

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <poll.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
@@ -21,7 +22,28 @@ using app::kUsage;
 using app::demo::Progress;
 using nlohmann::ordered_json;
 
+constexpr int kUnfinished = -1;
+
 std::atomic<bool> g_stop{false};
+std::atomic<bool> g_hasDeadline{false};
+std::atomic<int> g_exitCode{kUnfinished};
+
+/// librdkafka can wait without end for a cluster that has gone, so an alarm ends the process. Only the first call
+/// counts. It is safe in a signal handler.
+void exitSoon() {
+    if (!g_hasDeadline.exchange(true))
+        ::alarm(static_cast<unsigned>(app::demo::kFlushAfterStop.count()) + 1);
+}
+
+void onExitDeadline(int) {
+    constexpr std::string_view kMessage = "samsa demo: stopped without waiting for the cluster's answer\n";
+    const int code = g_exitCode;
+    pollfd errors{STDERR_FILENO, POLLOUT, 0};
+    if (code == kUnfinished && ::poll(&errors, 1, 0) == 1) {
+        [[maybe_unused]] const auto written = ::write(STDERR_FILENO, kMessage.data(), kMessage.size());
+    }
+    ::_exit(code == kUnfinished ? kFailure : code);
+}
 
 /// JSON lines for a program that watches, sentences for a person.
 class Report {
@@ -138,7 +160,12 @@ int main(int argc, char** argv) {
         return code;
 
     struct sigaction action{};
-    action.sa_handler = [](int) { g_stop = true; };
+    action.sa_handler = onExitDeadline;
+    ::sigaction(SIGALRM, &action, nullptr);
+    action.sa_handler = [](int) {
+        g_stop = true;
+        exitSoon();
+    };
     for (const int signal : {SIGINT, SIGTERM, SIGHUP})
         ::sigaction(signal, &action, nullptr);
     ::signal(SIGPIPE, SIG_IGN);
@@ -148,12 +175,15 @@ int main(int argc, char** argv) {
     Report report(reportFd, json);
     const app::demo::LoadEvents events{[&](const Progress& now) { report.progress(now); },
                                        [&](std::int64_t afterMs) { report.firstAcknowledged(afterMs); },
-                                       [&](const std::string& sentence) { report.notice(sentence); }};
-    const auto seen = app::demo::run(options, events, g_stop);
-    if (!seen) {
+                                       [&](const std::string& sentence) { report.notice(sentence); },
+                                       [&](const Progress& all) {
+                                           report.summary(all);
+                                           g_exitCode = all.acknowledged > 0 && all.failed == 0 ? kOk : kFailure;
+                                           exitSoon();
+                                       }};
+    if (const auto seen = app::demo::run(options, events, g_stop); !seen) {
         fmt::print(stderr, "samsa demo: {}\n", seen.error().message);
         return kFailure;
     }
-    report.summary(*seen);
-    return seen->acknowledged > 0 && seen->failed == 0 ? kOk : kFailure;
+    return g_exitCode;
 }

@@ -1,6 +1,7 @@
 // Where the demo load does not write: into topics that no demo made, and to clusters that are locked in the window,
 // however they are called.
 #include "models/connections/connection_store.h"
+#include "tests/support/demo_lines.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/socks_server.h"
 #include "tests/support/test_registry.h"
@@ -8,6 +9,7 @@
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QTest>
+#include <csignal>
 
 using namespace models;
 using namespace Qt::StringLiterals;
@@ -110,6 +112,32 @@ private slots:
         const auto nonsense = demo({u"-b"_qs, u"kafka.far:9092"_qs, u"-X"_qs, u"samsa.proxy=carrier-pigeon"_qs});
         QCOMPARE(nonsense.first, 2);
         QVERIFY2(nonsense.second.contains(u"samsa.proxy"_qs), qPrintable(nonsense.second));
+    }
+
+    void aSignalEndsItWhileTheClusterHangs() {
+        tests::ProcessCluster cluster(1, 1);
+        QVERIFY(cluster.start());
+        auto environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"SAMSA_HOME"_s, m_home->path());
+        QProcess load;
+        load.setProcessEnvironment(environment);
+        load.start(QStringLiteral(SAMSA_TEST_PROGRAM),
+                   {u"demo"_s, u"--json"_s, u"-b"_s, QString::fromStdString(cluster.bootstrap())});
+        QJsonObject last;
+        QVERIFY(tests::readUntil(
+            load, last, [](const QJsonObject& line) { return line[u"consumed"][u"billing"].toInteger() > 0; }));
+        cluster.signalNode(1, SIGSTOP);
+        const qint64 produced = last.value(u"produced").toInteger();
+        QVERIFY(tests::readUntil(load, last, [produced](const QJsonObject& line) {
+            return line[u"produced"].toInteger() > produced + 100;
+        }));
+        load.terminate();
+        QVERIFY(load.waitForFinished(10'000));
+        QCOMPARE(load.exitStatus(), QProcess::NormalExit);
+        QCOMPARE(load.exitCode(), 1);
+        const QByteArray rest = load.readAllStandardOutput() + load.readAllStandardError();
+        // On a busy machine, the deadline may come before the summary.
+        QVERIFY2(rest.contains("\"finished\"") || rest.contains("stopped without waiting"), rest.constData());
     }
 
     void aClusterOfItsOwnIsLoadedAgainAndAgain() {
