@@ -19,29 +19,66 @@ struct SecretSpan {
     qsizetype length = 0;
 };
 
-/// The secrets inside a longer text, in order: in a URL, a connection string, JSON or an HTTP header.
-QList<SecretSpan> embeddedSecrets(const QString& text) {
-    // Every alternative puts the secret into group 1.
-    static const QRegularExpression pattern(
-        uR"re((?|://[^/:@\s]{0,256}:([^\s/]{1,1024})@)re"
-        uR"re(|jdbc:oracle:\w{1,8}:[^/@:\s]{1,256}/([^@\s]{1,1024})@)re"
-        uR"re(|authorization["']?\s?[=:]\s?["']?(?:bearer|basic|token)\s([^\s,;|"']+))re"
-        uR"re(|(?:password|passwd|pwd|passphrase|secret|token|(?:api|access|account|private|secret)[-_.]?key|\bsig))re"
-        uR"re((?:["']\s?:|\s?=|(?<=-key|-token):)\s?(?|"((?:[^"\\]|\\.)++)"|'([^']+)'|\{([^}]+)\}|([^&;\s"']+))))re"_s,
-        QRegularExpression::CaseInsensitiveOption);
+/// A setting holds one value. In prose, such as a trace, a space also ends a secret.
+enum class TextKind { Prose, Setting };
+
+/// Each pattern puts the secret into group 1.
+QList<QRegularExpression> secretPatterns(TextKind kind) {
+    const QString name = uR"re((?:password|passwd|pwd|passphrase|secret|token|\bsig|(?<=[?&;])pass)re"
+                         uR"re(|(?:api|access|account|private|secret|subscription|functions)[-_.]?key))re"_s;
+    QStringList patterns{
+        // The login in a URL. SQL Server's ://host:1433;user=a@b is none.
+        uR"re(://[^/:@\s]{0,256}:(?!\d{1,5};\w+=)([^\s/]{1,1024})@)re"_s,
+        uR"re(https?://([^/:@\s?#"']{1,1024})@)re"_s,
+        uR"re(jdbc:oracle:\w{1,8}:[^/@:\s]{1,256}/(?|"([^"]{1,1024})"|([^@\s]{1,1024}))@)re"_s,
+        uR"re([?&](?:key|code|auth|[\w-]{0,32}(?:signature|credentials?))=([^&\s"']+))re"_s,
+        uR"re(authorization["']?\s?[=:]\s?["']?(?:bearer|basic|token|apikey|splunk)\s([^\s,;|"']+))re"_s,
+        uR"re(-----BEGIN [A-Z ]{0,32}PRIVATE KEY-----((?:[^-]++|-(?!----))++))re"_s,
+        name + uR"re((?:\\?["']\s{0,8}:|\s{0,8}=|(?<=-key|-token|apikey):)\s{0,8})re"
+               uR"re((?|"((?:[^"\\]++|\\.)++)"|\\"(.{1,4096}?)\\"|'((?:[^'\\]++|\\.|'')++)'|'([^']+)')re"
+               uR"re(|\{((?:[^}]++|\}\})++)\}|\{([^}]+)\}|([^&;\s"']+)))re"_s};
+    if (kind == TextKind::Setting)
+        patterns += {
+            // A password with a slash or a space, unless the text reads as a host and its port.
+            uR"re(://[^/:@\s\[{;?]{0,256}:(?!\d{1,5}[/,;?\s]|\$\{)([^@\r\n]{1,1024}(?:@[^@?;=,\s]{0,256}(?=@))*)@)re"_s,
+            // These values end only at the separator of a connection string, of a URL's query or of lines.
+            uR"re((?:;|^(?=[^=;]{1,64}=[^=;]*;))\s?[\w.-]{0,64}?)re"_s + name + uR"re(\s?=\s?([^;\s"'{][^;\r\n]*))re"_s,
+            uR"re([?&][\w.-]{0,64}?)re"_s + name + uR"re(=([^&\s"'{][^&\r\n]*))re"_s,
+            name + uR"re(: +(?|"([^"]+)"|'([^']+)'|([^\s"'][^,|\r\n]*)))re"_s};
+    QList<QRegularExpression> compiled;
+    compiled.reserve(patterns.size());
+    for (const auto& pattern : std::as_const(patterns))
+        compiled.append(QRegularExpression(pattern, QRegularExpression::CaseInsensitiveOption));
+    return compiled;
+}
+
+/// The secrets inside a longer text, in order: in a URL, a connection string, JSON or an HTTP header. Matches that
+/// overlap are joined, so that no reading of an ambiguous text leaves a part visible.
+QList<SecretSpan> embeddedSecrets(const QString& text, TextKind kind = TextKind::Setting) {
+    static const auto inProse = secretPatterns(TextKind::Prose);
+    static const auto inSettings = secretPatterns(TextKind::Setting);
+    if (!text.contains(u'=') && !text.contains(u':') && !text.contains(u"-----"))
+        return {};
+    QList<SecretSpan> found;
+    for (const auto& pattern : kind == TextKind::Prose ? inProse : inSettings)
+        for (auto matches = pattern.globalMatch(text); matches.hasNext();)
+            if (const auto match = matches.next(); !isReference(match.captured(1)))
+                found.append({match.capturedStart(1), match.capturedLength(1)});
+    std::ranges::sort(found, {}, &SecretSpan::start);
     QList<SecretSpan> spans;
-    if (!text.contains(u'=') && !text.contains(u':'))
-        return spans;
-    for (auto matches = pattern.globalMatch(text); matches.hasNext();)
-        if (const auto match = matches.next(); !isReference(match.captured(1)))
-            spans.append({match.capturedStart(1), match.capturedLength(1)});
+    for (const auto& span : std::as_const(found)) {
+        if (spans.isEmpty() || span.start > spans.last().start + spans.last().length)
+            spans.append(span);
+        else
+            spans.last().length = std::max(spans.last().length, span.start + span.length - spans.last().start);
+    }
     return spans;
 }
 
-QString withoutEmbeddedSecrets(const QString& text) {
+QString withoutEmbeddedSecrets(const QString& text, TextKind kind) {
     QString masked;
     qsizetype copied = 0;
-    for (const auto& span : embeddedSecrets(text)) {
+    for (const auto& span : embeddedSecrets(text, kind)) {
         masked += text.sliced(copied, span.start - copied) + kMask;
         copied = span.start + span.length;
     }
@@ -118,7 +155,7 @@ bool hasMask(const QString& value) {
 }
 
 QString maskedValue(const QString& name, const QString& value, const QSet<QString>& passwords) {
-    return isWhollySecret(name, value, passwords) ? QString(kMask) : withoutEmbeddedSecrets(value);
+    return isWhollySecret(name, value, passwords) ? QString(kMask) : withoutEmbeddedSecrets(value, TextKind::Setting);
 }
 
 Config maskedConfig(const Config& config, const QSet<QString>& passwords) {
@@ -136,8 +173,10 @@ QStringList secretsOf(const Config& config, const QSet<QString>& passwords) {
             if (setting.key().endsWith(u"user.info"))
                 secrets.append(setting->section(u':', 1));
         }
-        for (const auto& span : embeddedSecrets(*setting))
-            secrets.append(setting->sliced(span.start, span.length));
+        // A driver may read a shorter password from the setting than the one that is masked there.
+        for (const TextKind kind : {TextKind::Setting, TextKind::Prose})
+            for (const auto& span : embeddedSecrets(*setting, kind))
+                secrets.append(setting->sliced(span.start, span.length));
     }
     secrets.removeAll(QString());
     secrets.removeDuplicates();
@@ -153,7 +192,7 @@ QString maskedText(const QString& text, const QStringList& secrets) {
     for (const auto& secret : std::as_const(longestFirst))
         if (!secret.isEmpty())
             masked = withoutSecret(masked, secret);
-    return withoutEmbeddedSecrets(masked);
+    return withoutEmbeddedSecrets(masked, TextKind::Prose);
 }
 
 Result<Config> withSecretsRestored(const Config& edited, const Config& current, const QSet<QString>& passwords) {

@@ -57,6 +57,31 @@ private slots:
         row("headers", "Accept: a|Authorization: Bearer s3", "Accept: a|Authorization: Bearer #");
         row("http.headers", "X-Auth-Token: s3", "X-Auth-Token: #");
         row("body", "{\"client_secret\": \"s 3\"}", "{\"client_secret\": \"#\"}");
+        row("slash", "mongodb://app:s/3 x@db/shop?appName=a@b", "mongodb://app:#@db/shop?appName=a@b");
+        row("slash.and.at", "postgres://app:s@3/x@db/shop", "postgres://app:#@db/shop");
+        row("two.urls", "http://a:s3@one/,http://b:s4@two/", "http://a:#@one/,http://b:#@two/");
+        row("port.and.at", "jdbc:sqlserver://db:1433;user=a;password=s@3;x=1",
+            "jdbc:sqlserver://db:1433;user=a;password=#;x=1");
+        row("space", "Server=db;Password=s 3&'x;Encrypt=true", "Server=db;Password=#;Encrypt=true");
+        row("first", "Pwd=s 3;Server=db", "Pwd=#;Server=db");
+        row("brace", "jdbc:sqlserver://db;password={s}}3};x=1", "jdbc:sqlserver://db;password={#};x=1");
+        row("query", "jdbc:postgresql://db/shop?sslpassword=s 3;x&ssl=1",
+            "jdbc:postgresql://db/shop?sslpassword=#&ssl=1");
+        row("api.url", "https://example.org/v1?key=s3&q=1&code=s4", "https://example.org/v1?key=#&q=1&code=#");
+        row("dsn", "https://s3@example.org/1", "https://#@example.org/1");
+        row("oracle.quoted", "jdbc:oracle:thin:app/\"s@ 3\"@db", "jdbc:oracle:thin:app/\"#\"@db");
+        row("login", "Module required username=\"a\" password  =  \"s 3\";",
+            "Module required username=\"a\" password  =  \"#\";");
+        row("login.escaped", "Module required password=\\\"s 3\\\";", "Module required password=\\\"#\\\";");
+        row("login.quote", "Module required password='s\\'3';", "Module required password='#';");
+        row("yaml", "user: a\npassword: s 3\nport: 1", "user: a\npassword: #\nport: 1");
+        row("tls.identity", "-----BEGIN PRIVATE KEY-----\ns3\n-----END PRIVATE KEY-----",
+            "-----BEGIN PRIVATE KEY-----#-----END PRIVATE KEY-----");
+        row("plain.url", "https://example.org:8443/users/a@b");
+        row("plain.hosts", "mongodb://one:27017,two:27017/shop?appName=a@b");
+        row("plain.storage", "abfss://files@account.example.org/a");
+        row("plain.references", "https://${env:HOST}/a@b");
+        row("reference.first", "jdbc:x://db?password=${env:P}&user=a");
         row("connection.password", "${file:/run/secrets.properties:db}");
         row("other.url", "jdbc:mysql://db/shop?password=${env:PASSWORD}");
         row("basic.auth.credentials.source", "USER_INFO");
@@ -82,6 +107,9 @@ private slots:
         QCOMPARE(codeOf(withSecretsRestored({{u"password"_s, u"********x"_s}}, {{u"password"_s, u"s3"_s}})),
                  u"Invalid");
         QCOMPARE(maskedText(u"postgresql rejects postgres"_s, {u"postgres"_s}), u"postgresql rejects ********");
+        const auto secrets = secretsOf({{u"url"_s, u"jdbc:x://db;password=s 3"_s}});
+        QCOMPARE(maskedText(u"jdbc:x://db;password=s 3 is refused"_s, secrets),
+                 u"jdbc:x://db;password=******** is refused");
     }
 
     void filesMayBeJsonOrProperties() {
