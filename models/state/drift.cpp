@@ -173,7 +173,7 @@ operations::Answer driftAnswer(const Drift& drift) {
               textOrNullCell(each.note)}});
     section.emptyText = drift.gaps.isEmpty() ? Text::tr("The cluster matches the file.")
                                              : Text::tr("What could be read matches the file.");
-    operations::Answer answer{{}, drift.notes, drift.differences.isEmpty(), drift};
+    operations::Answer answer{{}, drift.notes, drift.differences.isEmpty() && drift.gaps.isEmpty(), drift};
     for (const auto& gap : drift.gaps)
         answer.notes.append(gap.text);
     if (!drift.gaps.isEmpty())

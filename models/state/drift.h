@@ -51,7 +51,7 @@ struct Drift {
 Result<Drift> findDrift(operations::Context& context, const ClusterState& declared, const ApplyOptions& options = {});
 
 /// What the query "state plan" returns: the section "drift", with the Drift as its `detail`. It is not `ok` if there is
-/// any difference.
+/// any difference or gap.
 operations::Answer driftAnswer(const Drift& drift);
 
 } // namespace models::state

@@ -5,6 +5,7 @@
 #include "models/client/config_scope.h"
 #include "models/connect/connect_client.h"
 #include "models/maintenance/quotas.h"
+#include "models/providers/provider_admin.h"
 #include "models/registry/subject_client.h"
 #include "models/state/acl_words.h"
 #include "models/state/bulk_topics.h"
@@ -158,6 +159,26 @@ private:
         return all;
     }
 
+    [[nodiscard]] bool isDeclaredTopic(const QString& name) const {
+        return m_declared != nullptr && m_declared->topics && m_declared->topics->contains(name);
+    }
+
+    /// A provider lists every topic, whatever the login may describe. If it lists exactly the topics in the scope that
+    /// the login sees, none is hidden.
+    bool providerConfirms(const QStringList& seen) {
+        auto& provider = providers::providerOf(m_context);
+        if (provider.name().isEmpty())
+            return false;
+        const auto ids = provider.resourceIds();
+        if (!ids)
+            return false;
+        QStringList listed = ids->topics.keys();
+        listed.removeIf([this](const QString& name) {
+            return !m_scope.includes(name) || (isInternalTopic(name) && !isDeclaredTopic(name));
+        });
+        return QSet<QString>(listed.cbegin(), listed.cend()) == QSet<QString>(seen.cbegin(), seen.cend());
+    }
+
     Result<void> readTopics() {
         QMap<QString, Topic> all;
         QStringList internal;
@@ -165,9 +186,7 @@ private:
         for (const auto& topic : std::as_const(m_read.metadata.topics)) {
             if (!m_scope.includes(topic.name))
                 continue;
-            const bool isDeclared =
-                m_declared != nullptr && m_declared->topics && m_declared->topics->contains(topic.name);
-            if ((topic.internal || isInternalTopic(topic.name)) && !isDeclared) {
+            if ((topic.internal || isInternalTopic(topic.name)) && !isDeclaredTopic(topic.name)) {
                 if (!topic.name.startsWith(u'_'))
                     internal.append(topic.name);
             } else if (topic.partitions.isEmpty()) {
@@ -198,7 +217,7 @@ private:
         }
         addGap(Kind::Topics, failed, Text::tr("These topics could not be read completely: %1 (%2)."));
         const Certainty visibility = changes::topicVisibility(m_context);
-        m_read.mayHideTopics = !visibility.isExact();
+        m_read.mayHideTopics = !visibility.isExact() && !providerConfirms(all.keys());
         if (m_read.mayHideTopics)
             m_read.state.gaps.append(
                 {Kind::Topics, Text::tr("Topics may be missing, because %1.").arg(visibility.reason)});

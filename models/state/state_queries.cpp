@@ -53,8 +53,11 @@ Result<operations::Answer> planQuery(const operations::Arguments& arguments, ope
     if (arguments.flag(u"ignore-unlisted"_s))
         drift.differences.removeIf([](const Difference& each) { return each.action == Difference::Action::Unlisted; });
     auto answer = driftAnswer(drift);
-    if (arguments.flag(u"ignore-unlisted"_s))
+    if (arguments.flag(u"ignore-unlisted"_s)) {
         answer.sections.first().emptyText = Text::tr("The cluster has everything that the file lists.");
+        // Whatever the file lists and could not be read is a difference, so a gap can hide only what is unlisted.
+        answer.ok = drift.differences.isEmpty();
+    }
     return answer;
 }
 
@@ -109,7 +112,8 @@ void declareStateQueries(operations::Registry& registry) {
                                    .help = Text::tr("Do not count what only the cluster has as drift.")};
     registry.add({.id = u"state plan"_s,
                   .title = Text::tr("Show how a cluster differs from a state file"),
-                  .description = Text::tr("It changes nothing. The exit code is 3 if there is any drift."),
+                  .description = Text::tr("It changes nothing. The exit code is 3 if there is any drift, or if what "
+                                          "could not be read may hide some."),
                   .parameters = applyParameters() << ignoreUnlisted,
                   .examples = {{u"state.yaml"_s}, {u"state.yaml"_s, u"--prefix"_s, u"shop."_s, u"--prune"_s}},
                   .query = planQuery});

@@ -42,6 +42,48 @@ class ProviderChangesTest : public QObject {
             [&] { return wire::AdminClient(m_cluster->login(user, password)).metadata().has_value(); }, 20'000);
     }
 
+    /// Exports the topics with this prefix, and prunes one that was created afterwards.
+    void exportAndPrune(tests::FakeManaged& provider, const QString& prefix) {
+        const ManagedRig rig(m_cluster->attach(provider));
+        const QString file = m_cluster->settingsFile(rig.cluster.config);
+        const auto run = [&file](const QString& line) { return tests::samsa(line.split(u' ') << u"-F"_s << file); };
+        const auto create = [&](const QString& name) {
+            operations::Arguments arguments;
+            arguments.add(u"partitions"_s, u"1"_s);
+            arguments.add(u"name"_s, prefix + name);
+            return rig.run("topic create", arguments);
+        };
+        const auto exists = [&](const QString& name) {
+            return !m_cluster->setting(prefix + name, u"retention.ms"_s).isEmpty();
+        };
+        const QString exporting = u"state export --kind topics --prefix "_s + prefix;
+        VERIFY_SEEN(create(u"kept"_s));
+        tests::Outcome complete;
+        QTRY_VERIFY2_WITH_TIMEOUT((complete = run(exporting)).code == 0, complete.err, 20'000);
+        const QString state = m_cluster->write(u"state.yaml"_s, complete.out);
+        VERIFY_SEEN(create(u"old"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(run(u"state apply %1 --prune --yes"_s.arg(state)).code == 0 && !exists(u"old"_s),
+                                 20'000);
+        QTRY_VERIFY(exists(u"kept"_s));
+
+        // The provider lists this topic, but Kafka hides it from the login.
+        VERIFY_SEEN(create(u"hidden"_s));
+        operations::Arguments denial;
+        denial.add(u"principal"_s, u"heroku"_s);
+        denial.add(u"operation"_s, u"All"_s);
+        denial.add(u"deny"_s, u"true"_s);
+        denial.add(u"topic"_s, prefix + u"hidden"_s);
+        VERIFY_SEEN(m_cluster->admin->run("acl add", denial));
+        QTRY_VERIFY_WITH_TIMEOUT(run(exporting).out.contains("incomplete: [topics]"), 20'000);
+        QCOMPARE(run(u"state plan "_s + state).code, 3);
+        run(u"state apply %1 --prune --yes"_s.arg(state));
+        QVERIFY(exists(u"hidden"_s));
+
+        // A provider that refuses to answer confirms nothing, not even that a prefix has no topics.
+        provider.failNext({}, provider.refusal(403, u"forbidden"_s), 1000);
+        QCOMPARE(run(exporting + u"none"_s).code, 3);
+    }
+
 private slots:
     void initTestCase() {
         m_cluster = std::make_unique<tests::ManagedCluster>();
@@ -173,6 +215,15 @@ private slots:
         outcome = run(u"replay -t c1 --to-topic c2 --create-topics --without-transactions --yes"_s);
         QVERIFY2(outcome.code == 0, outcome.out + outcome.err);
         QCOMPARE(heroku.topic(u"c2"_s).value(u"retention_time_ms").toInteger(), 172'800'000);
+    }
+
+    void aProvidersListOfTopicsCompletesTheState() {
+        tests::FakeHeroku heroku;
+        exportAndPrune(heroku, u"ph-"_s);
+        tests::FakeAiven aiven;
+        exportAndPrune(aiven, u"pa-"_s);
+        tests::FakeOvh ovh;
+        exportAndPrune(ovh, u"po-"_s);
     }
 
     void aivenTopicsSurvive501AndSlowReads() {

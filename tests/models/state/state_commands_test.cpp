@@ -149,6 +149,13 @@ private slots:
         QVERIFY(!partial.out.contains("acls:") && partial.err.contains("ACLs could not be read"));
         QVERIFY(apply(partial.out, u"--prune"_s).json().contains(u"nothingToDo"));
         QCOMPARE(drift("topics: {shop.orders: {}}\nacls: []\n", alice), u"unknown shop.orders; unknown");
+        // The topic shop.orders is hidden, so the plan cannot know that the file lacks it.
+        const QByteArray none = "prefixes: [shop.]\ntopics: {}\n";
+        const auto unsure = samsa(u"state plan - "_s + alice, none);
+        VERIFY_EXIT(unsure, 3);
+        QVERIFY((unsure.out + unsure.err).contains("Topics may be missing"));
+        VERIFY_EXIT(samsa(u"state plan - --ignore-unlisted "_s + alice, none), 0);
+        VERIFY_EXIT(samsa(u"state plan - --ignore-unlisted "_s + alice, "topics: {shop.orders: {}}\n"), 3);
 
         m_worker.setTrouble(tests::FakeConnect::Trouble::Unreachable);
         const auto down = samsa(u"state export -c dev --kind topics --kind connectors"_s);
