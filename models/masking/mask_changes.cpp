@@ -122,7 +122,8 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
         plan.consequences = {
             Text::tr("Lists, exports, copies to other clusters, commands and assistants get masked values."),
             Text::tr("Messages in which the field cannot be found for certain are withheld."),
-            Text::tr("Dead letter topics and keys that repeat the value need rules of their own.")};
+            Text::tr("Dead-letter and retry topics that are named after the topic are masked, too. Those with other "
+                     "names, and keys that repeat the value, need rules of their own.")};
     }
     plan.consequences.append(Text::tr("The rules are kept on this computer. The cluster is not changed."));
     if (!undo.rules.isEmpty()) {

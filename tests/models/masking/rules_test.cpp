@@ -69,6 +69,7 @@ private slots:
         const auto replacing =
             rig.plan("mask add", {{"topic", "orders"}, {"field", "value.a=last4"}, {"field", "key"}});
         QCOMPARE(replacing->typeToConfirm, u"dev"_s);
+        QVERIFY(replacing->consequences.join(u' ').contains(u"named after the topic are masked, too"));
         QVERIFY(rig.apply(*replacing));
         QCOMPARE(savedIn(rig), u"key value.a=last4"_s);
         QVERIFY(rig.undo());
