@@ -5,12 +5,20 @@
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
 
+#include <mutex>
+
 using namespace Qt::StringLiterals;
 
 namespace models::topics {
 namespace {
 
 using ReplicaSizes = QHash<std::pair<int, client::TopicPartition>, qint64>; ///< By broker and partition.
+
+/// The leaders that did not answer. The threads that plan a large batch share it.
+struct SilentLeaders {
+    std::mutex mutex;
+    QHash<int, Error> errors;
+};
 
 ReplicaSizes readReplicaSizes(operations::Context& context) {
     ReplicaSizes sizes;
@@ -97,8 +105,9 @@ QString TopicContents::whyUncounted() const {
 
 QHash<QString, TopicContents> contentsOf(operations::Context& context, const TopicList& topics) {
     // A plan for many topics waits only once for a broker that hangs.
-    const auto silent = context.once(u"silent-leaders"_s, [] { return std::make_shared<QHash<int, Error>>(); });
+    const auto silent = context.once(u"silent-leaders"_s, [] { return std::make_shared<SilentLeaders>(); });
     QHash<QString, TopicContents> all;
+    std::unique_lock lock(silent->mutex);
     for (const auto* topic : topics) {
         auto& contents = all[topic->name];
         for (const auto& state : topic->partitions) {
@@ -106,19 +115,21 @@ QHash<QString, TopicContents> contentsOf(operations::Context& context, const Top
             if (state.leader < 0)
                 partition.error = Error{ErrorCode::Unreachable, client::partitionName({topic->name, state.partition}),
                                         Text::tr("no leader")};
-            else if (silent->contains(state.leader))
-                partition.error = silent->value(state.leader);
+            else if (silent->errors.contains(state.leader))
+                partition.error = silent->errors.value(state.leader);
         }
     }
+    lock.unlock();
     readOffsets(context, client::OffsetAt::Earliest, all);
     readOffsets(context, client::OffsetAt::Latest, all);
+    lock.lock();
     for (const auto* topic : topics) {
         const auto& partitions = all[topic->name].partitions;
         for (const auto& state : topic->partitions) {
             const auto error = partitions.value(state.partition).error;
             if (error && error->kafkaCode <= 0 &&
                 (error->code == ErrorCode::TimedOut || error->code == ErrorCode::Unreachable))
-                silent->insert(state.leader, *error);
+                silent->errors.insert(state.leader, *error);
         }
     }
     return all;
