@@ -1083,6 +1083,13 @@
     <translation>Source für %1 schreiben</translation></message>
 </context>
 <context>
+  <name>Attempt</name>
+  <message><source>%1-%2 at offset %3</source>
+    <translation>%1-%2 bei Offset %3</translation></message>
+  <message><source>request to the cluster</source>
+    <translation>Anfrage an den Cluster</translation></message>
+</context>
+<context>
   <name>ChangeFlow</name>
   <message><source>It may have been partly applied.</source>
     <translation>Es wurde möglicherweise teilweise angewendet.</translation></message>
@@ -4012,11 +4019,13 @@
 <context>
   <name>Engine</name>
   <message><source>%1 % of them</source>
-    <translation>%1 % davon</translation></message>
+    <translation>%1 % der Anfragen</translation></message>
   <message><source>%1 ("%2")</source>
     <translation>%1 („%2“)</translation></message>
   <message><source>%1 (%2)</source>
     <translation>%1 (%2)</translation></message>
+  <message><source>%1 (client %2)</source>
+    <translation>%1 (Client %2)</translation></message>
   <message><source>%1 (in Java's spelling; this client's library is unknown)</source>
     <translation>%1 (in der Schreibweise von Java; die Bibliothek dieses Clients ist unbekannt)</translation></message>
   <message><source>%1 The cause may be %2.</source>
@@ -4025,10 +4034,18 @@
     <translation>%1 nach %2</translation></message>
   <message><source>%1 and %2</source>
     <translation>%1 und %2</translation></message>
+  <message><source>%1 and %2 more</source><comment>an error code, and a number of other errors</comment>
+    <translation>%1 und %2 weitere</translation></message>
+  <message><source>%1 applies to clients; between brokers, %2 takes --for, --one-way and --like-kafka</source>
+    <translation>%1 gilt für Clients; zwischen Brokern erlaubt %2 nur --for, --one-way und --like-kafka</translation></message>
   <message><source>%1 asked for a rebalance</source>
     <translation>%1 hat ein Rebalancing angefordert</translation></message>
   <message><source>%1 because %2</source><comment>a change of partitions, and its cause</comment>
     <translation>%1. Grund: %2</translation></message>
+  <message><source>%1 cannot be moved to %2: %3</source>
+    <translation>%1 lässt sich nicht nach %2 verschieben: %3</translation></message>
+  <message><source>%1 cannot be read from byte %2 on (%3).</source>
+    <translation>%1 ist ab Byte %2 nicht lesbar (%3).</translation></message>
   <message><source>%1 changed its subscription</source>
     <translation>%1 hat das Abonnement geändert</translation></message>
   <message><source>%1 commits after every message</source>
@@ -4037,6 +4054,8 @@
     <translation>%1 Commits in Folge rückten Gruppe %2 um je eine Nachricht vor</translation></message>
   <message><source>%1 d</source>
     <translation>%1 Tg.</translation></message>
+  <message><source>%1 does not start with errors.deadletterqueue.topic.name.prefix, which is '%2'</source>
+    <translation>%1 beginnt nicht mit errors.deadletterqueue.topic.name.prefix („%2“)</translation></message>
   <message><source>%1 ends without leaving its group</source>
     <translation>%1 endet, ohne die Gruppe zu verlassen</translation></message>
   <message><source>%1 from %2 are duplicated</source>
@@ -4051,16 +4070,50 @@
     <translation>%1 haben neue Leader von außerhalb der ISR erhalten</translation></message>
   <message><source>%1 h</source>
     <translation>%1 Std.</translation></message>
+  <message><source>%1 has no leader</source>
+    <translation>%1 hat keinen Leader</translation></message>
+  <message><source>%1 has no leader that is running</source>
+    <translation>%1 hat keinen laufenden Leader</translation></message>
+  <message><source>%1 has no other in-sync replica that could replace its leader</source>
+    <translation>%1 hat kein anderes synchrones Replikat, das den Leader ersetzen könnte</translation></message>
   <message><source>%1 has stopped fetching</source>
     <translation>%1 ruft nichts mehr ab</translation></message>
+  <message><source>%1 held [%2, %3) at the start, though records up to %4 were committed</source>
+    <translation>%1 enthielt beim Start [%2, %3), obwohl Records bis %4 committet waren</translation></message>
   <message><source>%1 held up group %2 until the session timeout.</source>
     <translation>Gruppe %2 wurde durch %1 bis zum Session-Timeout aufgehalten.</translation></message>
   <message><source>%1 in process %2</source>
     <translation>%1 in Prozess %2</translation></message>
+  <message><source>%1 is being reassigned; try again afterwards</source>
+    <translation>%1 wird gerade neu zugewiesen; versuchen Sie es danach erneut</translation></message>
+  <message><source>%1 is damaged from byte %2 to %3</source>
+    <translation>%1 ist von Byte %2 bis %3 beschädigt</translation></message>
+  <message><source>%1 is damaged from offset %2 on, and no other replica is in sync: it cannot be repaired until one is</source>
+    <translation>%1 ist ab Offset %2 beschädigt, und kein anderes Replikat ist synchron: Bis dahin ist keine Reparatur möglich</translation></message>
+  <message><source>%1 is damaged or an older copy: its latest entries are missing</source>
+    <translation>%1 ist beschädigt oder eine ältere Kopie: Die neuesten Einträge fehlen</translation></message>
+  <message><source>%1 is damaged: %2</source>
+    <translation>%1 ist beschädigt: %2</translation></message>
+  <message><source>%1 is damaged: it ended at %2, and the records from %3 on will be fetched again from the quorum</source>
+    <translation>%1 ist beschädigt: Das Log endete bei %2, und die Records ab %3 werden erneut vom Quorum abgerufen</translation></message>
+  <message><source>%1 is damaged: the record batch at offset %2, byte %3, is not what was written: %4</source>
+    <translation>%1 ist beschädigt: Der Record-Batch an Offset %2, Byte %3, entspricht nicht dem, was geschrieben wurde: %4</translation></message>
+  <message><source>%1 is given twice</source>
+    <translation>%1 ist doppelt angegeben</translation></message>
+  <message><source>%1 is missing</source>
+    <translation>%1 fehlt</translation></message>
+  <message><source>%1 is missing, though records up to %2 were committed in it: restoring it from its leader</source>
+    <translation>%1 fehlt, obwohl darin Records bis %2 committet waren, und wird vom Leader wiederhergestellt</translation></message>
+  <message><source>%1 is not compacted; set its cleanup.policy to compact first</source>
+    <translation>%1 verwendet keine Compaction; setzen Sie zuerst cleanup.policy auf compact</translation></message>
+  <message><source>%1 is the name of an internal topic</source>
+    <translation>%1 ist der Name eines internen Topics</translation></message>
   <message><source>%1 joined</source>
     <translation>%1 ist beigetreten</translation></message>
   <message><source>%1 keeps creating producers</source>
     <translation>%1 erstellt ständig neue Producer</translation></message>
+  <message><source>%1 lacks its records below offset %2</source>
+    <translation>in %1 fehlen die Records vor Offset %2</translation></message>
   <message><source>%1 left</source><comment>a member of a group</comment>
     <translation>%1 ist ausgetreten</translation></message>
   <message><source>%1 left</source><comment>time</comment>
@@ -4081,10 +4134,22 @@
     <translation>%1 hat max.poll.interval.ms überschritten</translation></message>
   <message><source>%1 ms</source>
     <translation>%1 ms</translation></message>
+  <message><source>%1 must be a whole number from %2 to %3, not '%4'</source>
+    <translation>%1 muss eine ganze Zahl von %2 bis %3 sein, nicht „%4“</translation></message>
+  <message><source>%1 needs %2, as in '%3'</source>
+    <translation>%1 braucht %2, etwa „%3“</translation></message>
+  <message><source>%1 needs Samsa's engine; this cluster runs Apache Kafka, where the faults are kill, pause and restart</source>
+    <translation>%1 erfordert Samsas Engine; dieser Cluster läuft mit Apache Kafka, wo es nur die Störungen kill, pause und restart gibt</translation></message>
+  <message><source>%1 needs a value: %2</source>
+    <translation>%1 braucht einen Wert: %2</translation></message>
+  <message><source>%1 needs one broker, as in '%2 2'</source>
+    <translation>%1 braucht genau einen Broker, etwa „%2 2“</translation></message>
   <message><source>%1 of user %2</source>
     <translation>%1 des Benutzers %2</translation></message>
+  <message><source>%1 or %2</source>
+    <translation>%1 oder %2</translation></message>
   <message><source>%1 partition %2</source>
-    <translation>%1, Partition %2</translation></message>
+    <translation>%1 (Partition %2)</translation></message>
   <message><source>%1 polls too slowly</source>
     <translation>%1 pollt zu langsam</translation></message>
   <message><source>%1 put the key with hash %2 into partition %3, in the batch at offset %4</source>
@@ -4103,14 +4168,24 @@
     <translation>%1 hat %2 übersprungen</translation></message>
   <message><source>%1 skipped at least %2</source>
     <translation>%1 hat mindestens %2 übersprungen</translation></message>
+  <message><source>%1 takes no value</source>
+    <translation>%1 erlaubt keinen Wert</translation></message>
   <message><source>%1 times</source>
     <translation>%1-mal</translation></message>
   <message><source>%1 uses %2 and %3 uses %4, so the messages of a key lose their order.</source>
     <translation>%1 verwendet %2 und %3 verwendet %4, daher verlieren die Nachrichten eines Keys ihre Reihenfolge.</translation></message>
   <message><source>%1 was already rebalancing</source>
     <translation>%1 war bereits im Rebalancing</translation></message>
+  <message><source>%1 was damaged: refetching records from offset %2 to %3 from leader %4</source>
+    <translation>%1 war beschädigt: Die Records von Offset %2 bis %3 werden erneut von Leader %4 abgerufen</translation></message>
+  <message><source>%1 was in sync on this broker but is missing from disk: restoring it from its leader</source>
+    <translation>%1 war auf diesem Broker synchron, fehlt aber auf dem Datenträger und wird vom Leader wiederhergestellt</translation></message>
+  <message><source>%1 was not carried out: %2</source>
+    <translation>%1 wurde nicht ausgeführt: %2</translation></message>
   <message><source>%1 was removed from its group</source>
     <translation>%1 wurde aus der Gruppe entfernt</translation></message>
+  <message><source>%1 was removed while the log was read.</source>
+    <translation>%1 wurde entfernt, während das Log gelesen wurde.</translation></message>
   <message><source>%1 without a fault</source>
     <translation>%1 ohne Störung</translation></message>
   <message><source>%1 writes with acks=%2</source>
@@ -4119,8 +4194,16 @@
     <translation>%1 schreibt ohne Idempotenz</translation></message>
   <message><source>%1, %2</source><comment>conditions of a fault</comment>
     <translation>%1, %2</translation></message>
+  <message><source>%1, %2</source><comment>names in a list</comment>
+    <translation>%1, %2</translation></message>
   <message><source>%1, %2</source><comment>numbers of brokers</comment>
     <translation>%1, %2</translation></message>
+  <message><source>%1, %2</source><comment>parts of a request's summary</comment>
+    <translation>%1, %2</translation></message>
+  <message><source>%1, %2, %3</source><comment>batches, records and their compression</comment>
+    <translation>%1, %2, %3</translation></message>
+  <message><source>%1, %2, %3, and part of another batch</source>
+    <translation>%1, %2, %3 und ein Teil eines weiteren Batches</translation></message>
   <message><source>%1, as far as was seen</source>
     <translation>%1, soweit beobachtet</translation></message>
   <message><source>%1, before a rewind</source>
@@ -4129,12 +4212,34 @@
     <translation>%1, bevor das Topic neu erstellt wurde</translation></message>
   <message><source>%1, generation %2: %3</source>
     <translation>%1, Generation %2: %3</translation></message>
+  <message><source>%1, stored twice</source>
+    <translation>%1, doppelt gespeichert</translation></message>
+  <message><source>%1. A script also has heal, like-kafka, start and resume, and a line may begin with at, every or when</source>
+    <translation>%1. Ein Skript kennt außerdem heal, like-kafka, start und resume, und eine Zeile darf mit at, every oder when beginnen</translation></message>
+  <message><source>%1. Missing records are restored from other replicas; a partition with a single replica loses them.</source>
+    <translation>%1. Fehlende Records werden aus anderen Replikaten wiederhergestellt; eine Partition mit nur einem Replikat verliert sie.</translation></message>
+  <message><source>%1. The cluster keeps its data</source>
+    <translation>%1. Der Cluster behält seine Daten</translation></message>
+  <message><source>%1: corrected a flipped bit in the leader epoch of the record batch at offset %2</source>
+    <translation>%1: Ein gekipptes Bit in der Leader-Epoche des Record-Batches an Offset %2 wurde korrigiert</translation></message>
+  <message><source>%1: leader %2 lacks the committed records from offset %3 to %4. This broker keeps them and no longer follows. To go on, stop it, move the partition's directory elsewhere and start it again.</source>
+    <translation>%1: Leader %2 fehlen die committeten Records von Offset %3 bis %4. Dieser Broker behält sie und folgt nicht mehr. Um fortzufahren, stoppen Sie ihn, verschieben Sie das Verzeichnis der Partition und starten Sie ihn wieder.</translation></message>
+  <message><source>%1: rebuilding its damaged index</source>
+    <translation>%1: Der beschädigte Index wird neu aufgebaut</translation></message>
+  <message><source>%1: the committed records from offset %2 to %3 were replaced by what leader %4 has</source>
+    <translation>%1: Die committeten Records von Offset %2 bis %3 wurden durch die von Leader %4 ersetzt</translation></message>
+  <message><source>%1: the record batch at offset %2 has a leader epoch that does not match leader-epoch-checkpoint</source>
+    <translation>%1: Die Leader-Epoche des Record-Batches an Offset %2 passt nicht zu leader-epoch-checkpoint</translation></message>
+  <message><source>%1; %2</source><comment>what several brokers answered</comment>
+    <translation>%1; %2</translation></message>
   <message><source>%1; for %2: %3</source>
     <translation>%1; für %2: %3</translation></message>
   <message numerus="yes"><source>%Ln aborted message(s)</source>
     <translation><numerusform>%Ln abgebrochene Nachricht</numerusform><numerusform>%Ln abgebrochene Nachrichten</numerusform></translation></message>
   <message numerus="yes"><source>%Ln batch(es)</source>
     <translation><numerusform>%Ln Batch</numerusform><numerusform>%Ln Batches</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln byte(s)</source>
+    <translation><numerusform>%Ln Byte</numerusform><numerusform>%Ln Bytes</numerusform></translation></message>
   <message numerus="yes"><source>%Ln connection(s)</source>
     <translation><numerusform>%Ln Verbindung</numerusform><numerusform>%Ln Verbindungen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln day(s)</source>
@@ -4153,6 +4258,72 @@
     <translation><numerusform>%Ln Record</numerusform><numerusform>%Ln Records</numerusform></translation></message>
   <message numerus="yes"><source>%Ln second(s)</source>
     <translation><numerusform>%Ln Sekunde</numerusform><numerusform>%Ln Sekunden</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln Topic</numerusform><numerusform>%Ln Topics</numerusform></translation></message>
+  <message><source>'%1' cannot be forked, because its cluster sets %2, which a fork cannot share</source>
+    <translation>von „%1“ lässt sich nicht abzweigen, weil der Cluster %2 setzt, was ein Abzweig nicht mitnutzen kann</translation></message>
+  <message><source>'%1' cannot be forked, because its dynamic quorum stores the original's addresses</source>
+    <translation>von „%1“ lässt sich nicht abzweigen, weil das dynamische Quorum die Adressen des Originals speichert</translation></message>
+  <message><source>'%1' has no open transaction</source>
+    <translation>„%1“ hat keine offene Transaktion</translation></message>
+  <message><source>'%1' is not a broker; write its ID, such as 2</source>
+    <translation>„%1“ ist kein Broker; schreiben Sie seine ID, etwa 2</translation></message>
+  <message><source>'%1' is not a duration; write a number with ms, s, m, h or d, such as 200ms</source>
+    <translation>„%1“ ist keine Dauer; schreiben Sie eine Zahl mit ms, s, m, h oder d, etwa 200ms</translation></message>
+  <message><source>'%1' is not a fault of a disk; choose slow, full or fail</source>
+    <translation>„%1“ ist keine Störung eines Datenträgers; wählen Sie slow, full oder fail</translation></message>
+  <message><source>'%1' is not a fault; choose %2</source>
+    <translation>„%1“ ist keine Störung; wählen Sie %2</translation></message>
+  <message><source>'%1' is not a list of brokers; write IDs, such as 2 or 2,3</source>
+    <translation>„%1“ ist keine Liste von Brokern; schreiben Sie IDs, etwa 2 oder 2,3</translation></message>
+  <message><source>'%1' is not a partition; write TOPIC:PARTITION, such as orders:0</source>
+    <translation>„%1“ ist keine Partition; schreiben Sie TOPIC:PARTITION, etwa orders:0</translation></message>
+  <message><source>'%1' is not a rate from 1B/s to 100GB/s; write a number with B/s, kB/s, MB/s, GB/s, KiB/s, MiB/s or GiB/s</source>
+    <translation>„%1“ ist keine Rate von 1B/s bis 100GB/s; schreiben Sie eine Zahl mit B/s, kB/s, MB/s, GB/s, KiB/s, MiB/s oder GiB/s</translation></message>
+  <message><source>'%1' is not a topic name</source>
+    <translation>„%1“ ist kein Topic-Name</translation></message>
+  <message><source>'%1' is not a topic; name a partition with --partition</source>
+    <translation>„%1“ ist kein Topic; eine Partition geben Sie mit --partition an</translation></message>
+  <message><source>'%1' is not a valid tag: use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter, a digit or '_'</source>
+    <translation>„%1“ ist kein gültiges Tag: Verwenden Sie 1 bis 64 Buchstaben, Ziffern, „.“, „_“ oder „-“, am Anfang einen Buchstaben, eine Ziffer oder „_“</translation></message>
+  <message><source>'%1' is not an API of brokers; use Kafka's name, such as %2</source>
+    <translation>„%1“ ist keine API von Brokern; verwenden Sie Kafkas Namen, etwa %2</translation></message>
+  <message><source>'%1' is not an option of %2, which takes %3</source>
+    <translation>„%1“ ist keine Option von %2; möglich sind %3</translation></message>
+  <message><source>'%1' is not an option of %2, which takes no options</source>
+    <translation>„%1“ ist keine Option von %2; diese Störung hat keine Optionen</translation></message>
+  <message><source>'%1' is not one of Kafka's errors; for %2, choose %3</source>
+    <translation>„%1“ ist kein Fehlercode von Kafka; für %2 wählen Sie %3</translation></message>
+  <message><source>'%1' is one of Samsa's own clients, which faults never affect</source>
+    <translation>„%1“ ist einer von Samsas eigenen Clients, die nie von Störungen betroffen sind</translation></message>
+  <message><source>'%1' is one word too many; write %2</source>
+    <translation>„%1“ ist ein Wort zu viel; schreiben Sie %2</translation></message>
+  <message><source>'%1' is still playing; stop it first, or heal all faults</source>
+    <translation>„%1“ läuft noch; stoppen Sie es zuerst oder beheben Sie alle Störungen</translation></message>
+  <message><source>'%1' is too long; the most is 36500d</source>
+    <translation>„%1“ ist zu lang; das Maximum ist 36500d</translation></message>
+  <message><source>'%1' is too often; the least is %2</source>
+    <translation>„%1“ ist zu häufig; der kleinste Abstand ist %2</translation></message>
+  <message><source>'%1' must be from 1ms to %2d</source>
+    <translation>„%1“ muss zwischen 1ms und %2d liegen</translation></message>
+  <message><source>'%1' must begin with the shorter time</source>
+    <translation>„%1“ muss mit der kürzeren Zeit beginnen</translation></message>
+  <message><source>'%1' needs a time, as in '%2 5s restart 2'</source>
+    <translation>„%1“ braucht eine Zeit, etwa „%2 5s restart 2“</translation></message>
+  <message><source>--after does not apply to %1; it applies to Produce, OffsetCommit, TxnOffsetCommit, EndTxn and ShareAcknowledge</source>
+    <translation>--after gilt nicht für %1; die Option gilt für Produce, OffsetCommit, TxnOffsetCommit, EndTxn und ShareAcknowledge</translation></message>
+  <message><source>--chance must be above 0 and at most 1, such as 0.02, 2% or 1/50, not '%1'</source>
+    <translation>--chance muss größer als 0 und höchstens 1 sein, etwa 0.02, 2% oder 1/50, nicht „%1“</translation></message>
+  <message><source>--group needs an API whose requests name a group: %1</source>
+    <translation>--group braucht eine API, deren Anfragen eine Gruppe nennen: %1</translation></message>
+  <message><source>--one-way applies to %1 only between brokers</source>
+    <translation>--one-way gilt bei %1 nur zwischen Brokern</translation></message>
+  <message><source>--partition needs an API whose requests name a partition: %1</source>
+    <translation>--partition braucht eine API, deren Anfragen eine Partition nennen: %1</translation></message>
+  <message><source>--seed applies only with --chance</source>
+    <translation>--seed gilt nur zusammen mit --chance</translation></message>
+  <message><source>--topic needs an API whose requests name a topic: %1</source>
+    <translation>--topic braucht eine API, deren Anfragen ein Topic nennen: %1</translation></message>
   <message><source>1 in %1</source>
     <translation>1 von %1</translation></message>
   <message><source>A batch was stored in %1 at offsets %2 and %3</source>
@@ -4164,9 +4335,25 @@
   <message><source>A consumer that ends without leaving is noticed only when its session times out.</source>
     <translation>Ein Consumer, der ohne Austritt endet, fällt erst auf, wenn seine Session abläuft.</translation></message>
   <message><source>A gap between its fetches could not be read to its end.</source>
-    <translation>Eine Lücke zwischen ihren Abrufen ließ sich nicht bis zum Ende lesen.</translation></message>
+    <translation>Eine Lücke zwischen den Abrufen der Gruppe ließ sich nicht bis zum Ende lesen.</translation></message>
+  <message><source>A metadata record has unknown type %1.</source>
+    <translation>Ein Metadaten-Record hat den unbekannten Typ %1.</translation></message>
+  <message><source>A record batch ends beyond the last possible offset.</source>
+    <translation>Ein Record-Batch endet hinter dem größten möglichen Offset.</translation></message>
+  <message><source>A record batch has a negative record count or last offset delta.</source>
+    <translation>In einem Record-Batch ist die Anzahl der Records oder das letzte Offset-Delta negativ.</translation></message>
+  <message><source>A record batch has an invalid length of %1.</source>
+    <translation>Ein Record-Batch hat die ungültige Länge %1.</translation></message>
+  <message><source>A record batch has bytes after its last record.</source>
+    <translation>Ein Record-Batch enthält Bytes nach seinem letzten Record.</translation></message>
+  <message><source>A record batch has unknown format %1.</source>
+    <translation>Ein Record-Batch hat das unbekannte Format %1.</translation></message>
   <message><source>A retry after a lost response stores the batch twice.</source>
     <translation>Eine Wiederholung nach einer verlorenen Antwort speichert den Batch doppelt.</translation></message>
+  <message><source>A snapshot has replaced the records before offset %1.</source>
+    <translation>Ein Snapshot hat die Records vor Offset %1 ersetzt.</translation></message>
+  <message><source>API %1 has no version %2</source>
+    <translation>API %1 hat keine Version %2</translation></message>
   <message><source>Aborts an open transaction as if it had timed out.</source>
     <translation>Bricht eine offene Transaktion ab, als wäre ihre Zeit abgelaufen.</translation></message>
   <message><source>Affects only clients that logged in as this user.</source>
@@ -4187,6 +4374,8 @@
     <translation>Betrifft nur die Clients in diesem Prozess.</translation></message>
   <message><source>Aged the data by %1</source>
     <translation>Daten um %1 gealtert</translation></message>
+  <message><source>All topics</source>
+    <translation>Alle Topics</translation></message>
   <message><source>Allows an error that Kafka would not return there.</source>
     <translation>Erlaubt einen Fehler, den Kafka dort nicht zurückgeben würde.</translation></message>
   <message><source>Answer %1 with %2</source>
@@ -4200,7 +4389,7 @@
   <message><source>At the start: %1</source>
     <translation>Zu Beginn: %1</translation></message>
   <message><source>Await %1 before exiting</source>
-    <translation>Warten Sie vor dem Beenden auf %1</translation></message>
+    <translation>Rufen Sie vor dem Beenden %1 mit await auf</translation></message>
   <message><source>Behave like Kafka</source>
     <translation>Wie Kafka verhalten</translation></message>
   <message><source>Break the disk of %1</source>
@@ -4210,7 +4399,7 @@
   <message><source>Broker %1 crashed</source>
     <translation>Broker %1 ist abgestürzt</translation></message>
   <message><source>Broker %1 found %2 damaged and copies it from broker %3, from offset %4 on</source>
-    <translation>Broker %1 hat %2 beschädigt vorgefunden und kopiert die Partition ab Offset %4 von Broker %3</translation></message>
+    <translation>Broker %1 hat einen Schaden in %2 entdeckt und kopiert die Partition ab Offset %4 von Broker %3</translation></message>
   <message><source>Broker %1 joined the ISR of %2</source>
     <translation>Broker %1 ist der ISR von %2 beigetreten</translation></message>
   <message><source>Broker %1 left the ISR of %2</source>
@@ -4229,10 +4418,14 @@
     <translation>Broker %1 wurde angehalten</translation></message>
   <message><source>Broker %1 was resumed</source>
     <translation>Broker %1 wurde fortgesetzt</translation></message>
+  <message><source>Broker %1: %2</source>
+    <translation>Broker %1: %2</translation></message>
+  <message><source>Brokers only</source>
+    <translation>Nur Broker</translation></message>
   <message><source>Call %1 before exiting</source>
     <translation>Rufen Sie vor dem Beenden %1 auf</translation></message>
   <message><source>Call %1 in a loop, and resume what was paused</source>
-    <translation>Rufen Sie %1 in einer Schleife auf und setzen Sie Angehaltenes fort</translation></message>
+    <translation>Rufen Sie %1 in einer Schleife auf und setzen Sie pausierte Partitionen fort</translation></message>
   <message><source>Call %1 on the consumer before exiting</source>
     <translation>Rufen Sie vor dem Beenden %1 am Consumer auf</translation></message>
   <message><source>Call %1 while processing or raise %2</source>
@@ -4245,6 +4438,14 @@
     <translation>Wählt eine andere Zufallsfolge für --chance.</translation></message>
   <message><source>Close the consumer before exiting</source>
     <translation>Schließen Sie den Consumer vor dem Beenden</translation></message>
+  <message><source>Closed by the broker</source>
+    <translation>Vom Broker geschlossen</translation></message>
+  <message><source>Closed by the broker, reopened after %1 ms</source>
+    <translation>Vom Broker geschlossen, nach %1 ms wieder geöffnet</translation></message>
+  <message><source>Closed by the client</source>
+    <translation>Vom Client geschlossen</translation></message>
+  <message><source>Closed by the client, reopened after %1 ms</source>
+    <translation>Vom Client geschlossen, nach %1 ms wieder geöffnet</translation></message>
   <message><source>Closes clients' connections now. With an API or a trigger, it closes them when a request arrives.</source>
     <translation>Schließt die Verbindungen von Clients sofort. Mit einer API oder einem Auslöser geschieht das, wenn eine Anfrage eintrifft.</translation></message>
   <message><source>Commit once per poll(), or pass %1</source>
@@ -4256,13 +4457,15 @@
   <message><source>Compacted %1</source>
     <translation>Compaction von %1 ausgeführt</translation></message>
   <message><source>Connect one %1 and share it</source>
-    <translation>Verbinden Sie einen einzigen %1 und nutzen Sie ihn gemeinsam</translation></message>
+    <translation>Verbinden Sie einen einzigen %1 und verwenden Sie ihn überall</translation></message>
+  <message><source>Control</source><comment>a type of record</comment>
+    <translation>Control-Record</translation></message>
   <message><source>Create one %1 and share it</source>
-    <translation>Erstellen Sie einen einzigen %1 und nutzen Sie ihn gemeinsam</translation></message>
+    <translation>Erstellen Sie einen einzigen %1 und verwenden Sie ihn überall</translation></message>
   <message><source>Create one %1 or %2 and share it</source>
-    <translation>Erstellen Sie einen einzigen %1 oder %2 und nutzen Sie ihn gemeinsam</translation></message>
+    <translation>Erstellen Sie einen einzigen %1 oder %2 und verwenden Sie ihn überall</translation></message>
   <message><source>Create one producer and share it</source>
-    <translation>Erstellen Sie einen einzigen Producer und nutzen Sie ihn gemeinsam</translation></message>
+    <translation>Erstellen Sie einen einzigen Producer und verwenden Sie ihn überall</translation></message>
   <message><source>Cut %1 from %2</source><comment>a fault</comment>
     <translation>%1 von %2 trennen</translation></message>
   <message><source>Cut %1 from %2</source><comment>past tense</comment>
@@ -4270,7 +4473,7 @@
   <message><source>Cuts brokers off from each other, or clients from brokers. Data waits, and no connection closes.</source>
     <translation>Trennt Broker voneinander oder Clients von Brokern. Daten warten, und keine Verbindung wird geschlossen.</translation></message>
   <message><source>Cuts off a partition's leader, waits for a write, and kills it. Records that only the leader had are lost.</source>
-    <translation>Trennt den Leader einer Partition ab, wartet auf einen Schreibvorgang und beendet ihn hart. Records, die nur der Leader hatte, gehen verloren.</translation></message>
+    <translation>Trennt den Leader einer Partition ab, wartet auf einen Schreibvorgang und beendet den Leader dann hart. Records, die nur er hatte, gehen verloren.</translation></message>
   <message><source>Delay %1 by %2</source>
     <translation>%1 um %2 verzögern</translation></message>
   <message><source>Delays clients' requests, or the traffic between brokers, and keeps the order.</source>
@@ -4279,6 +4482,8 @@
     <translation>%1 trennen</translation></message>
   <message><source>Disconnect %1 at %2 requests</source>
     <translation>%1 bei %2-Anfragen trennen</translation></message>
+  <message><source>Disconnected</source><comment>a closed connection, in the column of requests</comment>
+    <translation>Getrennt</translation></message>
   <message><source>Disconnected %1</source>
     <translation>%1 getrennt</translation></message>
   <message><source>Disconnected %1 when it sent %2</source>
@@ -4292,7 +4497,7 @@
   <message><source>Each commit is a replicated write, which limits its throughput.</source>
     <translation>Jeder Commit ist ein replizierter Schreibvorgang, was den Durchsatz begrenzt.</translation></message>
   <message><source>Each one pays for new connections and metadata, and batches nothing.</source>
-    <translation>Jeder braucht neue Verbindungen und Metadaten und bündelt nichts.</translation></message>
+    <translation>Jeder neue Producer muss Verbindungen aufbauen und Metadaten abrufen und kann nichts zu Batches bündeln.</translation></message>
   <message><source>Elects another in-sync replica as the partition's leader.</source>
     <translation>Wählt ein anderes synchrones Replikat zum Leader der Partition.</translation></message>
   <message><source>Ended: %1</source>
@@ -4334,7 +4539,7 @@
   <message><source>Filled the disk of %1</source>
     <translation>Datenträger von %1 gefüllt</translation></message>
   <message><source>Fires at the Nth matching request in the cluster, once unless --times says more.</source>
-    <translation>Greift bei der N-ten passenden Anfrage im Cluster, und zwar einmal, sofern --times nicht mehr angibt.</translation></message>
+    <translation>Greift bei der N-ten passenden Anfrage im Cluster: einmal, oder so oft, wie --times angibt.</translation></message>
   <message><source>Fires with this probability, such as 0.02, 2% or 1/50.</source>
     <translation>Greift mit dieser Wahrscheinlichkeit, etwa 0.02, 2% oder 1/50.</translation></message>
   <message><source>Freezes a broker's process. Healing resumes it.</source>
@@ -4346,7 +4551,7 @@
   <message><source>Held back %1 from %2</source>
     <translation>%1 von %2 zurückgehalten</translation></message>
   <message><source>Hold %1 requests for %2</source>
-    <translation>%1-Anfragen %2 zurückhalten</translation></message>
+    <translation>%1-Anfragen %2 lang zurückhalten</translation></message>
   <message><source>It committed past messages that were never delivered to it.</source>
     <translation>Die Gruppe hat über Nachrichten hinaus committet, die ihr nie zugestellt wurden.</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
@@ -4359,28 +4564,36 @@
     <translation>Der Client liest mit read_uncommitted.</translation></message>
   <message><source>It retried after a lost response or an error, without a producer ID.</source>
     <translation>Der Client hat nach einer verlorenen Antwort oder einem Fehler ohne Producer-ID erneut gesendet.</translation></message>
+  <message><source>It runs Kafka Streams, whose local state is ahead of the snapshot. Delete its state directory first.</source>
+    <translation>Der Client verwendet Kafka Streams, dessen lokaler Zustand neuer ist als der Snapshot. Löschen Sie zuerst sein Zustandsverzeichnis.</translation></message>
+  <message><source>It uses the transactional ID %1, and the rewind ends its producer's session.</source>
+    <translation>Der Client verwendet die Transaktions-ID %1, und das Zurückspulen beendet die Session seines Producers.</translation></message>
   <message><source>It wrote %1 that way</source>
     <translation>Der Client hat %1 so geschrieben</translation></message>
   <message><source>It wrote %1 without a producer ID</source>
     <translation>Der Client hat %1 ohne Producer-ID geschrieben</translation></message>
   <message><source>Its fetches cannot be told from those of another group in the same process.</source>
-    <translation>Ihre Abrufe lassen sich nicht von denen einer anderen Gruppe im selben Prozess unterscheiden.</translation></message>
+    <translation>Die Abrufe der Gruppe lassen sich nicht von denen einer anderen Gruppe im selben Prozess unterscheiden.</translation></message>
   <message><source>Its members send heartbeats, but fetched nothing for %1 s after %2.</source>
-    <translation>Die Mitglieder senden Heartbeats, haben aber nach %2 %1 s lang nichts abgerufen.</translation></message>
+    <translation>Die Mitglieder senden Heartbeats, haben aber %1 s lang nichts abgerufen (nach %2).</translation></message>
   <message><source>Its members send heartbeats, but fetched nothing for %1 s.</source>
     <translation>Die Mitglieder senden Heartbeats, haben aber %1 s lang nichts abgerufen.</translation></message>
+  <message><source>Kafka does not answer %1 with %2 after it has taken effect; leave out --after, add --unrealistic, or choose %3</source>
+    <translation>Kafka beantwortet %1 nicht mit %2, nachdem die Anfrage wirksam wurde; lassen Sie --after weg, ergänzen Sie --unrealistic oder wählen Sie %3</translation></message>
+  <message><source>Kafka does not answer %1 with %2; add --unrealistic, or choose %3</source>
+    <translation>Kafka beantwortet %1 nicht mit %2; ergänzen Sie --unrealistic oder wählen Sie %3</translation></message>
   <message><source>Keep calling %1 after errors</source>
     <translation>Rufen Sie %1 auch nach Fehlern auf</translation></message>
   <message><source>Keep calling %1 after errors, and resume what was paused</source>
-    <translation>Rufen Sie %1 auch nach Fehlern auf und setzen Sie Angehaltenes fort</translation></message>
+    <translation>Rufen Sie %1 auch nach Fehlern auf und setzen Sie pausierte Partitionen fort</translation></message>
   <message><source>Keep calling poll() after errors, and resume() what was paused</source>
-    <translation>Rufen Sie poll() auch nach Fehlern auf und setzen Sie Angehaltenes mit resume() fort</translation></message>
+    <translation>Rufen Sie poll() auch nach Fehlern auf und setzen Sie pausierte Partitionen mit resume() fort</translation></message>
   <message><source>Keep consumers open and subscribed</source>
-    <translation>Halten Sie Consumer offen und ihr Abonnement aufrecht</translation></message>
+    <translation>Lassen Sie Consumer geöffnet und ihre Topics abonniert</translation></message>
   <message><source>Keep consumers open and subscribed, or set %1</source>
-    <translation>Halten Sie Consumer offen und ihr Abonnement aufrecht oder setzen Sie %1</translation></message>
+    <translation>Lassen Sie Consumer geöffnet und ihre Topics abonniert, oder setzen Sie %1</translation></message>
   <message><source>Keep polling after errors, and resume what was paused</source>
-    <translation>Pollen Sie auch nach Fehlern und setzen Sie Angehaltenes fort</translation></message>
+    <translation>Pollen Sie auch nach Fehlern und setzen Sie pausierte Partitionen fort</translation></message>
   <message><source>Keep the %1 open</source>
     <translation>Halten Sie %1 offen</translation></message>
   <message><source>Keep the %1 open, or set %2</source>
@@ -4425,6 +4638,8 @@
     <translation>Macht den Cluster für die Dauer der Störung so unnachsichtig wie Apache Kafka.</translation></message>
   <message><source>Makes the coordinator of a group or transactional ID answer that it is still loading.</source>
     <translation>Lässt den Koordinator einer Gruppe oder Transaktions-ID antworten, dass er noch lädt.</translation></message>
+  <message><source>Messages of format %1 (from before Kafka 0.11) are not supported; only record batches of format 2 are.</source>
+    <translation>Nachrichten im Format %1 (vor Kafka 0.11) werden nicht unterstützt, sondern nur Record-Batches im Format 2.</translation></message>
   <message><source>Messages wait in %1 from offset %2</source>
     <translation>Nachrichten warten ab Offset %2 in %1</translation></message>
   <message><source>Move the coordinator of %1</source>
@@ -4479,8 +4694,14 @@
     <translation>Kein Prozess erstellt einen Producer pro Nachricht</translation></message>
   <message><source>No read_uncommitted fetch returned messages of an aborted transaction.</source>
     <translation>Kein Abruf mit read_uncommitted lieferte Nachrichten einer abgebrochenen Transaktion.</translation></message>
+  <message><source>No records</source>
+    <translation>Keine Records</translation></message>
+  <message><source>No response</source>
+    <translation>Keine Antwort</translation></message>
+  <message><source>No response needed</source>
+    <translation>Keine Antwort nötig</translation></message>
   <message><source>No topic is written with two partitioners</source>
-    <translation>Kein Topic wird mit zwei Partitionern beschrieben</translation></message>
+    <translation>In kein Topic wird mit zwei Partitionern geschrieben</translation></message>
   <message><source>Node %1 truncated its metadata log from offset %2 to %3 to match the quorum leader</source>
     <translation>Knoten %1 hat sein Metadaten-Log von Offset %2 auf %3 gekürzt, um mit dem Quorum-Leader übereinzustimmen</translation></message>
   <message><source>Node %1 was elected quorum leader, epoch %2</source>
@@ -4489,10 +4710,14 @@
     <translation>Keiner tat das %1-mal in Folge.</translation></message>
   <message><source>None used 20 short-lived producers in a minute.</source>
     <translation>Keiner hat 20 kurzlebige Producer in einer Minute verwendet.</translation></message>
+  <message><source>Not captured</source>
+    <translation>Nicht aufgezeichnet</translation></message>
   <message><source>Not every broker answered.</source>
     <translation>Nicht jeder Broker hat geantwortet.</translation></message>
   <message><source>Offsets %1 to %2 of %3 were never delivered</source>
-    <translation>Die Offsets %1 bis %2 (%3) wurden nie zugestellt</translation></message>
+    <translation>Die Offsets %1 bis %2 in %3 wurden nie zugestellt</translation></message>
+  <message><source>Only the first %1 fields are shown</source>
+    <translation>Nur die ersten %1 Felder werden angezeigt</translation></message>
   <message><source>Pass %1</source><comment>advice</comment>
     <translation>Übergeben Sie %1</translation></message>
   <message><source>Pass %1 or %2 to %3</source>
@@ -4512,7 +4737,7 @@
   <message><source>Paused %1</source>
     <translation>%1 angehalten</translation></message>
   <message><source>Perhaps %1 uses %2 and %3 uses %4. There were too few keys to tell.</source>
-    <translation>Vielleicht verwendet %1 %2 und %3 %4. Es gab zu wenige Keys, um das festzustellen.</translation></message>
+    <translation>%1 verwendet vielleicht %2, und %3 verwendet vielleicht %4. Es gab zu wenige Keys, um das festzustellen.</translation></message>
   <message><source>Poll more often or raise %1</source>
     <translation>Pollen Sie häufiger oder erhöhen Sie %1</translation></message>
   <message><source>Process %1 (%2) used %3 producers within a minute, each for at most two batches</source>
@@ -4529,16 +4754,20 @@
     <translation>Rebalancing von %1 ausgelöst</translation></message>
   <message><source>Rebalances within a minute of a fault are not counted.</source>
     <translation>Rebalancings innerhalb einer Minute nach einer Störung zählen nicht.</translation></message>
+  <message><source>Record %1 of the batch at offset %2 is damaged.</source>
+    <translation>Record %1 des Batches an Offset %2 ist beschädigt.</translation></message>
   <message><source>Remove %1</source><comment>advice</comment>
     <translation>Entfernen Sie %1</translation></message>
   <message><source>Remove the partitioner argument</source>
     <translation>Entfernen Sie das Argument partitioner</translation></message>
   <message><source>Removes a member from its group. Name it by its member ID, instance ID or client ID.</source>
     <translation>Entfernt ein Mitglied aus seiner Gruppe. Geben Sie seine Mitglieds-ID, Instanz-ID oder Client-ID an.</translation></message>
+  <message><source>Response lost</source>
+    <translation>Antwort verloren</translation></message>
   <message><source>Restart %1</source>
     <translation>%1 neu starten</translation></message>
   <message><source>Restart the consumer after a CRASH event, and resume() what was paused</source>
-    <translation>Starten Sie den Consumer nach einem CRASH-Ereignis neu und setzen Sie Angehaltenes mit resume() fort</translation></message>
+    <translation>Starten Sie den Consumer nach einem CRASH-Ereignis neu und setzen Sie pausierte Partitionen mit resume() fort</translation></message>
   <message><source>Restarted %1</source>
     <translation>%1 neu gestartet</translation></message>
   <message><source>Resume broker %1</source>
@@ -4547,6 +4776,10 @@
     <translation>Kehren Sie früher aus %1 zurück oder erhöhen Sie %2</translation></message>
   <message><source>Rewound to the snapshot %1</source>
     <translation>Zum Snapshot %1 zurückgespult</translation></message>
+  <message><source>Samsa cannot imitate how Kafka answers %1 with %2; add --unrealistic, or choose %3</source>
+    <translation>Samsa kann nicht nachahmen, wie Kafka %1 mit %2 beantwortet; ergänzen Sie --unrealistic oder wählen Sie %3</translation></message>
+  <message><source>Schemas were registered after the snapshot. If it has cached one of their IDs, its messages cannot be decoded.</source>
+    <translation>Nach dem Snapshot wurden Schemas registriert. Hat der Client die ID eines davon zwischengespeichert, lassen sich seine Nachrichten nicht dekodieren.</translation></message>
   <message><source>Set %1</source><comment>advice</comment>
     <translation>Setzen Sie %1</translation></message>
   <message><source>Set %1 and %2</source><comment>advice</comment>
@@ -4586,9 +4819,9 @@
   <message><source>Started dropping %1 responses to %2</source>
     <translation>%1-Antworten an %2 werden ab jetzt verworfen</translation></message>
   <message><source>Started holding %1 requests for %2</source>
-    <translation>%1-Anfragen werden ab jetzt %2 zurückgehalten</translation></message>
+    <translation>%1-Anfragen werden ab jetzt %2 lang zurückgehalten</translation></message>
   <message><source>Started holding %1 requests for %2 from %3</source>
-    <translation>%1-Anfragen (%3) werden ab jetzt %2 zurückgehalten</translation></message>
+    <translation>%1-Anfragen (%3) werden ab jetzt %2 lang zurückgehalten</translation></message>
   <message><source>Started keeping the coordinator of %1 loading</source>
     <translation>Der Koordinator von %1 bleibt ab jetzt im Ladezustand</translation></message>
   <message><source>Starts a rebalance of a group.</source>
@@ -4601,80 +4834,202 @@
     <translation>Holen Sie mit %1 weniger Records oder erhöhen Sie %2</translation></message>
   <message><source>That is allowed with at-least-once delivery. The count includes messages that a client fetched ahead and discarded.</source>
     <translation>Das ist bei At-least-once-Zustellung erlaubt. Die Zahl enthält Nachrichten, die ein Client vorab abgerufen und verworfen hat.</translation></message>
+  <message><source>The batch at offset %1 is damaged.</source>
+    <translation>Der Batch an Offset %1 ist beschädigt.</translation></message>
+  <message><source>The broker handled this request, but the client never received the response.</source>
+    <translation>Der Broker hat diese Anfrage verarbeitet, aber der Client hat die Antwort nie erhalten.</translation></message>
   <message><source>The brokers stored %1 with a producer ID.</source>
     <translation>Die Broker haben %1 mit Producer-ID gespeichert.</translation></message>
   <message><source>The brokers stored %1.</source>
     <translation>Die Broker haben %1 gespeichert.</translation></message>
+  <message><source>The data ends in the middle of a record batch.</source>
+    <translation>Die Daten enden mitten in einem Record-Batch.</translation></message>
   <message><source>The first went to %1</source>
-    <translation>Der erste ging an %1</translation></message>
+    <translation>Der erste Batch ging an %1</translation></message>
   <message><source>The leader of %1 moved from broker %2 to %3</source>
     <translation>Der Leader von %1 wechselte von Broker %2 zu %3</translation></message>
+  <message><source>The newest batches may be missing, because broker %1 has not written its journal to the segments.</source>
+    <translation>Die neuesten Batches fehlen möglicherweise, weil Broker %1 sein Journal nicht in die Segmente geschrieben hat.</translation></message>
   <message><source>The partition's leader did not say whether a gap holds messages.</source>
     <translation>Der Leader der Partition hat nicht mitgeteilt, ob eine Lücke Nachrichten enthält.</translation></message>
+  <message><source>The request was not captured: %1</source>
+    <translation>Die Anfrage wurde nicht aufgezeichnet: %1</translation></message>
+  <message><source>The response was not captured: %1</source>
+    <translation>Die Antwort wurde nicht aufgezeichnet: %1</translation></message>
+  <message><source>The rewind ends the sessions of transactional producers.</source>
+    <translation>Das Zurückspulen beendet die Sessions transaktionaler Producer.</translation></message>
   <message><source>Their process is unknown.</source>
-    <translation>Ihr Prozess ist unbekannt.</translation></message>
+    <translation>Der Prozess dieser Producer ist unbekannt.</translation></message>
   <message><source>There are too many gaps between its fetches to check them all.</source>
-    <translation>Zwischen ihren Abrufen gibt es zu viele Lücken, um alle zu prüfen.</translation></message>
+    <translation>Zwischen den Abrufen der Gruppe gibt es zu viele Lücken, um alle zu prüfen.</translation></message>
+  <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but its response was lost. %3.</source>
+    <translation>Dieser Batch wurde doppelt gespeichert, an den Offsets %1 und %2. Der erste Schreibvorgang gelang, aber die Antwort ging verloren. %3.</translation></message>
+  <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but the client was not told so. %3.</source>
+    <translation>Dieser Batch wurde doppelt gespeichert, an den Offsets %1 und %2. Der erste Schreibvorgang gelang, aber der Client hat das nicht erfahren. %3.</translation></message>
   <message><source>Time is up: %1</source>
     <translation>Abgelaufen: %1</translation></message>
   <message><source>Took the snapshot %1</source>
     <translation>Snapshot %1 erstellt</translation></message>
+  <message><source>Unknown</source><comment>a type of record</comment>
+    <translation>Unbekannt</translation></message>
   <message><source>Use %1</source><comment>advice</comment>
     <translation>Verwenden Sie %1</translation></message>
   <message><source>Use %1 and %2</source><comment>advice</comment>
     <translation>Verwenden Sie %1 und %2</translation></message>
   <message><source>Used up: %1</source>
     <translation>Aufgebraucht: %1</translation></message>
+  <message><source>Waiting</source><comment>a request</comment>
+    <translation>Wartet</translation></message>
   <message><source>When group %1 is stable: %2</source>
     <translation>Wenn Gruppe %1 stabil ist: %2</translation></message>
   <message><source>Withdrawn: %1</source>
     <translation>Zurückgezogen: %1</translation></message>
+  <message><source>a broker</source><comment>after "needs"</comment>
+    <translation>einen Broker</translation></message>
   <message><source>a client asked for an election</source>
     <translation>ein Client hat eine Wahl angefordert</translation></message>
   <message><source>a client without an ID</source>
     <translation>ein Client ohne ID</translation></message>
+  <message><source>a cluster has at most %1 faults at a time; heal some first</source>
+    <translation>ein Cluster darf höchstens %1 Störungen gleichzeitig haben; beheben Sie zuerst einige</translation></message>
+  <message><source>a cluster with a dynamic quorum cannot be forked</source>
+    <translation>von einem Cluster mit dynamischem Quorum lässt sich nicht abzweigen</translation></message>
+  <message><source>a critical write failed: %1; this node is exiting and will recover from its disk when restarted</source>
+    <translation>ein kritischer Schreibvorgang ist fehlgeschlagen: %1; dieser Knoten beendet sich und stellt beim Neustart seinen Zustand vom Datenträger wieder her</translation></message>
+  <message><source>a duration</source><comment>after "needs"</comment>
+    <translation>eine Dauer</translation></message>
   <message><source>a fault evicted %1</source>
     <translation>eine Störung hat %1 entfernt</translation></message>
   <message><source>a fault forced a rebalance</source>
     <translation>eine Störung hat ein Rebalancing erzwungen</translation></message>
+  <message><source>a fault has at most %1 words</source>
+    <translation>eine Störung darf höchstens %1 Wörter haben</translation></message>
+  <message><source>a fault must follow '%1'</source>
+    <translation>auf „%1“ muss eine Störung folgen</translation></message>
+  <message><source>a fault needs a verb: %1</source>
+    <translation>eine Störung braucht ein Verb: %1</translation></message>
+  <message><source>a group</source><comment>after "needs"</comment>
+    <translation>eine Gruppe</translation></message>
+  <message><source>a log directory was replaced, and its partitions will be restored from any other replicas: %1</source>
+    <translation>ein Log-Verzeichnis wurde ersetzt; seine Partitionen werden aus anderen Replikaten wiederhergestellt, soweit es welche gibt: %1</translation></message>
   <message><source>a member</source>
     <translation>ein Mitglied</translation></message>
+  <message><source>a member</source><comment>after "needs"</comment>
+    <translation>ein Mitglied</translation></message>
+  <message><source>a partition</source><comment>after "needs"</comment>
+    <translation>eine Partition</translation></message>
+  <message><source>a rate</source><comment>after "needs"</comment>
+    <translation>eine Rate</translation></message>
   <message><source>a restarted leader may have lacked records</source>
     <translation>einem neu gestarteten Leader fehlten möglicherweise Records</translation></message>
   <message><source>a rewind</source><comment>after "after" or "the cause may be"</comment>
     <translation>Zurückspulen</translation></message>
+  <message><source>a rewind cannot replace %1, which is a link, a file or another file system; fork the snapshot instead</source>
+    <translation>das Zurückspulen kann %1 nicht ersetzen, weil es ein Link, eine Datei oder ein anderes Dateisystem ist; zweigen Sie stattdessen vom Snapshot ab</translation></message>
+  <message><source>a script has at most %1 MiB</source>
+    <translation>ein Skript darf höchstens %1 MiB groß sein</translation></message>
+  <message><source>a script has at most %1 steps</source>
+    <translation>ein Skript darf höchstens %1 Schritte haben</translation></message>
   <message><source>a snapshot</source><comment>after "after" or "the cause may be"</comment>
     <translation>Snapshot</translation></message>
+  <message><source>a transactional ID</source><comment>after "needs"</comment>
+    <translation>eine Transaktions-ID</translation></message>
+  <message><source>a word of a fault cannot contain control characters</source>
+    <translation>ein Wort einer Störung darf keine Steuerzeichen enthalten</translation></message>
+  <message><source>a word of a fault has at most %1 bytes</source>
+    <translation>ein Wort einer Störung darf höchstens %1 Bytes lang sein</translation></message>
+  <message><source>abort</source><comment>the marker that ends a transaction</comment>
+    <translation>Abbruch</translation></message>
   <message><source>after it has taken effect</source>
     <translation>nachdem sie wirksam wurde</translation></message>
   <message><source>all clients</source>
     <translation>alle Clients</translation></message>
+  <message><source>all in-sync replicas</source>
+    <translation>alle synchronen Replikate</translation></message>
+  <message><source>an API</source><comment>after "needs"</comment>
+    <translation>eine API</translation></message>
+  <message><source>an error code</source><comment>after "needs"</comment>
+    <translation>einen Fehlercode</translation></message>
+  <message><source>and %1 more</source><comment>groups, keys or resources in a request</comment>
+    <translation>und %1 weitere</translation></message>
+  <message><source>any producer with the transactional ID %1</source>
+    <translation>jeden Producer mit der Transaktions-ID %1</translation></message>
+  <message><source>any producer with the transactional IDs %1</source>
+    <translation>jeden Producer mit den Transaktions-IDs %1</translation></message>
+  <message><source>any producer with the transactional IDs %1 and %2 more</source>
+    <translation>jeden Producer mit den Transaktions-IDs %1 und %2 weiteren</translation></message>
   <message><source>both ways</source>
     <translation>beide Richtungen</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
+  <message><source>broker %1 already leads %2; choose %3</source>
+    <translation>Broker %1 ist bereits Leader von %2; wählen Sie %3</translation></message>
   <message><source>broker %1 asked to be fenced</source>
     <translation>Broker %1 bat darum, ausgesperrt zu werden</translation></message>
   <message><source>broker %1 came back and may have lost records</source>
     <translation>Broker %1 ist zurück und hat möglicherweise Records verloren</translation></message>
+  <message><source>broker %1 did not answer within %2 s</source>
+    <translation>Broker %1 hat nicht innerhalb von %2 s geantwortet</translation></message>
+  <message><source>broker %1 did not confirm the change within %2 s</source>
+    <translation>Broker %1 hat die Änderung nicht innerhalb von %2 s bestätigt</translation></message>
   <message><source>broker %1 died</source><comment>a cause</comment>
     <translation>Broker %1 ist ausgefallen</translation></message>
+  <message><source>broker %1 has no files for partition %2 of '%3'; choose from brokers %4</source>
+    <translation>Broker %1 hat keine Dateien für Partition %2 von „%3“; wählen Sie einen dieser Broker: %4</translation></message>
+  <message><source>broker %1 has no in-sync replica of %2; choose %3</source>
+    <translation>Broker %1 hat kein synchrones Replikat von %2; wählen Sie %3</translation></message>
+  <message><source>broker %1 has the only in-sync replica of %2, so no other can lead</source>
+    <translation>Broker %1 hat das einzige synchrone Replikat von %2, daher kann kein anderer Leader werden</translation></message>
+  <message><source>broker %1 is %2</source><comment>%2 is a state</comment>
+    <translation>Broker %1 ist %2</translation></message>
+  <message><source>broker %1 is already %2</source>
+    <translation>Broker %1 ist bereits %2</translation></message>
   <message><source>broker %1 is back</source><comment>a cause</comment>
     <translation>Broker %1 ist zurück</translation></message>
+  <message><source>broker %1 is on both sides</source>
+    <translation>Broker %1 steht auf beiden Seiten</translation></message>
   <message><source>broker %1 is shutting down</source>
     <translation>Broker %1 fährt herunter</translation></message>
   <message><source>broker %1 restarted</source>
     <translation>Broker %1 wurde neu gestartet</translation></message>
   <message><source>broker %1 sent no heartbeat for %2 s</source>
     <translation>Broker %1 hat %2 s lang keinen Heartbeat gesendet</translation></message>
+  <message><source>broker %1 was killed, but %2 got no new leader within %3</source>
+    <translation>Broker %1 wurde hart beendet, aber %2 hat innerhalb von %3 keinen neuen Leader erhalten</translation></message>
   <message><source>broker %1 was unregistered</source>
     <translation>Broker %1 wurde abgemeldet</translation></message>
   <message><source>brokers %1</source>
     <translation>Broker %1</translation></message>
+  <message><source>commit</source><comment>the marker that ends a transaction</comment>
+    <translation>Commit</translation></message>
+  <message><source>control batch</source>
+    <translation>Control-Batch</translation></message>
+  <message><source>control: %1</source>
+    <translation>Control-Record: %1</translation></message>
+  <message><source>control: %1, coordinator epoch %2</source>
+    <translation>Control-Record: %1, Koordinator-Epoche %2</translation></message>
+  <message><source>corrected a flipped bit while reading the journal entry at byte %1</source>
+    <translation>beim Lesen des Journaleintrags an Byte %1 wurde ein gekipptes Bit korrigiert</translation></message>
+  <message><source>correlation ID %1</source>
+    <translation>Correlation-ID %1</translation></message>
+  <message><source>correlation ID %1, client ID %2</source>
+    <translation>Correlation-ID %1, Client-ID %2</translation></message>
+  <message><source>crashed</source><comment>after "broker 1 is"</comment>
+    <translation>abgestürzt</translation></message>
+  <message><source>cut needs brokers or clients, as in 'cut 3', 'cut 1 2,3' or 'cut --client checkout'</source>
+    <translation>cut braucht Broker oder Clients, etwa „cut 3“, „cut 1 2,3“ oder „cut --client checkout“</translation></message>
+  <message><source>empty</source>
+    <translation>leer</translation></message>
   <message><source>ended</source>
     <translation>beendet</translation></message>
+  <message><source>epoch %1</source>
+    <translation>Epoche %1</translation></message>
+  <message><source>errors cannot be injected into '%1'; choose %2</source>
+    <translation>in „%1“ lassen sich keine Fehler einschleusen; wählen Sie %2</translation></message>
   <message><source>every request</source>
     <translation>jede Anfrage</translation></message>
+  <message><source>exchange %1 was dropped to make room for newer ones</source>
+    <translation>Anfrage %1 wurde verworfen, um Platz für neuere zu schaffen</translation></message>
   <message><source>fault %1</source>
     <translation>Störung %1</translation></message>
   <message><source>for %1</source><comment>a client</comment>
@@ -4687,26 +5042,72 @@
     <translation>von %1 an %2</translation></message>
   <message><source>from the %1 request</source><comment>%1 is the 3 of "3rd"</comment>
     <translation>ab der %1. Anfrage</translation></message>
+  <message><source>generation %1</source>
+    <translation>Generation %1</translation></message>
   <message><source>group %1</source>
     <translation>Gruppe %1</translation></message>
+  <message><source>group %1, %2</source>
+    <translation>Gruppe %1, %2</translation></message>
+  <message><source>header %1</source>
+    <translation>Header %1</translation></message>
+  <message><source>heal ends all of the script's faults and takes no more words; use --for to end one</source>
+    <translation>heal beendet alle Störungen des Skripts und erlaubt keine weiteren Wörter; eine einzelne beenden Sie mit --for</translation></message>
   <message><source>it caught up</source>
     <translation>er hat aufgeholt</translation></message>
   <message><source>it fell behind</source>
-    <translation>er geriet in Rückstand</translation></message>
+    <translation>er ist in Rückstand geraten</translation></message>
+  <message><source>it is too large</source><comment>a request or a response</comment>
+    <translation>sie ist zu groß</translation></message>
   <message><source>its assignment settings changed</source>
-    <translation>ihre Einstellungen für die Zuweisung haben sich geändert</translation></message>
+    <translation>die Zuweisungseinstellungen der Gruppe haben sich geändert</translation></message>
   <message><source>its coordinator could not keep the assignment</source>
-    <translation>ihr Koordinator konnte die Zuweisung nicht beibehalten</translation></message>
+    <translation>der Koordinator konnte die Zuweisung nicht beibehalten</translation></message>
   <message><source>its topics or their partitions changed</source>
-    <translation>ihre Topics oder deren Partitionen haben sich geändert</translation></message>
+    <translation>die Topics der Gruppe oder deren Partitionen haben sich geändert</translation></message>
+  <message><source>keys and values</source>
+    <translation>Keys und Werte</translation></message>
+  <message><source>killed</source><comment>after "broker 1 is"</comment>
+    <translation>hart beendet</translation></message>
   <message><source>kills the leader; records that only it has are lost, even if they were acknowledged</source>
     <translation>beendet den Leader hart; Records, die nur er hat, gehen verloren, auch wenn sie bestätigt wurden</translation></message>
+  <message><source>leader change</source>
+    <translation>Leader-Wechsel</translation></message>
   <message><source>like Kafka</source>
     <translation>wie Kafka</translation></message>
+  <message><source>line %1: %2</source>
+    <translation>Zeile %1: %2</translation></message>
+  <message><source>lose-unreplicated waits at most 30s for a write; shorten --for</source>
+    <translation>lose-unreplicated wartet höchstens 30s auf einen Schreibvorgang; verkürzen Sie --for</translation></message>
+  <message><source>never captured</source>
+    <translation>wird nie aufgezeichnet</translation></message>
+  <message><source>no batch</source>
+    <translation>kein Batch</translation></message>
+  <message><source>no broker is responsible for '%1'; check the name, or try again after the election</source>
+    <translation>kein Broker ist für „%1“ zuständig; prüfen Sie den Namen oder versuchen Sie es nach der Wahl erneut</translation></message>
+  <message><source>no broker of '%1' has files for partition %2 of '%3'</source>
+    <translation>kein Broker von „%1“ hat Dateien für Partition %2 von „%3“</translation></message>
+  <message><source>no leader could be elected without broker %1, which leads %2; this needs a cluster with three running brokers</source>
+    <translation>ohne Broker %1, den Leader von %2, ließe sich kein Leader wählen; dafür braucht der Cluster drei laufende Broker</translation></message>
+  <message><source>no partition is waiting for another broker any more</source>
+    <translation>keine Partition wartet mehr auf einen anderen Broker</translation></message>
+  <message><source>no record reached the leader of %1 within %2, so none was lost; keep a producer writing to the partition while this fault runs</source>
+    <translation>innerhalb von %2 hat kein Record den Leader von %1 erreicht, daher ging keiner verloren; lassen Sie während dieser Störung einen Producer in die Partition schreiben</translation></message>
+  <message><source>no records</source>
+    <translation>keine Records</translation></message>
+  <message><source>no response</source>
+    <translation>keine Antwort</translation></message>
+  <message><source>not captured</source>
+    <translation>nicht aufgezeichnet</translation></message>
+  <message><source>not compressed</source>
+    <translation>nicht komprimiert</translation></message>
+  <message><source>not idempotent</source>
+    <translation>nicht idempotent</translation></message>
   <message><source>of a fault</source>
     <translation>eine Störung</translation></message>
   <message><source>of a reassignment</source>
     <translation>eine Neuzuweisung</translation></message>
+  <message><source>offset %1</source>
+    <translation>Offset %1</translation></message>
   <message><source>on %1</source>
     <translation>auf %1</translation></message>
   <message><source>on %1 %2</source><comment>on broker 1 for a client</comment>
@@ -4721,34 +5122,226 @@
     <translation>nur mit acks=all</translation></message>
   <message><source>partition %1</source>
     <translation>Partition %1</translation></message>
+  <message><source>partitions such as %1 have no leader: this broker crashed, and broker %2, which is down, may have records that it lacks. Start broker %3, or give those records up with an unclean election.</source>
+    <translation>Partitionen wie %1 haben keinen Leader: Dieser Broker ist abgestürzt, und der ausgefallene Broker %2 hat möglicherweise Records, die hier fehlen. Starten Sie Broker %3, oder geben Sie diese Records auf, indem Sie einen nicht synchronen Leader wählen.</translation></message>
+  <message><source>paused</source><comment>after "broker 1 is"</comment>
+    <translation>angehalten</translation></message>
   <message><source>process %1</source>
     <translation>Prozess %1</translation></message>
   <message><source>responses only</source>
     <translation>nur Antworten</translation></message>
+  <message><source>running</source><comment>after "broker 1 is"</comment>
+    <translation>in Betrieb</translation></message>
+  <message><source>samsa-broker could not process the snapshot: %1</source>
+    <translation>samsa-broker konnte den Snapshot nicht verarbeiten: %1</translation></message>
+  <message><source>samsa-broker could not process the snapshot: it was killed</source>
+    <translation>samsa-broker konnte den Snapshot nicht verarbeiten: Der Prozess wurde hart beendet</translation></message>
+  <message><source>snapshot footer</source>
+    <translation>Snapshot-Ende</translation></message>
+  <message><source>snapshot header</source>
+    <translation>Snapshot-Anfang</translation></message>
+  <message><source>snapshots need Samsa's engine, and the cluster '%1' runs Apache Kafka</source>
+    <translation>Snapshots erfordern Samsas Engine, aber der Cluster „%1“ läuft mit Apache Kafka</translation></message>
+  <message><source>snapshots need the data in the cluster's own directory, and the cluster '%1' sets log.dirs, log.dir or metadata.log.dir</source>
+    <translation>für Snapshots müssen die Daten im eigenen Verzeichnis des Clusters liegen, aber der Cluster „%1“ setzt log.dirs, log.dir oder metadata.log.dir</translation></message>
   <message><source>stable with %1</source>
     <translation>stabil, %1</translation></message>
+  <message><source>starting</source><comment>after "broker 1 is"</comment>
+    <translation>im Startvorgang</translation></message>
+  <message><source>stopped</source><comment>after "broker 1 is"</comment>
+    <translation>gestoppt</translation></message>
+  <message><source>stopping</source><comment>after "broker 1 is"</comment>
+    <translation>im Stoppvorgang</translation></message>
+  <message><source>the broker cannot do '%1' now</source>
+    <translation>der Broker kann „%1“ derzeit nicht ausführen</translation></message>
+  <message><source>the brokers could not be held still; nothing changed</source>
+    <translation>die Broker ließen sich nicht anhalten; nichts wurde geändert</translation></message>
+  <message><source>the change to %1 could not be written: %2</source>
+    <translation>die Änderung an %1 ließ sich nicht schreiben: %2</translation></message>
+  <message><source>the choices are %1</source>
+    <translation>zur Wahl stehen: %1</translation></message>
+  <message><source>the clock advances by at most 100 years in at most %1 steps; rewind or reset the cluster to start over</source>
+    <translation>die Uhr lässt sich um höchstens 100 Jahre in höchstens %1 Schritten vorstellen; spulen Sie den Cluster zurück oder setzen Sie ihn zurück, um neu zu beginnen</translation></message>
+  <message><source>the clock has advanced, but %1</source>
+    <translation>die Uhr wurde vorgestellt, aber es gab ein Problem: %1</translation></message>
+  <message><source>the clock only goes forward; to go back, rewind</source>
+    <translation>die Uhr geht nur vorwärts; um zurückzugehen, spulen Sie zurück</translation></message>
   <message><source>the cluster</source><comment>after "cut a client from"</comment>
     <translation>dem Cluster</translation></message>
+  <message><source>the cluster '%1' already has a snapshot '%2'; delete it, or choose a tag other than: %3</source>
+    <translation>der Cluster „%1“ hat bereits einen Snapshot „%2“; löschen Sie ihn oder wählen Sie ein anderes Tag als: %3</translation></message>
+  <message><source>the cluster '%1' has no snapshot '%2'; it has: %3</source>
+    <translation>der Cluster „%1“ hat keinen Snapshot „%2“; er hat: %3</translation></message>
+  <message><source>the cluster '%1' has no snapshots; 'samsa cluster snapshot %2 TAG' takes one</source>
+    <translation>der Cluster „%1“ hat keine Snapshots; „samsa cluster snapshot %2 TAG“ erstellt einen</translation></message>
+  <message><source>the cluster '%1' stopped before it answered</source>
+    <translation>der Cluster „%1“ wurde gestoppt, bevor er antwortete</translation></message>
+  <message><source>the cluster has no broker %1</source>
+    <translation>der Cluster hat keinen Broker %1</translation></message>
+  <message><source>the cluster has no broker %1; it has %2</source>
+    <translation>der Cluster hat keinen Broker %1; er hat %2</translation></message>
+  <message><source>the cluster has no data yet; start it first</source>
+    <translation>der Cluster hat noch keine Daten; starten Sie ihn zuerst</translation></message>
+  <message><source>the cluster has no other broker than %1; to affect clients, use --client or --broker</source>
+    <translation>der Cluster hat außer %1 keinen Broker; für Clients verwenden Sie --client oder --broker</translation></message>
+  <message><source>the cluster is shutting down</source>
+    <translation>der Cluster fährt herunter</translation></message>
+  <message><source>the cluster is shutting down; try again once it has stopped</source>
+    <translation>der Cluster fährt herunter; versuchen Sie es erneut, sobald er gestoppt ist</translation></message>
+  <message><source>the cluster was rewound, but did not start: %1</source>
+    <translation>der Cluster wurde zurückgespult, ist aber nicht gestartet: %1</translation></message>
+  <message><source>the cluster was stopped or the copy took too long; nothing changed</source>
+    <translation>der Cluster wurde gestoppt oder das Kopieren dauerte zu lange; nichts wurde geändert</translation></message>
+  <message><source>the cluster's supervisor did not respond within %1 s</source>
+    <translation>der Supervisor des Clusters hat nicht innerhalb von %1 s geantwortet</translation></message>
+  <message><source>the controller lost its quorum during the election</source>
+    <translation>der Controller hat während der Wahl sein Quorum verloren</translation></message>
   <message><source>the controller returns partitions to their preferred leaders</source>
     <translation>der Controller gibt Partitionen an ihre bevorzugten Leader zurück</translation></message>
+  <message><source>the coordinator of %1 is still loading</source>
+    <translation>der Koordinator von %1 lädt noch</translation></message>
+  <message><source>the coordinator of '%1' could not finish: %2</source>
+    <translation>der Koordinator von „%1“ konnte den Vorgang nicht abschließen: %2</translation></message>
+  <message><source>the dead-letter topic could not be created</source>
+    <translation>das Dead-Letter-Topic ließ sich nicht erstellen</translation></message>
+  <message><source>the dead-letter topic could not be created: %1</source>
+    <translation>das Dead-Letter-Topic ließ sich nicht erstellen: %1</translation></message>
+  <message><source>the default chaos</source>
+    <translation>das Standard-Chaos</translation></message>
+  <message><source>the disk is full or over quota; nothing will be acknowledged until space is available: %1</source>
+    <translation>der Datenträger ist voll oder seine Quota überschritten; nichts wird bestätigt, bis wieder Platz ist: %1</translation></message>
+  <message><source>the disk of node %1 was replaced: the node will follow the other controllers and vote once it has their metadata. Its partitions are restored from other replicas; those without one start empty.</source>
+    <translation>der Datenträger von Knoten %1 wurde ersetzt: Der Knoten folgt den anderen Controllern und stimmt ab, sobald er ihre Metadaten hat. Seine Partitionen werden aus anderen Replikaten wiederhergestellt; Partitionen ohne weiteres Replikat beginnen leer.</translation></message>
+  <message><source>the fault has ended and broker %1 was started, but it does not serve yet; it may be waiting for other brokers</source>
+    <translation>die Störung ist beendet und Broker %1 wurde gestartet, ist aber noch nicht bereit; möglicherweise wartet er auf andere Broker</translation></message>
+  <message><source>the fault was healed before it was complete</source>
+    <translation>die Störung wurde behoben, bevor sie abgeschlossen war</translation></message>
+  <message><source>the fork '%1' was created, but did not start: %2</source>
+    <translation>der Abzweig „%1“ wurde erstellt, ist aber nicht gestartet: %2</translation></message>
+  <message><source>the group '%1' has no member '%2'; %3</source>
+    <translation>die Gruppe „%1“ hat kein Mitglied „%2“; %3</translation></message>
+  <message><source>the group '%1' has no members</source>
+    <translation>die Gruppe „%1“ hat keine Mitglieder</translation></message>
+  <message><source>the group no longer has a dead-letter topic</source>
+    <translation>die Gruppe hat kein Dead-Letter-Topic mehr</translation></message>
+  <message><source>the lab has no call named '%1'</source>
+    <translation>das Labor kennt keinen Aufruf namens „%1“</translation></message>
+  <message><source>the last batch declares %1 bytes, but the file is too short.</source>
+    <translation>der letzte Batch gibt %1 Bytes an, aber die Datei ist zu kurz.</translation></message>
+  <message><source>the leader only</source>
+    <translation>nur der Leader</translation></message>
+  <message><source>the metadata has been restored: this controller can vote again</source>
+    <translation>die Metadaten sind wiederhergestellt, dieser Controller darf wieder abstimmen</translation></message>
+  <message><source>the metadata has been restored: this controller can vote again; %1</source>
+    <translation>die Metadaten sind wiederhergestellt, dieser Controller darf wieder abstimmen; %1</translation></message>
+  <message><source>the name '%1' is taken, and a fork needs a new one; the clusters are: %2</source>
+    <translation>der Name „%1“ ist vergeben, und ein Abzweig braucht einen neuen; die Cluster heißen: %2</translation></message>
+  <message><source>the original records could not be read</source>
+    <translation>die ursprünglichen Records ließen sich nicht lesen</translation></message>
   <message><source>the others</source><comment>brokers, after "from", "to" or "and"</comment>
     <translation>den anderen</translation></message>
   <message><source>the outage of broker %1</source>
     <translation>Ausfall von Broker %1</translation></message>
+  <message><source>the partition must be a whole number from %1 to %2, not '%3'</source>
+    <translation>die Partition muss eine ganze Zahl von %1 bis %2 sein, nicht „%3“</translation></message>
+  <message><source>the process ended before it answered</source>
+    <translation>der Prozess endete, bevor er antwortete</translation></message>
+  <message><source>the quote %1 is not closed</source>
+    <translation>das Anführungszeichen %1 wird nicht geschlossen</translation></message>
+  <message><source>the record of this node's last vote is damaged and will be rebuilt: %1</source>
+    <translation>der Eintrag über die letzte Stimmabgabe dieses Knotens ist beschädigt und wird neu erstellt: %1</translation></message>
+  <message><source>the records of %1 and %2 more are lost: the only replica was on this broker</source>
+    <translation>die Records von %1 und weiteren Partitionen (%2) sind verloren: Das einzige Replikat lag auf diesem Broker</translation></message>
+  <message><source>the records of %1 are lost: the only replica was on this broker</source>
+    <translation>die Records von %1 sind verloren: Das einzige Replikat lag auf diesem Broker</translation></message>
+  <message><source>the rewind could not be completed: %1. Fix that, and 'samsa cluster up %2' completes it</source>
+    <translation>das Zurückspulen ließ sich nicht abschließen: %1. Beheben Sie das; danach schließt „samsa cluster up %2“ es ab</translation></message>
+  <message><source>the script was stopped before it began</source>
+    <translation>das Skript wurde gestoppt, bevor es begann</translation></message>
+  <message><source>the snapshot '%1' is damaged, or a newer Samsa took it; delete it or choose another</source>
+    <translation>der Snapshot „%1“ ist beschädigt oder stammt von einem neueren Samsa; löschen Sie ihn oder wählen Sie einen anderen</translation></message>
+  <message><source>the snapshot has no metadata log</source>
+    <translation>der Snapshot hat kein Metadaten-Log</translation></message>
+  <message><source>the snapshot is damaged: it lacks records of %1</source>
+    <translation>der Snapshot ist beschädigt: Ihm fehlen Records von %1</translation></message>
+  <message><source>the snapshot's description cannot be read: %1</source>
+    <translation>die Beschreibung des Snapshots ist nicht lesbar: %1</translation></message>
+  <message><source>the snapshot's metadata log is damaged</source>
+    <translation>das Metadaten-Log des Snapshots ist beschädigt</translation></message>
   <message><source>the state of broker %1 changed</source>
     <translation>der Zustand von Broker %1 hat sich geändert</translation></message>
+  <message><source>the tag '%1' is kept for the state that a rewind abandons; choose another</source>
+    <translation>das Tag „%1“ ist für den Zustand vor dem Zurückspulen reserviert; wählen Sie ein anderes</translation></message>
+  <message><source>the topic %1 does not exist</source>
+    <translation>das Topic %1 existiert nicht</translation></message>
+  <message><source>the topic %1 does not have %2=true</source>
+    <translation>für das Topic %1 gilt nicht %2=true</translation></message>
+  <message><source>the topic '%1' has no partition %2; its last one is %3</source>
+    <translation>das Topic „%1“ hat keine Partition %2; die letzte ist %3</translation></message>
+  <message><source>there are none</source><comment>groups, members or topics to choose from</comment>
+    <translation>es gibt keine</translation></message>
+  <message><source>there is no exchange %1</source>
+    <translation>es gibt keine Anfrage %1</translation></message>
+  <message><source>there is no fault %1 to heal; choose %2</source>
+    <translation>es gibt keine Störung %1 zu beheben; wählen Sie %2</translation></message>
+  <message><source>there is no fault %1 to heal; the cluster has no faults</source>
+    <translation>es gibt keine Störung %1 zu beheben; der Cluster hat keine Störungen</translation></message>
+  <message><source>there is no group '%1'</source>
+    <translation>die Gruppe „%1“ gibt es nicht</translation></message>
+  <message><source>there is no group '%1'; %2</source>
+    <translation>die Gruppe „%1“ gibt es nicht; %2</translation></message>
+  <message><source>there is no partition %1</source>
+    <translation>die Partition %1 gibt es nicht</translation></message>
+  <message><source>there is no topic '%1'; %2</source>
+    <translation>das Topic „%1“ gibt es nicht; %2</translation></message>
+  <message><source>there is no topic named '%1'</source>
+    <translation>es gibt kein Topic namens „%1“</translation></message>
+  <message><source>there is no transactional ID '%1'</source>
+    <translation>die Transaktions-ID „%1“ gibt es nicht</translation></message>
+  <message><source>there is no transactional ID '%1'; %2</source>
+    <translation>die Transaktions-ID „%1“ gibt es nicht; %2</translation></message>
+  <message><source>there was too much traffic</source>
+    <translation>es gab zu viel Traffic</translation></message>
+  <message><source>this is not text; save the script as UTF-8</source>
+    <translation>das ist kein Text; speichern Sie das Skript als UTF-8</translation></message>
+  <message><source>this needs Samsa's engine, and the cluster runs Apache Kafka</source>
+    <translation>das erfordert Samsas Engine, aber der Cluster läuft mit Apache Kafka</translation></message>
   <message><source>to %1</source>
     <translation>an %1</translation></message>
+  <message><source>too many files are open; writes are paused until some are closed: %1</source>
+    <translation>zu viele Dateien sind geöffnet; Schreibvorgänge ruhen, bis einige geschlossen werden: %1</translation></message>
   <message><source>topic %1</source>
     <translation>Topic %1</translation></message>
   <message><source>traffic between %1 and %2</source>
     <translation>Traffic zwischen %1 und %2</translation></message>
   <message><source>traffic from %1 to %2</source>
     <translation>Traffic von %1 zu %2</translation></message>
+  <message><source>transactional</source>
+    <translation>transaktional</translation></message>
+  <message><source>transactional ID %1</source>
+    <translation>Transaktions-ID %1</translation></message>
+  <message><source>transactional ID %1, abort</source>
+    <translation>Transaktions-ID %1, Abbruch</translation></message>
+  <message><source>transactional ID %1, commit</source>
+    <translation>Transaktions-ID %1, Commit</translation></message>
+  <message><source>treating %1 as empty: %2</source>
+    <translation>%1 wird als leer behandelt: %2</translation></message>
+  <message><source>turning like-kafka off</source>
+    <translation>das Ausschalten von like-kafka</translation></message>
+  <message><source>unknown</source>
+    <translation>unbekannt</translation></message>
   <message><source>until healed</source>
     <translation>bis zur Behebung</translation></message>
   <message><source>user %1</source>
     <translation>Benutzer %1</translation></message>
+  <message><source>voters</source><comment>of the quorum</comment>
+    <translation>Voter</translation></message>
+  <message><source>write 'like-kafka', 'like-kafka on' or 'like-kafka off'</source>
+    <translation>schreiben Sie „like-kafka“, „like-kafka on“ oder „like-kafka off“</translation></message>
+  <message><source>write 'when group GROUP stable', followed by a fault</source>
+    <translation>schreiben Sie „when group GRUPPE stable“ und dahinter eine Störung</translation></message>
+  <message><source>writing to %1 failed with %2</source>
+    <translation>das Schreiben in %1 ist mit %2 fehlgeschlagen</translation></message>
 </context>
 <context>
   <name>ErrorText</name>
@@ -6030,6 +6623,13 @@
     <translation><numerusform>Objekt, %n Feld</numerusform><numerusform>Objekt, %n Felder</numerusform></translation></message>
 </context>
 <context>
+  <name>Keychain</name>
+  <message><source>keychain</source>
+    <translation>Schlüsselbund</translation></message>
+  <message><source>there is no such entry</source>
+    <translation>diesen Eintrag gibt es nicht</translation></message>
+</context>
+<context>
   <name>Ksql</name>
   <message><source>%1 is now stored in another topic</source>
     <translation>%1 ist jetzt in einem anderen Topic gespeichert</translation></message>
@@ -6969,8 +7569,6 @@
     <translation><numerusform>%n Einstellung</numerusform><numerusform>%n Einstellungen</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
     <translation><numerusform>%n Topic wird endgültig gelöscht (Nachrichten: bis zu %1).</numerusform><numerusform>%n Topics werden endgültig gelöscht (Nachrichten: bis zu %1).</numerusform></translation></message>
-  <message><source>; choose another port, or leave it empty to use a free one</source>
-    <translation>; wählen Sie einen anderen Port, oder lassen Sie ihn leer, um einen freien zu verwenden</translation></message>
   <message><source>Add broker</source>
     <translation>Broker hinzufügen</translation></message>
   <message><source>All its topics and messages will be permanently deleted.</source>
@@ -6987,8 +7585,6 @@
     <translation>Einstellungen von %1 ändern</translation></message>
   <message><source>Connected now: %1.</source>
     <translation>Jetzt verbunden: %1.</translation></message>
-  <message><source>Create a secure cluster, or explicitly allow access without a password.</source>
-    <translation>Erstellen Sie einen gesicherten Cluster, oder erlauben Sie den Zugriff ohne Passwort ausdrücklich.</translation></message>
   <message><source>Delete</source>
     <translation>Löschen</translation></message>
   <message><source>Delete cluster</source>
@@ -7051,8 +7647,6 @@
     <translation>Einstellungen von %1 geändert</translation></message>
   <message><source>Upgrade cluster</source>
     <translation>Cluster upgraden</translation></message>
-  <message><source>a line takes</source>
-    <translation>a line takes</translation></message>
   <message><source>a program run by %1</source>
     <translation>ein von %1 ausgeführtes Programm</translation></message>
   <message><source>broker %1 of %2</source>
@@ -7075,16 +7669,12 @@
     <translation>läuft</translation></message>
   <message><source>running again</source>
     <translation>läuft wieder</translation></message>
-  <message><source>specify after the address how</source>
-    <translation>specify after the address how</translation></message>
   <message><source>starting</source>
     <translation>startet</translation></message>
   <message><source>stopped</source>
     <translation>gestoppt</translation></message>
   <message><source>stopping</source>
     <translation>stoppt</translation></message>
-  <message><source>the address must be followed by</source>
-    <translation>the address must be followed by</translation></message>
   <message><source>the stored change is incomplete</source>
     <translation>die gespeicherte Änderung ist unvollständig</translation></message>
   <message><source>there is no such broker</source>
@@ -8162,8 +8752,8 @@
     <translation>Maskierungsregeln hinzufügen</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>Ein Fehlertext kann Teile der fehlgeschlagenen Nachricht zitieren.</translation></message>
-  <message><source>Dead letter topics and keys that repeat the value need rules of their own.</source>
-    <translation>Dead-Letter-Topics und Keys, die den Wert wiederholen, brauchen eigene Regeln.</translation></message>
+  <message><source>Dead-letter and retry topics that are named after the topic are masked, too. Those with other names, and keys that repeat the value, need rules of their own.</source>
+    <translation>Dead-Letter- und Retry-Topics, die nach dem Topic benannt sind, werden ebenfalls maskiert. Solche mit anderen Namen sowie Keys, die den Wert wiederholen, brauchen eigene Regeln.</translation></message>
   <message><source>Field</source>
     <translation>Feld</translation></message>
   <message><source>Find fields that look personal</source>
@@ -8740,6 +9330,23 @@
     <translation>Partition</translation></message>
 </context>
 <context>
+  <name>OperationForm</name>
+  <message><source>Assignment</source>
+    <translation>Zuweisung</translation></message>
+  <message><source>File</source>
+    <translation>Datei</translation></message>
+  <message><source>Group</source>
+    <translation>Gruppe</translation></message>
+  <message><source>Replace throttle</source>
+    <translation>Drosselung ersetzen</translation></message>
+  <message><source>Throttle</source>
+    <translation>Drosselung</translation></message>
+  <message><source>Tolerance</source>
+    <translation>Toleranz</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+</context>
+<context>
   <name>Operations</name>
   <message><source>"%1" is neither true nor false</source>
     <translation>„%1“ ist weder true noch false</translation></message>
@@ -9002,6 +9609,19 @@
     <translation>der Cluster meldet es nicht</translation></message>
   <message><source>this kind of login cannot ask for the quorum</source>
     <translation>diese Art der Anmeldung kann das Quorum nicht abfragen</translation></message>
+</context>
+<context>
+  <name>PortableTime</name>
+  <message><source>%1 h ago</source>
+    <translation>vor %1 Std.</translation></message>
+  <message><source>%1 min ago</source>
+    <translation>vor %1 Min.</translation></message>
+  <message><source>%1 s ago</source>
+    <translation>vor %1 s</translation></message>
+  <message><source>today</source>
+    <translation>heute</translation></message>
+  <message><source>yesterday</source>
+    <translation>gestern</translation></message>
 </context>
 <context>
   <name>PreviewCard</name>
@@ -9571,6 +10191,11 @@
     <translation>Was die Bereinigung entfernt</translation></message>
   <message><source>some messages could not be read (%1)</source>
     <translation>einige Nachrichten konnten nicht gelesen werden (%1)</translation></message>
+</context>
+<context>
+  <name>Reason</name>
+  <message><source>the broker at %1 is not responding</source>
+    <translation>der Broker unter %1 antwortet nicht</translation></message>
 </context>
 <context>
   <name>Registry</name>
@@ -12123,8 +12748,8 @@
     <translation>Zählt nicht als Abweichung, was nur der Cluster hat.</translation></message>
   <message><source>Impossible</source>
     <translation>Nicht möglich</translation></message>
-  <message><source>It changes nothing. The exit code is 3 if there is any drift.</source>
-    <translation>Es wird nichts geändert. Bei einer Abweichung ist der Exit-Code 3.</translation></message>
+  <message><source>It changes nothing. The exit code is 3 if there is any drift, or if what could not be read may hide some.</source>
+    <translation>Es wird nichts geändert. Der Exit-Code ist 3, wenn es eine Abweichung gibt oder wenn nicht lesbare Teile eine verbergen könnten.</translation></message>
   <message><source>It creates and updates, and deletes only with --prune. A section that the file omits is not managed. If the file has a mistake, or asks for something impossible, nothing is applied.</source>
     <translation>Erstellt und ändert, und löscht nur mit --prune. Ein Abschnitt, den die Datei auslässt, wird nicht verwaltet. Enthält die Datei einen Fehler oder verlangt sie Unmögliches, wird nichts angewendet.</translation></message>
   <message><source>It is kept, because %1 refers to it.</source>
@@ -14098,6 +14723,205 @@
     <translation>Topic</translation></message>
 </context>
 <context>
+  <name>models::Attempt</name>
+  <message><source>%1, port %2</source>
+    <translation>%1, Port %2</translation></message>
+  <message><source>API versions</source>
+    <translation>API-Versionen</translation></message>
+  <message><source>AWS credentials</source>
+    <translation>AWS-Zugangsdaten</translation></message>
+  <message><source>Google credentials</source>
+    <translation>Google-Zugangsdaten</translation></message>
+  <message><source>SCRAM users</source>
+    <translation>SCRAM-Benutzer</translation></message>
+  <message><source>a Kerberos ticket for %1</source>
+    <translation>ein Kerberos-Ticket für %1</translation></message>
+  <message><source>a Kerberos ticket of %1</source>
+    <translation>ein Kerberos-Ticket von %1</translation></message>
+  <message><source>a token from %1</source>
+    <translation>ein Token von %1</translation></message>
+  <message><source>abort a transaction</source>
+    <translation>eine Transaktion abbrechen</translation></message>
+  <message><source>abort transaction</source>
+    <translation>Transaktion abbrechen</translation></message>
+  <message><source>access check</source>
+    <translation>Zugriffsprüfung</translation></message>
+  <message><source>add ACLs</source>
+    <translation>ACLs hinzufügen</translation></message>
+  <message><source>add partitions to %1</source>
+    <translation>Partitionen zu %1 hinzufügen</translation></message>
+  <message><source>begin a transaction</source>
+    <translation>eine Transaktion beginnen</translation></message>
+  <message><source>broker settings</source>
+    <translation>Broker-Einstellungen</translation></message>
+  <message><source>certificates</source>
+    <translation>Zertifikate</translation></message>
+  <message><source>change quota</source>
+    <translation>Quota ändern</translation></message>
+  <message><source>commit a transaction</source>
+    <translation>eine Transaktion committen</translation></message>
+  <message><source>commit offsets of %1</source>
+    <translation>Offsets von %1 committen</translation></message>
+  <message><source>committed offsets</source>
+    <translation>committete Offsets</translation></message>
+  <message><source>committed offsets of group %1</source>
+    <translation>committete Offsets der Gruppe %1</translation></message>
+  <message><source>configuration</source>
+    <translation>Konfiguration</translation></message>
+  <message><source>configure %1</source>
+    <translation>%1 konfigurieren</translation></message>
+  <message><source>configure all brokers</source>
+    <translation>alle Broker konfigurieren</translation></message>
+  <message><source>configure topics</source>
+    <translation>Topics konfigurieren</translation></message>
+  <message><source>connection settings</source>
+    <translation>Verbindungseinstellungen</translation></message>
+  <message><source>controller</source>
+    <translation>Controller</translation></message>
+  <message><source>controller quorum</source>
+    <translation>Controller-Quorum</translation></message>
+  <message><source>coordinator of %1</source>
+    <translation>Koordinator von %1</translation></message>
+  <message><source>create %1</source>
+    <translation>%1 erstellen</translation></message>
+  <message><source>create topic %1</source>
+    <translation>Topic %1 erstellen</translation></message>
+  <message><source>database</source>
+    <translation>Datenbank</translation></message>
+  <message><source>delete %1</source>
+    <translation>%1 löschen</translation></message>
+  <message><source>delete ACLs</source>
+    <translation>ACLs löschen</translation></message>
+  <message><source>delete group %1</source>
+    <translation>Gruppe %1 löschen</translation></message>
+  <message><source>delete messages</source>
+    <translation>Nachrichten löschen</translation></message>
+  <message><source>delete offsets of group %1</source>
+    <translation>Offsets der Gruppe %1 löschen</translation></message>
+  <message><source>delete the user %1</source>
+    <translation>Benutzer %1 löschen</translation></message>
+  <message><source>delete topic %1</source>
+    <translation>Topic %1 löschen</translation></message>
+  <message><source>delivery counts</source>
+    <translation>Zustellversuche</translation></message>
+  <message><source>describe cluster</source>
+    <translation>Cluster abfragen</translation></message>
+  <message><source>describe group %1</source>
+    <translation>Gruppe %1 abfragen</translation></message>
+  <message><source>describe groups</source>
+    <translation>Gruppen abfragen</translation></message>
+  <message><source>describe topics</source>
+    <translation>Topics abfragen</translation></message>
+  <message><source>elect leaders</source>
+    <translation>Leader wählen</translation></message>
+  <message><source>feature levels</source>
+    <translation>Feature-Level</translation></message>
+  <message><source>fetch</source>
+    <translation>Nachrichten abrufen</translation></message>
+  <message><source>keychain</source>
+    <translation>Schlüsselbund</translation></message>
+  <message><source>kubectl (context %1)</source>
+    <translation>kubectl (Kontext %1)</translation></message>
+  <message><source>line %1</source>
+    <translation>Zeile %1</translation></message>
+  <message><source>list groups</source>
+    <translation>Gruppen auflisten</translation></message>
+  <message><source>list offsets</source>
+    <translation>Offsets auflisten</translation></message>
+  <message><source>log directories</source>
+    <translation>Log-Verzeichnisse</translation></message>
+  <message><source>log directories of %1:%2</source>
+    <translation>Log-Verzeichnisse von %1:%2</translation></message>
+  <message><source>log in to %1</source>
+    <translation>bei %1 anmelden</translation></message>
+  <message><source>log in with Kerberos</source>
+    <translation>mit Kerberos anmelden</translation></message>
+  <message><source>log in with SCRAM</source>
+    <translation>mit SCRAM anmelden</translation></message>
+  <message><source>message %1-%2</source>
+    <translation>Nachricht %1-%2</translation></message>
+  <message><source>metadata</source>
+    <translation>Metadaten</translation></message>
+  <message><source>metadata of %1</source>
+    <translation>Metadaten von %1</translation></message>
+  <message><source>migrate %1 to schema %2</source>
+    <translation>%1 auf Schema %2 migrieren</translation></message>
+  <message><source>move replicas</source>
+    <translation>Replikate verschieben</translation></message>
+  <message><source>offsets of %1</source>
+    <translation>Offsets von %1</translation></message>
+  <message><source>open %1</source>
+    <translation>%1 öffnen</translation></message>
+  <message><source>partition %1</source>
+    <translation>Partition %1</translation></message>
+  <message><source>position of the replay</source>
+    <translation>Position des Replays</translation></message>
+  <message><source>producers</source>
+    <translation>Producer</translation></message>
+  <message><source>producers of %1</source>
+    <translation>Producer von %1</translation></message>
+  <message><source>quorum</source>
+    <translation>Quorum</translation></message>
+  <message><source>read %1</source>
+    <translation>%1 lesen</translation></message>
+  <message><source>read %1-%2</source>
+    <translation>%1-%2 lesen</translation></message>
+  <message><source>read %1-%2 at %3</source>
+    <translation>%1-%2 bei %3 lesen</translation></message>
+  <message><source>reassign partitions</source>
+    <translation>Partitionen neu zuweisen</translation></message>
+  <message><source>reassignments</source>
+    <translation>Neuzuweisungen</translation></message>
+  <message><source>remove member</source>
+    <translation>Mitglied entfernen</translation></message>
+  <message><source>replay to %1</source>
+    <translation>Replay nach %1</translation></message>
+  <message><source>send message %1-%2 to %3</source>
+    <translation>Nachricht %1-%2 an %3 senden</translation></message>
+  <message><source>send to %1</source>
+    <translation>an %1 senden</translation></message>
+  <message><source>set offsets of group %1</source>
+    <translation>Offsets der Gruppe %1 setzen</translation></message>
+  <message><source>set start offsets</source>
+    <translation>Start-Offsets setzen</translation></message>
+  <message><source>set the password of %1</source>
+    <translation>Passwort von %1 festlegen</translation></message>
+  <message><source>settings of %1</source>
+    <translation>Einstellungen von %1</translation></message>
+  <message><source>sizes on disk</source>
+    <translation>Größen auf dem Datenträger</translation></message>
+  <message><source>ssl.truststore.location in sasl.jaas.config</source>
+    <translation>ssl.truststore.location in sasl.jaas.config</translation></message>
+  <message><source>start offsets</source>
+    <translation>Start-Offsets</translation></message>
+  <message><source>start transactions</source>
+    <translation>Transaktionen starten</translation></message>
+  <message><source>the Avro schema</source>
+    <translation>das Avro-Schema</translation></message>
+  <message><source>the Protobuf schema</source>
+    <translation>das Protobuf-Schema</translation></message>
+  <message><source>the batch at offset %1 of partition %2</source>
+    <translation>der Batch bei Offset %1 der Partition %2</translation></message>
+  <message><source>the descriptor set</source>
+    <translation>das Descriptor-Set</translation></message>
+  <message><source>the name '%1'</source>
+    <translation>der Name „%1“</translation></message>
+  <message><source>topic settings</source>
+    <translation>Topic-Einstellungen</translation></message>
+  <message><source>topics</source>
+    <translation>Topics</translation></message>
+  <message><source>transactions</source>
+    <translation>Transaktionen</translation></message>
+  <message><source>transactions of %1</source>
+    <translation>Transaktionen von %1</translation></message>
+  <message><source>unread messages</source>
+    <translation>ungelesene Nachrichten</translation></message>
+  <message><source>unregister broker</source>
+    <translation>Broker abmelden</translation></message>
+  <message><source>vault</source>
+    <translation>Tresor</translation></message>
+</context>
+<context>
   <name>models::Certainty</name>
   <message><source>%1 (stale)</source>
     <translation>%1 (veraltet)</translation></message>
@@ -14121,6 +14945,873 @@
     <translation>höchstens %1</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
+</context>
+<context>
+  <name>models::Reason</name>
+  <message><source>%1 (at byte %2 of %3)</source>
+    <translation>%1 (bei Byte %2 von %3)</translation></message>
+  <message><source>%1 (raise the limit with 'ulimit -n' before starting the cluster)</source>
+    <translation>%1 (erhöhen Sie die Grenze mit „ulimit -n“, bevor Sie den Cluster starten)</translation></message>
+  <message><source>%1 (reported by %2)</source>
+    <translation>%1 (Quelle der Meldung: %2)</translation></message>
+  <message><source>%1 at byte %2</source>
+    <translation>%1 bei Byte %2</translation></message>
+  <message><source>%1 before the response arrived: the request may still have been applied</source>
+    <translation>%1, bevor die Antwort eintraf: Die Anfrage wurde möglicherweise trotzdem ausgeführt</translation></message>
+  <message><source>%1 belongs to another user, who could change its contents; set SAMSA_HOME to a directory of your own</source>
+    <translation>%1 gehört einem anderen Benutzer, der den Inhalt ändern könnte; setzen Sie SAMSA_HOME auf ein eigenes Verzeichnis</translation></message>
+  <message><source>%1 can only be %2 here, not "%3": %4.</source>
+    <translation>%1 kann hier nur %2 sein, nicht „%3“: %4.</translation></message>
+  <message><source>%1 cannot be on Java's class path because it contains a colon; move Apache Kafka, or pass a link to it</source>
+    <translation>%1 enthält einen Doppelpunkt und kann daher nicht im Klassenpfad von Java stehen; verschieben Sie Apache Kafka, oder geben Sie einen Link darauf an</translation></message>
+  <message><source>%1 cannot be read (%2); remove the directory %3 to start over</source>
+    <translation>%1 kann nicht gelesen werden (%2); entfernen Sie das Verzeichnis %3, um neu zu beginnen</translation></message>
+  <message><source>%1 cannot be read; run `gcloud auth application-default login`, or name a service account's key file as google.key.file or GOOGLE_APPLICATION_CREDENTIALS</source>
+    <translation>%1 kann nicht gelesen werden; führen Sie `gcloud auth application-default login` aus, oder geben Sie die Schlüsseldatei eines Dienstkontos als google.key.file oder GOOGLE_APPLICATION_CREDENTIALS an</translation></message>
+  <message><source>%1 cannot be used: %2.</source>
+    <translation>Die Einstellung %1 kann nicht verwendet werden: %2.</translation></message>
+  <message><source>%1 could not reach it in time</source>
+    <translation>%1 konnte ihn nicht rechtzeitig erreichen</translation></message>
+  <message><source>%1 did not finish in time</source>
+    <translation>%1 wurde nicht rechtzeitig fertig</translation></message>
+  <message><source>%1 exceeds the limit of %2 bytes</source>
+    <translation>%1 überschreitet die Grenze von %2 Byte</translation></message>
+  <message><source>%1 has "%2", which is not of the form %3.</source>
+    <translation>%1 enthält „%2“, das nicht die Form %3 hat.</translation></message>
+  <message><source>%1 has no usable private key</source>
+    <translation>%1 enthält keinen verwendbaren privaten Schlüssel</translation></message>
+  <message><source>%1 has the type %2; use a service account's key, or run `gcloud auth application-default login` without impersonation</source>
+    <translation>%1 hat den Typ %2; verwenden Sie den Schlüssel eines Dienstkontos, oder führen Sie `gcloud auth application-default login` ohne Identitätswechsel aus</translation></message>
+  <message><source>%1 has version %2, but this program supports version %3</source>
+    <translation>%1 hat die Version %2, aber dieses Programm unterstützt die Version %3</translation></message>
+  <message><source>%1 is a key store that only Java reads. Convert it to PKCS#12 and use that file: keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12</source>
+    <translation>%1 ist ein Keystore, den nur Java liest. Konvertieren Sie ihn in PKCS#12, und verwenden Sie diese Datei: keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12</translation></message>
+  <message><source>%1 is invalid; remove the cluster's directory to start over</source>
+    <translation>%1 ist ungültig; entfernen Sie das Verzeichnis des Clusters, um neu zu beginnen</translation></message>
+  <message><source>%1 is locked by another process</source>
+    <translation>%1 ist von einem anderen Prozess gesperrt</translation></message>
+  <message><source>%1 is missing: install samsa-broker beside this program, or set SAMSA_BROKER</source>
+    <translation>%1 fehlt: Installieren Sie samsa-broker neben diesem Programm, oder setzen Sie SAMSA_BROKER</translation></message>
+  <message><source>%1 is missing: install samsa-registry beside this program, or set SAMSA_REGISTRY</source>
+    <translation>%1 fehlt: Installieren Sie samsa-registry neben diesem Programm, oder setzen Sie SAMSA_REGISTRY</translation></message>
+  <message><source>%1 is not a JSON credentials file</source>
+    <translation>%1 ist keine JSON-Datei mit Zugangsdaten</translation></message>
+  <message><source>%1 is not a Kafka home: it has no libs/ directory</source>
+    <translation>%1 ist keine Kafka-Installation: Das Verzeichnis libs/ fehlt</translation></message>
+  <message><source>%1 is not a port</source>
+    <translation>%1 ist kein Port</translation></message>
+  <message><source>%1 is not a readable PEM file or a directory</source>
+    <translation>%1 ist weder eine lesbare PEM-Datei noch ein Verzeichnis</translation></message>
+  <message><source>%1 is not an address of this machine</source>
+    <translation>%1 ist keine Adresse dieses Rechners</translation></message>
+  <message><source>%1 is not an address of this machine (%2)</source>
+    <translation>%1 ist keine Adresse dieses Rechners (%2)</translation></message>
+  <message><source>%1 is not an address of this machine (%2); available addresses: %3</source>
+    <translation>%1 ist keine Adresse dieses Rechners (%2); verfügbare Adressen: %3</translation></message>
+  <message><source>%1 is not an address of this machine; available addresses: %2</source>
+    <translation>%1 ist keine Adresse dieses Rechners; verfügbare Adressen: %2</translation></message>
+  <message><source>%1 is still locked by another process</source>
+    <translation>%1 ist noch immer von einem anderen Prozess gesperrt</translation></message>
+  <message><source>%1 must be %2, not "%3".</source>
+    <translation>Die Einstellung %1 erwartet %2, nicht „%3“.</translation></message>
+  <message><source>%1 must be %2.</source>
+    <translation>%1 muss %2 sein.</translation></message>
+  <message><source>%1 must be PEM for the listener %2, not %3: Java key stores are not supported.</source>
+    <translation>%1 muss für den Listener %2 PEM sein, nicht %3: Java-Keystores werden nicht unterstützt.</translation></message>
+  <message><source>%1 names the listener %2 twice.</source>
+    <translation>%1 nennt den Listener %2 zweimal.</translation></message>
+  <message><source>%1 needs a user</source>
+    <translation>%1 braucht einen Benutzer</translation></message>
+  <message><source>%1 of %2 partitions failed; %3</source>
+    <translation>%1 von %2 Partitionen fehlgeschlagen; %3</translation></message>
+  <message><source>%1 printed no credentials</source>
+    <translation>%1 hat keine Zugangsdaten ausgegeben</translation></message>
+  <message><source>%1 produced too much output</source>
+    <translation>%1 hat zu viel ausgegeben</translation></message>
+  <message><source>%1 should be its directory but is a file: move the file elsewhere</source>
+    <translation>%1 sollte sein Verzeichnis sein, ist aber eine Datei: Verschieben Sie die Datei</translation></message>
+  <message><source>%1 tagged fields do not fit into the message</source>
+    <translation>%1 Tagged Fields passen nicht in die Nachricht</translation></message>
+  <message><source>%1. Stop that program (find it with 'ss -ltnp sport = :%2'), or run 'samsa cluster up %3 --registry-port PORT' with a different port</source>
+    <translation>%1. Beenden Sie dieses Programm („ss -ltnp sport = :%2“ findet es), oder führen Sie „samsa cluster up %3 --registry-port PORT“ mit einem anderen Port aus</translation></message>
+  <message><source>%1:// must be followed by HOST or HOST:PORT</source>
+    <translation>auf %1:// muss HOST oder HOST:PORT folgen</translation></message>
+  <message><source>%1; check that the key in %2 has not been disabled or deleted</source>
+    <translation>%1; prüfen Sie, ob der Schlüssel in %2 deaktiviert oder gelöscht wurde</translation></message>
+  <message><source>%1; choose another port, or leave it empty to use a free one</source>
+    <translation>%1; wählen Sie einen anderen Port, oder lassen Sie das Feld leer, um einen freien zu verwenden</translation></message>
+  <message><source>%1; if the token endpoint has a private CA, name its PEM file as https.ca.location</source>
+    <translation>%1; wenn der Token-Endpunkt eine private CA hat, geben Sie deren PEM-Datei als https.ca.location an</translation></message>
+  <message><source>%1; install samsa-supervisor beside this program, or set SAMSA_SUPERVISOR</source>
+    <translation>%1; installieren Sie samsa-supervisor neben diesem Programm, oder setzen Sie SAMSA_SUPERVISOR</translation></message>
+  <message><source>%1; run `gcloud auth application-default login` again</source>
+    <translation>%1; führen Sie `gcloud auth application-default login` erneut aus</translation></message>
+  <message><source>'%1' is not a security protocol</source>
+    <translation>„%1“ ist kein Sicherheitsprotokoll</translation></message>
+  <message><source>'%1' is not a valid cluster name: use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter, a digit or '_'</source>
+    <translation>„%1“ ist kein gültiger Clustername: Verwenden Sie 1 bis 64 Buchstaben, Ziffern, „.“, „_“ oder „-“, am Anfang einen Buchstaben, eine Ziffer oder „_“</translation></message>
+  <message><source>'%1' is not host:port</source>
+    <translation>„%1“ hat nicht die Form Host:Port</translation></message>
+  <message><source>'%1' was not written by this program</source>
+    <translation>„%1“ wurde nicht von diesem Programm geschrieben</translation></message>
+  <message><source>'%1=%2' is not a valid broker property: it must have a name and fit on one line</source>
+    <translation>„%1=%2“ ist keine gültige Broker-Einstellung: Sie muss einen Namen haben und in eine Zeile passen</translation></message>
+  <message><source>* or a list of PARTITION:BROKER</source>
+    <translation>* oder eine Liste von PARTITION:BROKER</translation></message>
+  <message><source>--listen names the listener %1 twice</source>
+    <translation>--listen nennt den Listener %1 zweimal</translation></message>
+  <message><source>A batch specifies compression codec %1, which does not exist.</source>
+    <translation>Ein Batch nennt den Komprimierungs-Codec %1, den es nicht gibt.</translation></message>
+  <message><source>A compressed batch holds more than %1 bytes.</source>
+    <translation>Ein komprimierter Batch enthält mehr als %1 Byte.</translation></message>
+  <message><source>A record batch ends beyond the last possible offset.</source>
+    <translation>Ein Record-Batch endet hinter dem größten möglichen Offset.</translation></message>
+  <message><source>A record batch has a negative record count or last offset delta.</source>
+    <translation>In einem Record-Batch ist die Anzahl der Records oder das letzte Offset-Delta negativ.</translation></message>
+  <message><source>A record batch has an invalid length of %1.</source>
+    <translation>Ein Record-Batch hat die ungültige Länge %1.</translation></message>
+  <message><source>A record batch has bytes after its last record.</source>
+    <translation>Ein Record-Batch enthält Bytes nach seinem letzten Record.</translation></message>
+  <message><source>A record batch has unknown format %1.</source>
+    <translation>Ein Record-Batch hat das unbekannte Format %1.</translation></message>
+  <message><source>Apache Kafka needs Java, which was not found: install a JRE (17 or newer) or set JAVA_HOME</source>
+    <translation>Apache Kafka braucht Java, das nicht gefunden wurde: Installieren Sie eine JRE (17 oder neuer), oder setzen Sie JAVA_HOME</translation></message>
+  <message><source>Apache Kafka stored %1 at its first start and ignores a new value in its properties file. Start the cluster and run 'kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2'</source>
+    <translation>Apache Kafka hat %1 beim ersten Start gespeichert und ignoriert einen neuen Wert in seiner Properties-Datei. Starten Sie den Cluster, und führen Sie „kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2“ aus</translation></message>
+  <message><source>Configuration '%1' must not be empty.</source>
+    <translation>Die Einstellung „%1“ darf nicht leer sein.</translation></message>
+  <message><source>Configuration '%1' values must not be empty.</source>
+    <translation>Die Werte der Einstellung „%1“ dürfen nicht leer sein.</translation></message>
+  <message><source>Expected value to be either true or false</source>
+    <translation>Der Wert muss true oder false sein</translation></message>
+  <message><source>Invalid value %1 for configuration %2: %3</source>
+    <translation>Ungültiger Wert %1 für die Einstellung %2: %3</translation></message>
+  <message><source>Java classes are not loaded</source>
+    <translation>Java-Klassen werden nicht geladen</translation></message>
+  <message><source>Java classes are not loaded, so ${...} in other values would be taken literally</source>
+    <translation>Java-Klassen werden nicht geladen, daher würde ${...} in anderen Werten wörtlich genommen</translation></message>
+  <message><source>Java classes are not loaded, so clients would have no quota</source>
+    <translation>Java-Klassen werden nicht geladen, daher hätten Clients keine Quota</translation></message>
+  <message><source>Java classes are not loaded, so settings would change without the policy</source>
+    <translation>Java-Klassen werden nicht geladen, daher würden Einstellungen ohne die Richtlinie geändert</translation></message>
+  <message><source>Java classes are not loaded, so this class would not check logins</source>
+    <translation>Java-Klassen werden nicht geladen, daher würde diese Klasse keine Anmeldungen prüfen</translation></message>
+  <message><source>Java classes are not loaded, so topics would be created without the policy</source>
+    <translation>Java-Klassen werden nicht geladen, daher würden Topics ohne die Richtlinie erstellt</translation></message>
+  <message><source>Messages of format %1 (from before Kafka 0.11) are not supported; only record batches of format 2 are.</source>
+    <translation>Nachrichten im Format %1 (vor Kafka 0.11) werden nicht unterstützt, sondern nur Record-Batches im Format 2.</translation></message>
+  <message><source>Not a number of type %1</source>
+    <translation>Keine Zahl vom Typ %1</translation></message>
+  <message><source>Record %1 of the batch at offset %2 is damaged.</source>
+    <translation>Record %1 des Batches an Offset %2 ist beschädigt.</translation></message>
+  <message><source>Samsa and the broker have no version of this request in common</source>
+    <translation>Samsa und der Broker haben keine gemeinsame Version dieser Anfrage</translation></message>
+  <message><source>String must be non-empty</source>
+    <translation>Der Text darf nicht leer sein</translation></message>
+  <message><source>String must be one of: %1</source>
+    <translation>Erlaubt sind: %1</translation></message>
+  <message><source>The %1 data of a batch is damaged.</source>
+    <translation>Die %1-Daten eines Batches sind beschädigt.</translation></message>
+  <message><source>The data ends in the middle of a record batch.</source>
+    <translation>Die Daten enden mitten in einem Record-Batch.</translation></message>
+  <message><source>The listener %1 needs a certificate: either ssl.keystore.location, a PEM file with key and certificates, or ssl.keystore.certificate.chain with ssl.keystore.key.</source>
+    <translation>Der Listener %1 braucht ein Zertifikat: entweder ssl.keystore.location, eine PEM-Datei mit Schlüssel und Zertifikaten, oder ssl.keystore.certificate.chain mit ssl.keystore.key.</translation></message>
+  <message><source>The other nodes are running.</source>
+    <translation>Die anderen Knoten laufen.</translation></message>
+  <message><source>The setting %1 is given twice; keep one of the two lines.</source>
+    <translation>Die Einstellung %1 ist zweimal angegeben; behalten Sie eine der beiden Zeilen.</translation></message>
+  <message><source>There is no per-listener setting %1.</source>
+    <translation>Die Einstellung %1 gibt es nicht pro Listener.</translation></message>
+  <message><source>There is no setting %1.</source>
+    <translation>Die Einstellung %1 gibt es nicht.</translation></message>
+  <message><source>There is no setting %1. Did you mean %2?</source>
+    <translation>Die Einstellung %1 gibt es nicht. Meinten Sie %2?</translation></message>
+  <message><source>Value must be at least %1</source>
+    <translation>Der Wert muss mindestens %1 sein</translation></message>
+  <message><source>Value must be between %1 and %2 or equal to -1</source>
+    <translation>Der Wert muss zwischen %1 und %2 liegen oder -1 sein</translation></message>
+  <message><source>Value must be no more than %1</source>
+    <translation>Der Wert darf höchstens %1 sein</translation></message>
+  <message><source>Warning: %1 turns off certificate verification (enable.ssl.certificate.verification), so anyone on the network can pose as a broker. Name the cluster's CA in ssl.ca.location instead.</source>
+    <translation>Warnung: %1 schaltet die Zertifikatsprüfung aus (enable.ssl.certificate.verification), daher kann sich jeder im Netzwerk als Broker ausgeben. Geben Sie stattdessen die CA des Clusters in ssl.ca.location an.</translation></message>
+  <message><source>a %1 of %2 bytes does not fit into the message</source>
+    <translation>ein Feld des Typs „%1“ mit %2 Byte passt nicht in die Nachricht</translation></message>
+  <message><source>a Google login is sent only to *.managedkafka.*.cloud.goog, over SASL_SSL with verified certificates and without ssl.ca.pem</source>
+    <translation>eine Google-Anmeldung wird nur an *.managedkafka.*.cloud.goog gesendet, über SASL_SSL mit geprüften Zertifikaten und ohne ssl.ca.pem</translation></message>
+  <message><source>a Kubernetes namespace has only lower-case letters, digits and hyphens</source>
+    <translation>ein Kubernetes-Namespace besteht nur aus Kleinbuchstaben, Ziffern und Bindestrichen</translation></message>
+  <message><source>a Kubernetes route takes no password: kubectl logs in as your kubeconfig says</source>
+    <translation>eine Kubernetes-Route hat kein Passwort: kubectl meldet sich so an, wie es Ihre kubeconfig vorgibt</translation></message>
+  <message><source>a SOCKS5 user name or password can be at most 255 bytes long</source>
+    <translation>ein SOCKS5-Benutzername oder -Passwort darf höchstens 255 Byte lang sein</translation></message>
+  <message><source>a bad \u escape</source>
+    <translation>eine ungültige Escape-Sequenz mit \u</translation></message>
+  <message><source>a bad escape</source>
+    <translation>eine ungültige Escape-Sequenz</translation></message>
+  <message><source>a batch cannot be read</source>
+    <translation>ein Batch kann nicht gelesen werden</translation></message>
+  <message><source>a batch of more than %1 MiB</source>
+    <translation>ein Batch von mehr als %1 MiB</translation></message>
+  <message><source>a batch with invalid offsets or counts</source>
+    <translation>ein Batch mit ungültigen Offsets oder Anzahlen</translation></message>
+  <message><source>a colon is missing</source>
+    <translation>ein Doppelpunkt fehlt</translation></message>
+  <message><source>a comma or the end of an object or array is missing</source>
+    <translation>ein Komma oder das Ende eines Objekts oder Arrays fehlt</translation></message>
+  <message><source>a control character in a string</source>
+    <translation>ein Steuerzeichen in einer Zeichenkette</translation></message>
+  <message><source>a header name contains a zero byte, where the client library would truncate it</source>
+    <translation>der Name eines Headers enthält ein Nullbyte, an dem die Client-Bibliothek ihn abschneiden würde</translation></message>
+  <message><source>a keytab needs a principal</source>
+    <translation>eine Keytab braucht einen Principal</translation></message>
+  <message><source>a line takes an address of this machine, such as 172.17.0.1 or 0.0.0.0, or NAME://ADDRESS:PORT, not '%1'</source>
+    <translation>eine Zeile enthält eine Adresse dieses Rechners wie 172.17.0.1 oder 0.0.0.0, oder NAME://ADRESSE:PORT, nicht „%1“</translation></message>
+  <message><source>a list</source>
+    <translation>eine Liste</translation></message>
+  <message><source>a list of %1</source>
+    <translation>eine Liste aus %1</translation></message>
+  <message><source>a local broker has 1 to %1 log directories, not %2</source>
+    <translation>ein lokaler Broker hat 1 bis %1 Log-Verzeichnisse, nicht %2</translation></message>
+  <message><source>a local cluster has 0 to %1 racks, not %2</source>
+    <translation>ein lokaler Cluster hat 0 bis %1 Racks, nicht %2</translation></message>
+  <message><source>a local cluster has 1 to %1 brokers, not %2</source>
+    <translation>ein lokaler Cluster hat 1 bis %1 Broker, nicht %2</translation></message>
+  <message><source>a login lasts until its connection closes</source>
+    <translation>eine Anmeldung gilt, bis ihre Verbindung geschlossen wird</translation></message>
+  <message><source>a member name is missing</source>
+    <translation>ein Feldname fehlt</translation></message>
+  <message><source>a message does not fit into its batch</source>
+    <translation>eine Nachricht passt nicht in ihren Batch</translation></message>
+  <message><source>a message extends past its end</source>
+    <translation>eine Nachricht reicht über sein Ende hinaus</translation></message>
+  <message><source>a message that is not a JSON object</source>
+    <translation>eine Nachricht, die kein JSON-Objekt ist</translation></message>
+  <message><source>a non-nullable byte array is null</source>
+    <translation>ein Byte-Array, das nicht null sein darf, ist null</translation></message>
+  <message><source>a non-nullable record set is null</source>
+    <translation>eine Record-Menge, die nicht null sein darf, ist null</translation></message>
+  <message><source>a non-nullable string is null</source>
+    <translation>eine Zeichenkette, die nicht null sein darf, ist null</translation></message>
+  <message><source>a number</source>
+    <translation>eine Zahl</translation></message>
+  <message><source>a number from %1 to %2</source>
+    <translation>eine Zahl von %1 bis %2</translation></message>
+  <message><source>a number of at least %1</source>
+    <translation>eine Zahl ab %1</translation></message>
+  <message><source>a password</source>
+    <translation>ein Passwort</translation></message>
+  <message><source>a password needs a user name and can be at most 255 bytes long</source>
+    <translation>ein Passwort braucht einen Benutzernamen und darf höchstens 255 Byte lang sein</translation></message>
+  <message><source>a password without a user</source>
+    <translation>ein Passwort ohne Benutzer</translation></message>
+  <message><source>a port-forward is not a proxy</source>
+    <translation>eine Portweiterleitung ist kein Proxy</translation></message>
+  <message><source>a quota on the cluster blocks all reads</source>
+    <translation>eine Quota im Cluster blockiert jedes Lesen</translation></message>
+  <message><source>a record has an unknown format</source>
+    <translation>ein Record hat ein unbekanntes Format</translation></message>
+  <message><source>a response header: %1</source>
+    <translation>der Header einer Antwort: %1</translation></message>
+  <message><source>a response of %1 bytes: is this a Kafka port?</source>
+    <translation>eine Antwort von %1 Byte: Ist das ein Kafka-Port?</translation></message>
+  <message><source>a response that does not match the request</source>
+    <translation>eine Antwort, die nicht zur Anfrage passt</translation></message>
+  <message><source>a text</source>
+    <translation>einen Text</translation></message>
+  <message><source>a transaction is still open</source>
+    <translation>eine Transaktion ist noch offen</translation></message>
+  <message><source>a value that begins with a digit, a dot or a minus sign must be quoted</source>
+    <translation>ein Wert, der mit einer Ziffer, einem Punkt oder einem Minuszeichen beginnt, muss in Anführungszeichen stehen</translation></message>
+  <message><source>a variable-length number is too long</source>
+    <translation>eine Zahl variabler Länge ist zu lang</translation></message>
+  <message><source>a vault already exists</source>
+    <translation>es gibt bereits einen Tresor</translation></message>
+  <message><source>a whole number</source>
+    <translation>eine ganze Zahl</translation></message>
+  <message><source>a whole number from %1 to %2</source>
+    <translation>eine ganze Zahl von %1 bis %2</translation></message>
+  <message><source>a whole number from %1 to %2, or -1</source>
+    <translation>eine ganze Zahl von %1 bis %2 oder -1</translation></message>
+  <message><source>a whole number of at least %1</source>
+    <translation>eine ganze Zahl ab %1</translation></message>
+  <message><source>a whole number of at least %1, or -1</source>
+    <translation>eine ganze Zahl ab %1 oder -1</translation></message>
+  <message><source>advertised.listeners has "%1", which no client can connect to.</source>
+    <translation>advertised.listeners enthält „%1“, womit sich kein Client verbinden kann.</translation></message>
+  <message><source>advertised.listeners has %1, which is not in listeners.</source>
+    <translation>advertised.listeners enthält %1, das in listeners fehlt.</translation></message>
+  <message><source>alive</source>
+    <translation>aktiv</translation></message>
+  <message><source>an access key has two parts, its ID and its secret, and one is missing</source>
+    <translation>ein Zugriffsschlüssel besteht aus seiner ID und seinem Secret, und eines davon fehlt</translation></message>
+  <message><source>an array of %1 elements does not fit into the message</source>
+    <translation>ein Array mit %1 Elementen passt nicht in die Nachricht</translation></message>
+  <message><source>an earlier request for it is still pending</source>
+    <translation>eine frühere Anfrage danach läuft noch</translation></message>
+  <message><source>an empty response</source>
+    <translation>eine leere Antwort</translation></message>
+  <message><source>an event of an unknown kind</source>
+    <translation>ein Ereignis unbekannter Art</translation></message>
+  <message><source>an option is not of the form name="value"</source>
+    <translation>eine Option hat nicht die Form name="Wert"</translation></message>
+  <message><source>an unexpected response</source>
+    <translation>eine unerwartete Antwort</translation></message>
+  <message><source>another password is being checked</source>
+    <translation>ein anderes Passwort wird gerade geprüft</translation></message>
+  <message><source>another supervisor still holds %1; see %2</source>
+    <translation>ein anderer Supervisor hält noch %1; siehe %2</translation></message>
+  <message><source>another window has created a vault: unlock it</source>
+    <translation>ein anderes Fenster hat einen Tresor erstellt: Entsperren Sie ihn</translation></message>
+  <message><source>broker %1 is down</source>
+    <translation>Broker %1 ist ausgefallen</translation></message>
+  <message><source>broker.heartbeat.interval.ms must be at most half of broker.session.timeout.ms.</source>
+    <translation>broker.heartbeat.interval.ms darf höchstens die Hälfte von broker.session.timeout.ms sein.</translation></message>
+  <message><source>cancelled</source>
+    <translation>abgebrochen</translation></message>
+  <message><source>cannot read the keytab %1</source>
+    <translation>die Keytab %1 kann nicht gelesen werden</translation></message>
+  <message><source>cannot start: %1</source>
+    <translation>kann nicht starten: %1</translation></message>
+  <message><source>certificate verify failed: %1</source>
+    <translation>die Zertifikatsprüfung ist fehlgeschlagen: %1</translation></message>
+  <message><source>controller.listener.names must name the listener of the controller quorum, such as CONTROLLER.</source>
+    <translation>controller.listener.names muss den Listener des Controller-Quorums nennen, etwa CONTROLLER.</translation></message>
+  <message><source>controller.quorum.voters does not list this node, %1, though process.roles includes controller.</source>
+    <translation>controller.quorum.voters nennt diesen Knoten (%1) nicht, obwohl process.roles controller enthält.</translation></message>
+  <message><source>controller.quorum.voters lists this node, %1, though process.roles does not include controller.</source>
+    <translation>controller.quorum.voters nennt diesen Knoten (%1), obwohl process.roles nicht controller enthält.</translation></message>
+  <message><source>controller.quorum.voters must list the controllers to contact when samsa.link.secret.file is set: a node has to know the id of the node it logs in to.</source>
+    <translation>controller.quorum.voters muss die Controller auflisten, wenn samsa.link.secret.file gesetzt ist: Ein Knoten muss die ID des Knotens kennen, bei dem er sich anmeldet.</translation></message>
+  <message><source>controller.quorum.voters must list the controllers: id@host:port, separated by commas. For a dynamic quorum, set controller.quorum.bootstrap.servers instead.</source>
+    <translation>controller.quorum.voters muss die Controller auflisten: id@host:port, durch Kommas getrennt. Setzen Sie für ein dynamisches Quorum stattdessen controller.quorum.bootstrap.servers.</translation></message>
+  <message><source>controller.quorum.voters names the controller %1 twice.</source>
+    <translation>controller.quorum.voters nennt den Controller %1 zweimal.</translation></message>
+  <message><source>copy to %1: %2</source>
+    <translation>Kopieren nach %1: %2</translation></message>
+  <message><source>corrupt messages after offset %1</source>
+    <translation>beschädigte Nachrichten nach Offset %1</translation></message>
+  <message><source>could not create a folder for its socket</source>
+    <translation>der Ordner für seinen Socket konnte nicht erstellt werden</translation></message>
+  <message><source>could not derive the key: is there enough memory?</source>
+    <translation>der Schlüssel konnte nicht abgeleitet werden: Ist genug Arbeitsspeicher frei?</translation></message>
+  <message><source>could not start %1: %2</source>
+    <translation>das Programm %1 konnte nicht gestartet werden: %2</translation></message>
+  <message><source>crashed</source>
+    <translation>abgestürzt</translation></message>
+  <message><source>create %1: %2</source>
+    <translation>Erstellen von %1: %2</translation></message>
+  <message><source>create a directory in %1: %2</source>
+    <translation>Erstellen eines Verzeichnisses in %1: %2</translation></message>
+  <message><source>create directory %1: %2</source>
+    <translation>Erstellen des Verzeichnisses %1: %2</translation></message>
+  <message><source>did not start in time and was killed</source>
+    <translation>nicht rechtzeitig gestartet und hart beendet</translation></message>
+  <message><source>did not stop in time and was killed</source>
+    <translation>nicht rechtzeitig gestoppt und hart beendet</translation></message>
+  <message><source>down</source>
+    <translation>aus</translation></message>
+  <message><source>earliest, latest, or by_duration:PT1H</source>
+    <translation>earliest, latest oder by_duration:PT1H</translation></message>
+  <message><source>ended</source>
+    <translation>beendet</translation></message>
+  <message><source>ended by signal %1 (%2)</source>
+    <translation>durch Signal %1 beendet (%2)</translation></message>
+  <message><source>ended with exit code %1</source>
+    <translation>mit Exit-Code %1 beendet</translation></message>
+  <message><source>exit status %1</source>
+    <translation>Exit-Code %1</translation></message>
+  <message><source>expected a value</source>
+    <translation>ein Wert fehlt</translation></message>
+  <message><source>extensions must be NAME=VALUE, separated by commas; names can contain only letters</source>
+    <translation>Erweiterungen haben die Form NAME=WERT und werden durch Kommas getrennt; Namen dürfen nur Buchstaben enthalten</translation></message>
+  <message><source>given a value</source>
+    <translation>einen Wert</translation></message>
+  <message><source>has no racks</source>
+    <translation>er hat keine Racks</translation></message>
+  <message><source>inspect %1: %2</source>
+    <translation>Untersuchen von %1: %2</translation></message>
+  <message><source>inter.broker.listener.name and security.inter.broker.protocol serve the same purpose; keep only one of them.</source>
+    <translation>inter.broker.listener.name und security.inter.broker.protocol dienen demselben Zweck; behalten Sie nur eine der beiden Einstellungen.</translation></message>
+  <message><source>inter.broker.listener.name is %1, which is not in listeners.</source>
+    <translation>inter.broker.listener.name ist %1, das in listeners fehlt.</translation></message>
+  <message><source>is not secure</source>
+    <translation>er ist nicht gesichert</translation></message>
+  <message><source>it can contain only letters, digits and . _ / @ : + - because it is passed to a shell</source>
+    <translation>der Wert wird an eine Shell übergeben und darf daher nur Buchstaben, Ziffern und . _ / @ : + - enthalten</translation></message>
+  <message><source>it closed the connection</source>
+    <translation>die Gegenseite hat die Verbindung geschlossen</translation></message>
+  <message><source>it contains a ${...} for Java's configuration providers: replace it with the actual value</source>
+    <translation>der Wert enthält ein ${...} für Javas Configuration Provider: Ersetzen Sie es durch den tatsächlichen Wert</translation></message>
+  <message><source>it does not begin with a login module</source>
+    <translation>der Wert beginnt nicht mit einem Login-Modul</translation></message>
+  <message><source>it does not end with a semicolon</source>
+    <translation>der Wert endet nicht mit einem Semikolon</translation></message>
+  <message><source>it exited with status %1</source>
+    <translation>es wurde mit Exit-Code %1 beendet</translation></message>
+  <message><source>it has more than one login module</source>
+    <translation>der Wert enthält mehr als ein Login-Modul</translation></message>
+  <message><source>it has no nodes, or too many</source>
+    <translation>die Datei nennt keine oder zu viele Knoten</translation></message>
+  <message><source>it is not a JSON object</source>
+    <translation>es ist kein JSON-Objekt</translation></message>
+  <message><source>it is not connected yet</source>
+    <translation>es ist noch nicht verbunden</translation></message>
+  <message><source>it supports no requests</source>
+    <translation>er unterstützt keine Anfragen</translation></message>
+  <message><source>it was terminated by signal %1</source>
+    <translation>es wurde durch Signal %1 beendet</translation></message>
+  <message><source>it was written by a newer Samsa</source>
+    <translation>die Datei wurde von einem neueren Samsa geschrieben</translation></message>
+  <message><source>it was written by a newer Samsa (schema %1, this version supports %2)</source>
+    <translation>die Datei wurde von einem neueren Samsa geschrieben (Schema %1, diese Version unterstützt %2)</translation></message>
+  <message><source>its checksum is wrong</source>
+    <translation>seine Prüfsumme ist falsch</translation></message>
+  <message><source>its disk is missing: the directory %1 is empty or not formatted, though the node has run before. If it is just unmounted, mount it and run 'samsa cluster restart %2 %3'; if it is lost, 'samsa cluster replace-disk %2 %3' restores the node from the others</source>
+    <translation>sein Datenträger fehlt: Das Verzeichnis %1 ist leer oder nicht formatiert, obwohl der Knoten schon gelaufen ist. Ist er nur nicht eingehängt, hängen Sie ihn ein und führen Sie „samsa cluster restart %2 %3“ aus; ist er verloren, stellt „samsa cluster replace-disk %2 %3“ den Knoten aus den anderen wieder her</translation></message>
+  <message><source>its disk was replaced: its data will be restored from the other nodes at the next start</source>
+    <translation>sein Datenträger wurde ersetzt: Seine Daten werden beim nächsten Start aus den anderen Knoten wiederhergestellt</translation></message>
+  <message><source>its engine is %1</source>
+    <translation>seine Engine ist %1</translation></message>
+  <message><source>its entry is not one of Samsa's</source>
+    <translation>sein Eintrag stammt nicht von Samsa</translation></message>
+  <message><source>its first port is %1</source>
+    <translation>sein erster Port ist %1</translation></message>
+  <message><source>its leader has messages up to offset %1 only: those after it were lost</source>
+    <translation>ihr Leader hat nur Nachrichten bis Offset %1: Die späteren sind verloren gegangen</translation></message>
+  <message><source>its leader is not responding</source>
+    <translation>ihr Leader antwortet nicht</translation></message>
+  <message><source>its length does not match the stored length</source>
+    <translation>seine Länge stimmt nicht mit der gespeicherten Länge überein</translation></message>
+  <message><source>its master password was changed in another window: unlock it again</source>
+    <translation>sein Master-Passwort wurde in einem anderen Fenster geändert: Entsperren Sie ihn erneut</translation></message>
+  <message><source>its timestamp is 0, which the client library would replace with the current time</source>
+    <translation>ihr Zeitstempel ist 0, was die Client-Bibliothek durch die aktuelle Zeit ersetzen würde</translation></message>
+  <message><source>killed</source>
+    <translation>hart beendet</translation></message>
+  <message><source>kubernetes:// must be followed by CONTEXT/NAMESPACE</source>
+    <translation>auf kubernetes:// muss KONTEXT/NAMESPACE folgen</translation></message>
+  <message><source>letters, digits, '.', '_' and '-' only, at most 100 of them</source>
+    <translation>erlaubt sind nur Buchstaben, Ziffern, „.“, „_“ und „-“, höchstens 100 Zeichen</translation></message>
+  <message><source>libcurl could not be initialized</source>
+    <translation>libcurl konnte nicht initialisiert werden</translation></message>
+  <message><source>line %1 has a \u without four hexadecimal digits after it; write a backslash as \\</source>
+    <translation>in Zeile %1 folgen auf ein \u keine vier Hexadezimalziffern; schreiben Sie einen Backslash als \\</translation></message>
+  <message><source>list %1: %2</source>
+    <translation>Auflisten von %1: %2</translation></message>
+  <message><source>listen on %1: %2</source>
+    <translation>Lauschen an %1: %2</translation></message>
+  <message><source>listen on port %1: %2</source>
+    <translation>Lauschen an Port %1: %2</translation></message>
+  <message><source>listener.name.%1.plain.sasl.jaas.config must list the PLAIN users: %2</source>
+    <translation>listener.name.%1.plain.sasl.jaas.config muss die PLAIN-Benutzer auflisten: %2</translation></message>
+  <message><source>listener.security.protocol.map has %1 for the listener %2; it must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.</source>
+    <translation>listener.security.protocol.map nennt %1 für den Listener %2; erlaubt sind PLAINTEXT, SSL, SASL_PLAINTEXT und SASL_SSL.</translation></message>
+  <message><source>listener.security.protocol.map has no entry for the listener %1. Add its protocol, such as %1:PLAINTEXT, to the existing entries.</source>
+    <translation>listener.security.protocol.map hat keinen Eintrag für den Listener %1. Ergänzen Sie die vorhandenen Einträge um sein Protokoll, etwa %1:PLAINTEXT.</translation></message>
+  <message><source>listeners has a controller listener, but process.roles does not include controller.</source>
+    <translation>listeners enthält einen Controller-Listener, aber process.roles enthält nicht controller.</translation></message>
+  <message><source>listeners has no address for clients: only controller listeners.</source>
+    <translation>listeners enthält keine Adresse für Clients, nur Controller-Listener.</translation></message>
+  <message><source>listeners has no address for the controller listener %1.</source>
+    <translation>listeners enthält keine Adresse für den Controller-Listener %1.</translation></message>
+  <message><source>lock %1: %2</source>
+    <translation>Sperren von %1: %2</translation></message>
+  <message><source>log.dirs must name at least one directory.</source>
+    <translation>log.dirs muss mindestens ein Verzeichnis nennen.</translation></message>
+  <message><source>log.dirs names %1 twice.</source>
+    <translation>log.dirs nennt %1 zweimal.</translation></message>
+  <message><source>missing from the broker's response</source>
+    <translation>fehlt in der Antwort des Brokers</translation></message>
+  <message><source>more than 500 levels</source>
+    <translation>mehr als 500 Ebenen</translation></message>
+  <message><source>no TLS connection could be made</source>
+    <translation>es konnte keine TLS-Verbindung aufgebaut werden</translation></message>
+  <message><source>no bootstrap servers</source>
+    <translation>keine Bootstrap-Server</translation></message>
+  <message><source>no leader</source>
+    <translation>kein Leader</translation></message>
+  <message><source>no other authorizer can be loaded</source>
+    <translation>es kann kein anderer Authorizer geladen werden</translation></message>
+  <message><source>no other class can be loaded</source>
+    <translation>es kann keine andere Klasse geladen werden</translation></message>
+  <message><source>no other host name check is available</source>
+    <translation>es gibt keine andere Prüfung des Hostnamens</translation></message>
+  <message><source>no partition can be read</source>
+    <translation>keine Partition kann gelesen werden</translation></message>
+  <message><source>node %1 %2 before it was paused</source>
+    <translation>Knoten %1 war noch nicht angehalten (%2)</translation></message>
+  <message><source>node %1 %2 before it was ready. The end of its log:</source>
+    <translation>Knoten %1 war noch nicht bereit (%2). Das Ende seines Logs:</translation></message>
+  <message><source>node %1 %2 before it was ready; it printed nothing</source>
+    <translation>Knoten %1 war noch nicht bereit (%2); er hat nichts ausgegeben</translation></message>
+  <message><source>node %1 cannot start: %2. Run 'samsa cluster up %3' with a different --listen, or with '--listen localhost' to listen on this machine only</source>
+    <translation>Knoten %1 kann nicht starten: %2. Führen Sie „samsa cluster up %3“ mit einem anderen --listen aus, oder mit „--listen localhost“, um nur auf diesem Rechner zu lauschen</translation></message>
+  <message><source>node %1 cannot start: %2. Stop that program (find it with 'ss -ltnp sport = :%3'), or recreate the cluster on different ports: 'samsa cluster down %4 --delete', then 'up' with --port</source>
+    <translation>Knoten %1 kann nicht starten: %2. Beenden Sie dieses Programm („ss -ltnp sport = :%3“ findet es), oder erstellen Sie den Cluster auf anderen Ports neu: „samsa cluster down %4 --delete“, dann „up“ mit --port</translation></message>
+  <message><source>node %1 is not %2: it is %3</source>
+    <translation>Knoten %1 ist nicht im Zustand „%2“, sondern im Zustand „%3“</translation></message>
+  <message><source>node %1 was not started: %2</source>
+    <translation>Knoten %1 wurde nicht gestartet: %2</translation></message>
+  <message><source>node.id and broker.id differ; keep node.id only.</source>
+    <translation>node.id und broker.id unterscheiden sich; behalten Sie nur node.id.</translation></message>
+  <message><source>node.id must be set to a number that is unique within the cluster.</source>
+    <translation>node.id muss eine Zahl sein, die im Cluster eindeutig ist.</translation></message>
+  <message><source>not a number</source>
+    <translation>keine Zahl</translation></message>
+  <message><source>not authorized to describe log directories</source>
+    <translation>keine Berechtigung, Log-Verzeichnisse abzufragen</translation></message>
+  <message><source>not available with this kind of login, which only librdkafka supports</source>
+    <translation>nicht verfügbar mit dieser Art der Anmeldung, die nur librdkafka unterstützt</translation></message>
+  <message><source>not connected</source>
+    <translation>nicht verbunden</translation></message>
+  <message><source>not every node of the cluster '%1' is running, and all of them must support a new feature level; start the cluster with 'samsa cluster up %1'</source>
+    <translation>nicht jeder Knoten des Clusters „%1“ läuft, und alle müssen ein neues Feature-Level unterstützen; starten Sie den Cluster mit „samsa cluster up %1“</translation></message>
+  <message><source>older versions are not secure</source>
+    <translation>ältere Versionen sind nicht sicher</translation></message>
+  <message><source>one of %1</source>
+    <translation>eines von %1</translation></message>
+  <message><source>only librdkafka supports %1</source>
+    <translation>nur librdkafka unterstützt %1</translation></message>
+  <message><source>only librdkafka supports the setting %1</source>
+    <translation>nur librdkafka unterstützt die Einstellung %1</translation></message>
+  <message><source>open %1: %2</source>
+    <translation>Öffnen von %1: %2</translation></message>
+  <message><source>out of memory</source>
+    <translation>nicht genug Arbeitsspeicher</translation></message>
+  <message><source>partition %1 has no leader</source>
+    <translation>Partition %1 hat keinen Leader</translation></message>
+  <message><source>paused</source>
+    <translation>angehalten</translation></message>
+  <message><source>port %1 is in use by another program</source>
+    <translation>Port %1 wird von einem anderen Programm verwendet</translation></message>
+  <message><source>port %1 leaves no room for the other brokers' ports</source>
+    <translation>Port %1 lässt keinen Platz für die Ports der anderen Broker</translation></message>
+  <message><source>process.roles must specify this node's roles: broker, controller, or broker,controller.</source>
+    <translation>process.roles muss die Rollen dieses Knotens angeben: broker, controller oder broker,controller.</translation></message>
+  <message><source>protocol error on the supervisor connection: %1</source>
+    <translation>Protokollfehler in der Verbindung zum Supervisor: %1</translation></message>
+  <message><source>read %1: %2</source>
+    <translation>Lesen von %1: %2</translation></message>
+  <message><source>refused</source>
+    <translation>vom Broker abgelehnt</translation></message>
+  <message><source>remove %1: %2</source>
+    <translation>Entfernen von %1: %2</translation></message>
+  <message><source>rename %1: %2</source>
+    <translation>Umbenennen von %1: %2</translation></message>
+  <message><source>replace the placeholder %1 with the real value</source>
+    <translation>ersetzen Sie den Platzhalter %1 durch den echten Wert</translation></message>
+  <message><source>running</source>
+    <translation>läuft</translation></message>
+  <message><source>samsa.link.secret.file must be set when an authorizer is configured: without the cluster's secret any client could impersonate a node.</source>
+    <translation>samsa.link.secret.file muss gesetzt sein, wenn ein Authorizer konfiguriert ist: Ohne das Secret des Clusters könnte sich jeder Client als Knoten ausgeben.</translation></message>
+  <message><source>samsa.link.secret.file must be set when nodes connect over a SASL listener: they log in with the cluster's secret.</source>
+    <translation>samsa.link.secret.file muss gesetzt sein, wenn sich Knoten über einen SASL-Listener verbinden: Sie melden sich mit dem Secret des Clusters an.</translation></message>
+  <message><source>sasl.enabled.mechanisms has %1; the listener %2 supports %3.</source>
+    <translation>sasl.enabled.mechanisms enthält %1; der Listener %2 unterstützt %3.</translation></message>
+  <message><source>sasl.enabled.mechanisms must name a mechanism for the listener %1.</source>
+    <translation>sasl.enabled.mechanisms muss einen Mechanismus für den Listener %1 nennen.</translation></message>
+  <message><source>settings of all brokers cannot be changed with this kind of login</source>
+    <translation>die Einstellungen aller Broker lassen sich mit dieser Art der Anmeldung nicht ändern</translation></message>
+  <message><source>some partitions have no leader</source>
+    <translation>einige Partitionen haben keinen Leader</translation></message>
+  <message><source>specify after the address how remote clients reach this machine, because they cannot connect to %1: a name such as host.docker.internal</source>
+    <translation>geben Sie nach der Adresse an, wie entfernte Clients diesen Rechner erreichen, denn mit %1 können sie sich nicht verbinden: einen Namen wie host.docker.internal</translation></message>
+  <message><source>specify after the address how remote clients reach this machine, because they cannot connect to %1: a name such as host.docker.internal, or one of %2</source>
+    <translation>geben Sie nach der Adresse an, wie entfernte Clients diesen Rechner erreichen, denn mit %1 können sie sich nicht verbinden: einen Namen wie host.docker.internal oder eine der Adressen %2</translation></message>
+  <message><source>specify the proxy as socks5://HOST:PORT, ssh://USER@HOST or kubernetes://CONTEXT/NAMESPACE</source>
+    <translation>geben Sie den Proxy als socks5://HOST:PORT, ssh://BENUTZER@HOST oder kubernetes://KONTEXT/NAMESPACE an</translation></message>
+  <message><source>specify where Apache Kafka is installed: --kafka-home DIR, the directory that contains libs/ and bin/</source>
+    <translation>geben Sie an, wo Apache Kafka installiert ist: --kafka-home DIR, das Verzeichnis mit libs/ und bin/</translation></message>
+  <message><source>ssh is not installed: install the OpenSSH client</source>
+    <translation>ssh ist nicht installiert: Installieren Sie den OpenSSH-Client</translation></message>
+  <message><source>ssh passwords are not supported: it logs in with your keys or your agent</source>
+    <translation>ssh-Passwörter werden nicht unterstützt: ssh meldet sich mit Ihren Schlüsseln oder Ihrem Agenten an</translation></message>
+  <message><source>ssl.client.auth is %1 for the listener %2, but neither ssl.truststore.location nor ssl.truststore.certificates is set to verify clients.</source>
+    <translation>ssl.client.auth ist für den Listener %2 %1, aber zum Prüfen der Clients ist weder ssl.truststore.location noch ssl.truststore.certificates gesetzt.</translation></message>
+  <message><source>start %1: %2</source>
+    <translation>Starten von %1: %2</translation></message>
+  <message><source>starting</source>
+    <translation>startet</translation></message>
+  <message><source>stopped</source>
+    <translation>gestoppt</translation></message>
+  <message><source>stopping</source>
+    <translation>stoppt</translation></message>
+  <message><source>sync %1: %2</source>
+    <translation>Sichern von %1 auf den Datenträger: %2</translation></message>
+  <message><source>tagged fields are out of order</source>
+    <translation>die Tagged Fields stehen in falscher Reihenfolge</translation></message>
+  <message><source>terminated by signal %1</source>
+    <translation>durch Signal %1 beendet</translation></message>
+  <message><source>the AWS region cannot be determined from the bootstrap servers</source>
+    <translation>die AWS-Region lässt sich nicht aus den Bootstrap-Servern ermitteln</translation></message>
+  <message><source>the SOCKS5 proxy %1:%2</source>
+    <translation>der SOCKS5-Proxy %1:%2</translation></message>
+  <message><source>the URL must start with https://</source>
+    <translation>die URL muss mit https:// beginnen</translation></message>
+  <message><source>the address must be followed by a host, such as host.docker.internal, or HOST:PORT, not '%1'</source>
+    <translation>auf die Adresse muss ein Host wie host.docker.internal oder HOST:PORT folgen, nicht „%1“</translation></message>
+  <message><source>the answer has no valid access_token</source>
+    <translation>die Antwort enthält kein gültiges access_token</translation></message>
+  <message><source>the broker asks for %1 iterations; %2 to %3 are supported</source>
+    <translation>der Broker verlangt %1 Iterationen; unterstützt werden %2 bis %3</translation></message>
+  <message><source>the broker closed the connection</source>
+    <translation>der Broker hat die Verbindung geschlossen</translation></message>
+  <message><source>the broker closed the connection during the TLS handshake: is this its TLS port?</source>
+    <translation>der Broker hat die Verbindung während des TLS-Handshakes geschlossen: Ist das sein TLS-Port?</translation></message>
+  <message><source>the broker continued after the Kerberos exchange was complete</source>
+    <translation>der Broker hat nach dem Ende des Kerberos-Austauschs weitere Daten gesendet</translation></message>
+  <message><source>the broker could not prove that it knows the password</source>
+    <translation>der Broker konnte nicht nachweisen, dass er das Passwort kennt</translation></message>
+  <message><source>the broker did not answer</source>
+    <translation>der Broker hat nicht geantwortet</translation></message>
+  <message><source>the broker does not support %1; it offers %2</source>
+    <translation>der Broker unterstützt %1 nicht; er bietet %2 an</translation></message>
+  <message><source>the broker does not support this request</source>
+    <translation>der Broker unterstützt diese Anfrage nicht</translation></message>
+  <message><source>the broker has no cluster metadata yet</source>
+    <translation>der Broker hat noch keine Metadaten des Clusters</translation></message>
+  <message><source>the broker is too old for it</source>
+    <translation>der Broker ist dafür zu alt</translation></message>
+  <message><source>the broker rejected the token</source>
+    <translation>der Broker hat das Token abgelehnt</translation></message>
+  <message><source>the broker requires a SASL security layer, which is not supported; use TLS</source>
+    <translation>der Broker verlangt eine SASL-Sicherheitsschicht, die nicht unterstützt wird; verwenden Sie TLS</translation></message>
+  <message><source>the broker returned the wrong nonce</source>
+    <translation>der Broker hat die falsche Nonce zurückgegeben</translation></message>
+  <message><source>the broker returns no more messages</source>
+    <translation>der Broker liefert keine weiteren Nachrichten</translation></message>
+  <message><source>the broker returns no more messages, although it reported offsets up to %1</source>
+    <translation>der Broker liefert keine weiteren Nachrichten, obwohl er Offsets bis %1 gemeldet hat</translation></message>
+  <message><source>the broker says %1</source>
+    <translation>der Broker meldet %1</translation></message>
+  <message><source>the broker that has this information is unavailable</source>
+    <translation>der Broker, der diese Information hat, ist nicht verfügbar</translation></message>
+  <message><source>the broker uses TLS, but this connection is not encrypted</source>
+    <translation>der Broker verwendet TLS, aber diese Verbindung ist nicht verschlüsselt</translation></message>
+  <message><source>the broker's response is empty</source>
+    <translation>die Antwort des Brokers ist leer</translation></message>
+  <message><source>the broker's response is not valid SCRAM</source>
+    <translation>die Antwort des Brokers ist kein gültiges SCRAM</translation></message>
+  <message><source>the broker's salt is invalid</source>
+    <translation>das Salt des Brokers ist ungültig</translation></message>
+  <message><source>the checksum of a batch is wrong</source>
+    <translation>die Prüfsumme eines Batches ist falsch</translation></message>
+  <message><source>the client ID is missing</source>
+    <translation>die Client-ID fehlt</translation></message>
+  <message><source>the cluster '%1' exists and %2; remove it with 'samsa cluster down %1 --delete', or choose another name</source>
+    <translation>der Cluster „%1“ existiert bereits (%2); entfernen Sie ihn mit „samsa cluster down %1 --delete“, oder wählen Sie einen anderen Namen</translation></message>
+  <message><source>the cluster '%1' exists and has %2 brokers, not %3; 'samsa cluster add %1' adds one, 'samsa cluster down %1 --delete' removes the cluster</source>
+    <translation>der Cluster „%1“ existiert bereits und hat %2 Broker, nicht %3; „samsa cluster add %1“ fügt einen hinzu, „samsa cluster down %1 --delete“ entfernt den Cluster</translation></message>
+  <message><source>the cluster '%1' has no node %2; 'samsa cluster status %1' lists its nodes</source>
+    <translation>der Cluster „%1“ hat keinen Knoten %2; „samsa cluster status %1“ listet seine Knoten auf</translation></message>
+  <message><source>the cluster '%1' is down; start it with 'samsa cluster up %1'</source>
+    <translation>der Cluster „%1“ läuft nicht; starten Sie ihn mit „samsa cluster up %1“</translation></message>
+  <message><source>the cluster '%1' is not secure</source>
+    <translation>der Cluster „%1“ ist nicht gesichert</translation></message>
+  <message><source>the cluster '%1' is running with different settings; run 'samsa cluster down %1' first</source>
+    <translation>der Cluster „%1“ läuft mit anderen Einstellungen; führen Sie zuerst „samsa cluster down %1“ aus</translation></message>
+  <message><source>the cluster '%1' is running; run 'samsa cluster down %1' first</source>
+    <translation>der Cluster „%1“ läuft; führen Sie zuerst „samsa cluster down %1“ aus</translation></message>
+  <message><source>the cluster '%1' runs Apache Kafka: raise its feature levels with Kafka's own 'bin/kafka-features.sh --bootstrap-server %2 upgrade'</source>
+    <translation>der Cluster „%1“ läuft mit Apache Kafka: Erhöhen Sie seine Feature-Level mit Kafkas eigenem „bin/kafka-features.sh --bootstrap-server %2 upgrade“</translation></message>
+  <message><source>the cluster already has the maximum of %1 brokers</source>
+    <translation>der Cluster hat bereits die Höchstzahl von %1 Brokern</translation></message>
+  <message><source>the cluster is shutting down; try again once it has stopped</source>
+    <translation>der Cluster fährt herunter; versuchen Sie es erneut, sobald er gestoppt ist</translation></message>
+  <message><source>the cluster's supervisor did not exit within %1 ms</source>
+    <translation>der Supervisor des Clusters wurde nicht innerhalb von %1 ms beendet</translation></message>
+  <message><source>the cluster's supervisor did not respond within %1 ms</source>
+    <translation>der Supervisor des Clusters hat nicht innerhalb von %1 ms geantwortet</translation></message>
+  <message><source>the cluster's supervisor exited without responding</source>
+    <translation>der Supervisor des Clusters wurde beendet, ohne zu antworten</translation></message>
+  <message><source>the cluster's supervisor has exited</source>
+    <translation>der Supervisor des Clusters wurde beendet</translation></message>
+  <message><source>the cluster's supervisor sent a line that is too long</source>
+    <translation>der Supervisor des Clusters hat eine zu lange Zeile gesendet</translation></message>
+  <message><source>the connection does not use TLS</source>
+    <translation>die Verbindung verwendet kein TLS</translation></message>
+  <message><source>the connection was closed</source>
+    <translation>die Verbindung wurde geschlossen</translation></message>
+  <message><source>the connection was idle for too long</source>
+    <translation>die Verbindung war zu lange untätig</translation></message>
+  <message><source>the credentials do not name their account; set google.principal to its email address</source>
+    <translation>die Zugangsdaten nennen ihr Konto nicht; setzen Sie google.principal auf dessen E-Mail-Adresse</translation></message>
+  <message><source>the environment has no AWS_ACCESS_KEY_ID, and %1 has no profile %2</source>
+    <translation>die Umgebung enthält kein AWS_ACCESS_KEY_ID, und %1 hat kein Profil %2</translation></message>
+  <message><source>the feature levels of the cluster '%1' were not raised: %2</source>
+    <translation>die Feature-Level des Clusters „%1“ wurden nicht erhöht: %2</translation></message>
+  <message><source>the file has been modified</source>
+    <translation>die Datei wurde verändert</translation></message>
+  <message><source>the file is damaged or truncated</source>
+    <translation>die Datei ist beschädigt oder abgeschnitten</translation></message>
+  <message><source>the file is truncated</source>
+    <translation>die Datei ist abgeschnitten</translation></message>
+  <message><source>the file uses key derivation settings that Samsa does not support</source>
+    <translation>die Datei verwendet Einstellungen zur Schlüsselableitung, die Samsa nicht unterstützt</translation></message>
+  <message><source>the first port must leave room for %1 ports: choose one from 1 to %2</source>
+    <translation>der erste Port muss Platz für %1 Ports lassen: Wählen Sie einen von 1 bis %2</translation></message>
+  <message><source>the headers of a message are damaged</source>
+    <translation>die Header einer Nachricht sind beschädigt</translation></message>
+  <message><source>the host name lookup timed out</source>
+    <translation>die Auflösung des Hostnamens hat zu lange gedauert</translation></message>
+  <message><source>the key store cannot be opened: %1</source>
+    <translation>der Keystore kann nicht geöffnet werden: %1</translation></message>
+  <message><source>the key store has no certificate with a private key</source>
+    <translation>der Keystore enthält kein Zertifikat mit privatem Schlüssel</translation></message>
+  <message><source>the listener %1 already exists; choose a different name</source>
+    <translation>den Listener %1 gibt es bereits; wählen Sie einen anderen Namen</translation></message>
+  <message><source>the login did not finish</source>
+    <translation>die Anmeldung wurde nicht abgeschlossen</translation></message>
+  <message><source>the login module is not followed by 'required'</source>
+    <translation>auf das Login-Modul folgt nicht „required“</translation></message>
+  <message><source>the message has too many array elements</source>
+    <translation>die Nachricht hat zu viele Array-Elemente</translation></message>
+  <message><source>the message is truncated</source>
+    <translation>die Nachricht ist abgeschnitten</translation></message>
+  <message><source>the name of a Java class</source>
+    <translation>den Namen einer Java-Klasse</translation></message>
+  <message><source>the node no longer exists</source>
+    <translation>den Knoten gibt es nicht mehr</translation></message>
+  <message><source>the offset is out of range</source>
+    <translation>der Offset liegt außerhalb des gültigen Bereichs</translation></message>
+  <message><source>the partition is missing from the response</source>
+    <translation>die Partition fehlt in der Antwort</translation></message>
+  <message><source>the password is empty</source>
+    <translation>das Passwort ist leer</translation></message>
+  <message><source>the path of the folder for clusters contains a control character or is not valid UTF-8, so brokers cannot be configured with it; set SAMSA_HOME to another folder</source>
+    <translation>der Pfad des Ordners für Cluster enthält ein Steuerzeichen oder ist kein gültiges UTF-8, daher lassen sich Broker damit nicht konfigurieren; setzen Sie SAMSA_HOME auf einen anderen Ordner</translation></message>
+  <message><source>the principal of a certificate is its full name</source>
+    <translation>der Principal eines Zertifikats ist sein vollständiger Name</translation></message>
+  <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
+    <translation>das Profil %1 hat keine eigenen Schlüssel, und das AWS-Kommandozeilenprogramm, das sie holen könnte, ist nicht installiert</translation></message>
+  <message><source>the provider returned %1</source>
+    <translation>der Anbieter antwortete mit %1</translation></message>
+  <message><source>the proxy could not reach it</source>
+    <translation>der Proxy konnte ihn nicht erreichen</translation></message>
+  <message><source>the proxy does not support password authentication</source>
+    <translation>der Proxy unterstützt keine Anmeldung mit Passwort</translation></message>
+  <message><source>the proxy does not support this address type</source>
+    <translation>der Proxy unterstützt diesen Adresstyp nicht</translation></message>
+  <message><source>the proxy rejected the user name or password</source>
+    <translation>der Proxy hat den Benutzernamen oder das Passwort abgelehnt</translation></message>
+  <message><source>the proxy requires a user name and password</source>
+    <translation>der Proxy verlangt Benutzername und Passwort</translation></message>
+  <message><source>the proxy's rules forbid this server</source>
+    <translation>die Regeln des Proxys verbieten diesen Server</translation></message>
+  <message><source>the realm's Kerberos servers are not responding</source>
+    <translation>die Kerberos-Server des Realms antworten nicht</translation></message>
+  <message><source>the response is too large</source>
+    <translation>die Antwort ist zu groß</translation></message>
+  <message><source>the rewind could not be completed: %1. Fix that, and 'samsa cluster up %2' completes it</source>
+    <translation>das Zurückspulen ließ sich nicht abschließen: %1. Beheben Sie das; danach schließt „samsa cluster up %2“ es ab</translation></message>
+  <message><source>the schema registry %1 before it was ready. The end of its log:</source>
+    <translation>die Schema Registry war noch nicht bereit (%1). Das Ende ihres Logs:</translation></message>
+  <message><source>the schema registry cannot start: %1</source>
+    <translation>die Schema Registry kann nicht starten: %1</translation></message>
+  <message><source>the schema registry ended by signal %1 (%2)</source>
+    <translation>die Schema Registry wurde durch Signal %1 beendet (%2)</translation></message>
+  <message><source>the schema registry ended with exit code %1</source>
+    <translation>die Schema Registry wurde mit Exit-Code %1 beendet</translation></message>
+  <message><source>the source has too many partitions for a target with %1: its position does not fit</source>
+    <translation>die Quelle hat zu viele Partitionen für ein Ziel mit %1: Ihre Position passt nicht hinein</translation></message>
+  <message><source>the store cannot be opened with this password: %1</source>
+    <translation>der Speicher lässt sich mit diesem Passwort nicht öffnen: %1</translation></message>
+  <message><source>the store has no certificate</source>
+    <translation>der Speicher enthält kein Zertifikat</translation></message>
+  <message><source>the time range ends (%1) before it begins (%2)</source>
+    <translation>der Zeitraum endet (%1), bevor er beginnt (%2)</translation></message>
+  <message><source>the token already expired at %1: is this computer's clock right?</source>
+    <translation>das Token ist bereits abgelaufen (%1): Geht die Uhr dieses Rechners richtig?</translation></message>
+  <message><source>the token endpoint URL must start with https://</source>
+    <translation>die URL des Token-Endpunkts muss mit https:// beginnen</translation></message>
+  <message><source>the token has no expiry time</source>
+    <translation>das Token hat keine Ablaufzeit</translation></message>
+  <message><source>the topic has no partition %1</source>
+    <translation>das Topic hat keine Partition %1</translation></message>
+  <message><source>the value is not accepted</source>
+    <translation>der Wert wird nicht akzeptiert</translation></message>
+  <message><source>the value is too large to be shown as JSON</source>
+    <translation>der Wert ist zu groß, um als JSON angezeigt zu werden</translation></message>
+  <message><source>the vault is locked</source>
+    <translation>der Tresor ist gesperrt</translation></message>
+  <message><source>there is no block of free ports from %1 to %2; specify a port with --port</source>
+    <translation>zwischen %1 und %2 gibt es keinen Block freier Ports; geben Sie mit --port einen Port an</translation></message>
+  <message><source>there is no cluster named '%1'; 'samsa cluster list' shows existing clusters, 'samsa cluster up %1' creates one</source>
+    <translation>es gibt keinen Cluster namens „%1“; „samsa cluster list“ zeigt die vorhandenen Cluster, „samsa cluster up %1“ erstellt einen</translation></message>
+  <message><source>there is no message at this offset</source>
+    <translation>an diesem Offset gibt es keine Nachricht</translation></message>
+  <message><source>there is no message at this offset any more</source>
+    <translation>an diesem Offset gibt es keine Nachricht mehr</translation></message>
+  <message><source>there is no such broker</source>
+    <translation>diesen Broker gibt es nicht</translation></message>
+  <message><source>there is no such group</source>
+    <translation>diese Gruppe gibt es nicht</translation></message>
+  <message><source>there is no such topic</source>
+    <translation>dieses Topic gibt es nicht</translation></message>
+  <message><source>there is no tiered storage</source>
+    <translation>es gibt kein Tiered Storage</translation></message>
+  <message><source>there is no vault</source>
+    <translation>es gibt keinen Tresor</translation></message>
+  <message><source>these messages have since been deleted</source>
+    <translation>diese Nachrichten wurden inzwischen gelöscht</translation></message>
+  <message><source>they would take over 512 MB to read</source>
+    <translation>dafür müssten mehr als 512 MB gelesen werden</translation></message>
+  <message><source>this cluster has no passwords: anyone who can reach %1 could read, change and delete all its data. Create a secure cluster, or explicitly allow access without a password.</source>
+    <translation>dieser Cluster hat keine Passwörter: Wer %1 erreicht, könnte alle seine Daten lesen, ändern und löschen. Erstellen Sie einen gesicherten Cluster, oder erlauben Sie den Zugriff ohne Passwort ausdrücklich.</translation></message>
+  <message><source>this connection changes topics one by one</source>
+    <translation>diese Verbindung ändert Topics einzeln</translation></message>
+  <message><source>this file is not a Samsa vault</source>
+    <translation>diese Datei ist kein Samsa-Tresor</translation></message>
+  <message><source>this file is too large to be a vault</source>
+    <translation>diese Datei ist zu groß für einen Tresor</translation></message>
+  <message><source>this is not a PKCS#12 key store; convert a Java key store with: keytool -importkeystore -deststoretype PKCS12</source>
+    <translation>das ist kein PKCS#12-Keystore; einen Java-Keystore konvertieren Sie mit: keytool -importkeystore -deststoretype PKCS12</translation></message>
+  <message><source>this is not a PKCS#12 store: %1</source>
+    <translation>das ist kein PKCS#12-Speicher: %1</translation></message>
+  <message><source>this is not a SOCKS5 proxy</source>
+    <translation>das ist kein SOCKS5-Proxy</translation></message>
+  <message><source>this is not a valid host name</source>
+    <translation>das ist kein gültiger Hostname</translation></message>
+  <message><source>this is not a valid host name for a certificate</source>
+    <translation>das ist kein gültiger Hostname für ein Zertifikat</translation></message>
+  <message><source>this is not a valid host or user name</source>
+    <translation>das ist kein gültiger Host- oder Benutzername</translation></message>
+  <message><source>this is not a valid topic name</source>
+    <translation>das ist kein gültiger Topic-Name</translation></message>
+  <message><source>this is not the name of a Strimzi cluster</source>
+    <translation>das ist nicht der Name eines Strimzi-Clusters</translation></message>
+  <message><source>this is not the name of a kubectl context</source>
+    <translation>das ist nicht der Name eines kubectl-Kontexts</translation></message>
+  <message><source>this is too large to be client settings</source>
+    <translation>das ist zu groß für Client-Einstellungen</translation></message>
+  <message><source>this login cannot see %1</source>
+    <translation>diese Anmeldung kann %1 nicht sehen</translation></message>
+  <message><source>this machine</source>
+    <translation>diesen Rechner</translation></message>
+  <message><source>this session has no keychain</source>
+    <translation>diese Sitzung hat keinen Schlüsselbund</translation></message>
+  <message><source>this supervisor does not support the call '%1'; it may be older than the calling program: stop the cluster and start it again</source>
+    <translation>dieser Supervisor unterstützt den Aufruf „%1“ nicht; er ist möglicherweise älter als das aufrufende Programm: Stoppen Sie den Cluster, und starten Sie ihn erneut</translation></message>
+  <message><source>timed out</source>
+    <translation>Zeitüberschreitung</translation></message>
+  <message><source>to assume a role, add a profile with this role_arn to ~/.aws/config and name it as awsProfileName</source>
+    <translation>um eine Rolle anzunehmen, tragen Sie in ~/.aws/config ein Profil mit dieser role_arn ein, und nennen Sie es als awsProfileName</translation></message>
+  <message><source>too many values</source>
+    <translation>zu viele Werte</translation></message>
+  <message><source>true or false</source>
+    <translation>true oder false</translation></message>
+  <message><source>unexpected text after the value</source>
+    <translation>unerwarteter Text nach dem Wert</translation></message>
+  <message><source>unterminated string</source>
+    <translation>nicht abgeschlossene Zeichenkette</translation></message>
+  <message><source>was created with --log-dirs %1</source>
+    <translation>er wurde mit --log-dirs %1 erstellt</translation></message>
+  <message><source>was created with --racks %1</source>
+    <translation>er wurde mit --racks %1 erstellt</translation></message>
+  <message><source>write %1: %2</source>
+    <translation>Schreiben von %1: %2</translation></message>
+  <message><source>wrong master password</source>
+    <translation>falsches Master-Passwort</translation></message>
 </context>
 <context>
   <name>models::access::RuleTableModel</name>
@@ -15986,6 +17677,11 @@
     <translation>Klick öffnet erneut</translation></message>
   <message><source>edited</source>
     <translation>bearbeitet</translation></message>
+</context>
+<context>
+  <name>ui::compose::NumberField</name>
+  <message><source>%1 must be a whole number.</source>
+    <translation>%1 muss eine ganze Zahl sein.</translation></message>
 </context>
 <context>
   <name>ui::compose::OptionsForm</name>
@@ -21332,6 +23028,8 @@
     <translation>Partitionen</translation></message>
   <message><source>Right</source>
     <translation>Richtig</translation></message>
+  <message><source>SASL over TLS</source>
+    <translation>SASL über TLS</translation></message>
   <message><source>Sample topics</source>
     <translation>Beispiel-Topics</translation></message>
   <message><source>Search</source>
@@ -21364,10 +23062,14 @@
     <translation>Falsch</translation></message>
   <message><source>a choice</source>
     <translation>eine Auswahl</translation></message>
+  <message><source>a name with / in it</source>
+    <translation>ein Name mit / darin</translation></message>
   <message><source>accent</source>
     <translation>Akzent</translation></message>
   <message><source>bad</source>
     <translation>schlecht</translation></message>
+  <message><source>cannot be changed</source>
+    <translation>nicht änderbar</translation></message>
   <message><source>disabled</source>
     <translation>deaktiviert</translation></message>
   <message><source>elections</source>
@@ -21715,6 +23417,11 @@
     <translation>Stoppen: %1</translation></message>
   <message><source>Times are shown and typed in this zone. Click to change it.</source>
     <translation>Zeiten werden in dieser Zone angezeigt und eingegeben. Klicken Sie, um sie zu ändern.</translation></message>
+</context>
+<context>
+  <name>ui::shell::Tab</name>
+  <message><source>draft</source>
+    <translation>Entwurf</translation></message>
 </context>
 <context>
   <name>ui::shell::TabStrip</name>

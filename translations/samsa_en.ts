@@ -179,6 +179,8 @@
     <translation><numerusform>%Ln aborted message</numerusform><numerusform>%Ln aborted messages</numerusform></translation></message>
   <message numerus="yes"><source>%Ln batch(es)</source>
     <translation><numerusform>%Ln batch</numerusform><numerusform>%Ln batches</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln byte(s)</source>
+    <translation><numerusform>%Ln byte</numerusform><numerusform>%Ln bytes</numerusform></translation></message>
   <message numerus="yes"><source>%Ln connection(s)</source>
     <translation><numerusform>%Ln connection</numerusform><numerusform>%Ln connections</numerusform></translation></message>
   <message numerus="yes"><source>%Ln day(s)</source>
@@ -197,6 +199,8 @@
     <translation><numerusform>%Ln record</numerusform><numerusform>%Ln records</numerusform></translation></message>
   <message numerus="yes"><source>%Ln second(s)</source>
     <translation><numerusform>%Ln second</numerusform><numerusform>%Ln seconds</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln topic</numerusform><numerusform>%Ln topics</numerusform></translation></message>
 </context>
 <context>
   <name>Events</name>

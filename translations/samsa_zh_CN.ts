@@ -1083,6 +1083,13 @@
     <translation>为 %1 编写 Source</translation></message>
 </context>
 <context>
+  <name>Attempt</name>
+  <message><source>%1-%2 at offset %3</source>
+    <translation>%1-%2 的偏移量 %3 处</translation></message>
+  <message><source>request to the cluster</source>
+    <translation>向集群发送请求</translation></message>
+</context>
+<context>
   <name>ChangeFlow</name>
   <message><source>It may have been partly applied.</source>
     <translation>可能已部分应用。</translation></message>
@@ -4017,18 +4024,28 @@
     <translation>%1（“%2”）</translation></message>
   <message><source>%1 (%2)</source>
     <translation>%1（%2）</translation></message>
+  <message><source>%1 (client %2)</source>
+    <translation>%1（客户端 %2）</translation></message>
   <message><source>%1 (in Java's spelling; this client's library is unknown)</source>
     <translation>%1（采用 Java 的写法；此客户端的库未知）</translation></message>
   <message><source>%1 The cause may be %2.</source>
-    <translation>%1原因可能是%2。</translation></message>
+    <translation>%1可能的原因：%2。</translation></message>
   <message><source>%1 after %2</source><comment>messages that were delivered again</comment>
-    <translation>%1，发生在%2 之后</translation></message>
+    <translation>%1，发生在 %2 之后</translation></message>
   <message><source>%1 and %2</source>
     <translation>%1 和 %2</translation></message>
+  <message><source>%1 and %2 more</source><comment>an error code, and a number of other errors</comment>
+    <translation>%1，另有 %2 个</translation></message>
+  <message><source>%1 applies to clients; between brokers, %2 takes --for, --one-way and --like-kafka</source>
+    <translation>%1 适用于客户端；在 Broker 之间，%2 只接受 --for、--one-way 和 --like-kafka</translation></message>
   <message><source>%1 asked for a rebalance</source>
     <translation>%1 请求了再均衡</translation></message>
   <message><source>%1 because %2</source><comment>a change of partitions, and its cause</comment>
     <translation>%1，原因：%2</translation></message>
+  <message><source>%1 cannot be moved to %2: %3</source>
+    <translation>无法将 %1 迁移到 %2：%3</translation></message>
+  <message><source>%1 cannot be read from byte %2 on (%3).</source>
+    <translation>%1 从第 %2 字节起无法读取（%3）。</translation></message>
   <message><source>%1 changed its subscription</source>
     <translation>%1 更改了订阅</translation></message>
   <message><source>%1 commits after every message</source>
@@ -4037,6 +4054,8 @@
     <translation>连续 %1 次提交，每次只使组 %2 前进一条消息</translation></message>
   <message><source>%1 d</source>
     <translation>%1 天</translation></message>
+  <message><source>%1 does not start with errors.deadletterqueue.topic.name.prefix, which is '%2'</source>
+    <translation>%1 不以 errors.deadletterqueue.topic.name.prefix（“%2”）开头</translation></message>
   <message><source>%1 ends without leaving its group</source>
     <translation>%1 结束时未离开所在的组</translation></message>
   <message><source>%1 from %2 are duplicated</source>
@@ -4051,16 +4070,50 @@
     <translation>%1从 ISR 之外选出了新 Leader</translation></message>
   <message><source>%1 h</source>
     <translation>%1 小时</translation></message>
+  <message><source>%1 has no leader</source>
+    <translation>%1 没有 Leader</translation></message>
+  <message><source>%1 has no leader that is running</source>
+    <translation>%1 没有正在运行的 Leader</translation></message>
+  <message><source>%1 has no other in-sync replica that could replace its leader</source>
+    <translation>%1 没有其他可接替 Leader 的已同步副本</translation></message>
   <message><source>%1 has stopped fetching</source>
     <translation>%1 已停止拉取</translation></message>
+  <message><source>%1 held [%2, %3) at the start, though records up to %4 were committed</source>
+    <translation>%1 在启动时只包含 [%2, %3)，但直到 %4 的记录都已提交</translation></message>
   <message><source>%1 held up group %2 until the session timeout.</source>
     <translation>%1使组 %2 一直等到会话超时。</translation></message>
   <message><source>%1 in process %2</source>
     <translation>进程 %2 中的 %1</translation></message>
+  <message><source>%1 is being reassigned; try again afterwards</source>
+    <translation>%1 正在重分配；请在完成后重试</translation></message>
+  <message><source>%1 is damaged from byte %2 to %3</source>
+    <translation>%1 的第 %2 到 %3 字节已损坏</translation></message>
+  <message><source>%1 is damaged from offset %2 on, and no other replica is in sync: it cannot be repaired until one is</source>
+    <translation>%1 从偏移量 %2 起已损坏，且没有其他已同步副本：在有副本同步之前无法修复</translation></message>
+  <message><source>%1 is damaged or an older copy: its latest entries are missing</source>
+    <translation>%1 已损坏或是较旧的拷贝：最新的条目缺失</translation></message>
+  <message><source>%1 is damaged: %2</source>
+    <translation>%1 已损坏：%2</translation></message>
+  <message><source>%1 is damaged: it ended at %2, and the records from %3 on will be fetched again from the quorum</source>
+    <translation>%1 已损坏：原本结束于 %2，从 %3 起的记录将从仲裁重新拉取</translation></message>
+  <message><source>%1 is damaged: the record batch at offset %2, byte %3, is not what was written: %4</source>
+    <translation>%1 已损坏：偏移量 %2（第 %3 字节）处的记录批次与写入时不同：%4</translation></message>
+  <message><source>%1 is given twice</source>
+    <translation>%1 指定了两次</translation></message>
+  <message><source>%1 is missing</source>
+    <translation>缺少 %1</translation></message>
+  <message><source>%1 is missing, though records up to %2 were committed in it: restoring it from its leader</source>
+    <translation>%1 缺失，但其中直到 %2 的记录都已提交：正在从 Leader 恢复</translation></message>
+  <message><source>%1 is not compacted; set its cleanup.policy to compact first</source>
+    <translation>%1 未启用压实；请先将其 cleanup.policy 设为 compact</translation></message>
+  <message><source>%1 is the name of an internal topic</source>
+    <translation>%1 是内部主题的名称</translation></message>
   <message><source>%1 joined</source>
     <translation>%1 已加入</translation></message>
   <message><source>%1 keeps creating producers</source>
     <translation>%1 不断创建生产者</translation></message>
+  <message><source>%1 lacks its records below offset %2</source>
+    <translation>%1 缺少偏移量 %2 之前的记录</translation></message>
   <message><source>%1 left</source><comment>a member of a group</comment>
     <translation>%1 已离开</translation></message>
   <message><source>%1 left</source><comment>time</comment>
@@ -4081,8 +4134,20 @@
     <translation>%1 超出了 max.poll.interval.ms</translation></message>
   <message><source>%1 ms</source>
     <translation>%1 毫秒</translation></message>
+  <message><source>%1 must be a whole number from %2 to %3, not '%4'</source>
+    <translation>%1 必须是 %2 到 %3 之间的整数，而不是“%4”</translation></message>
+  <message><source>%1 needs %2, as in '%3'</source>
+    <translation>%1 需要指定 %2，例如“%3”</translation></message>
+  <message><source>%1 needs Samsa's engine; this cluster runs Apache Kafka, where the faults are kill, pause and restart</source>
+    <translation>%1 需要 Samsa 的引擎；此集群运行的是 Apache Kafka，可用的故障只有 kill、pause 和 restart</translation></message>
+  <message><source>%1 needs a value: %2</source>
+    <translation>%1 需要一个值：%2</translation></message>
+  <message><source>%1 needs one broker, as in '%2 2'</source>
+    <translation>%1 需要指定一个 Broker，例如“%2 2”</translation></message>
   <message><source>%1 of user %2</source>
     <translation>用户 %2 的 %1</translation></message>
+  <message><source>%1 or %2</source>
+    <translation>%1 或 %2</translation></message>
   <message><source>%1 partition %2</source>
     <translation>%1 分区 %2</translation></message>
   <message><source>%1 polls too slowly</source>
@@ -4103,14 +4168,24 @@
     <translation>%1 跳过了 %2</translation></message>
   <message><source>%1 skipped at least %2</source>
     <translation>%1 至少跳过了 %2</translation></message>
+  <message><source>%1 takes no value</source>
+    <translation>%1 不接受值</translation></message>
   <message><source>%1 times</source>
     <translation>%1 次</translation></message>
   <message><source>%1 uses %2 and %3 uses %4, so the messages of a key lose their order.</source>
     <translation>%1 使用 %2，而 %3 使用 %4，因此同一个键的消息会失去顺序。</translation></message>
   <message><source>%1 was already rebalancing</source>
     <translation>%1 已在再均衡中</translation></message>
+  <message><source>%1 was damaged: refetching records from offset %2 to %3 from leader %4</source>
+    <translation>%1 已损坏：正在从 Leader %4 重新拉取偏移量 %2 到 %3 的记录</translation></message>
+  <message><source>%1 was in sync on this broker but is missing from disk: restoring it from its leader</source>
+    <translation>%1 在此 Broker 上曾处于同步状态，但磁盘上已不存在：正在从 Leader 恢复</translation></message>
+  <message><source>%1 was not carried out: %2</source>
+    <translation>%1 未执行：%2</translation></message>
   <message><source>%1 was removed from its group</source>
     <translation>%1 已被移出所在的组</translation></message>
+  <message><source>%1 was removed while the log was read.</source>
+    <translation>读取日志期间，%1 已被删除。</translation></message>
   <message><source>%1 without a fault</source>
     <translation>%1，当时没有故障</translation></message>
   <message><source>%1 writes with acks=%2</source>
@@ -4119,8 +4194,16 @@
     <translation>%1 写入时未启用幂等性</translation></message>
   <message><source>%1, %2</source><comment>conditions of a fault</comment>
     <translation>%1，%2</translation></message>
+  <message><source>%1, %2</source><comment>names in a list</comment>
+    <translation>%1、%2</translation></message>
   <message><source>%1, %2</source><comment>numbers of brokers</comment>
     <translation>%1、%2</translation></message>
+  <message><source>%1, %2</source><comment>parts of a request's summary</comment>
+    <translation>%1，%2</translation></message>
+  <message><source>%1, %2, %3</source><comment>batches, records and their compression</comment>
+    <translation>%1，%2，%3</translation></message>
+  <message><source>%1, %2, %3, and part of another batch</source>
+    <translation>%1，%2，%3，以及另一批次的一部分</translation></message>
   <message><source>%1, as far as was seen</source>
     <translation>%1（就已观察到的而言）</translation></message>
   <message><source>%1, before a rewind</source>
@@ -4129,12 +4212,34 @@
     <translation>%1（在重新创建主题之前）</translation></message>
   <message><source>%1, generation %2: %3</source>
     <translation>%1，第 %2 代：%3</translation></message>
+  <message><source>%1, stored twice</source>
+    <translation>%1，存储了两次</translation></message>
+  <message><source>%1. A script also has heal, like-kafka, start and resume, and a line may begin with at, every or when</source>
+    <translation>%1。脚本还支持 heal、like-kafka、start 和 resume，行首可以是 at、every 或 when</translation></message>
+  <message><source>%1. Missing records are restored from other replicas; a partition with a single replica loses them.</source>
+    <translation>%1。缺失的记录会从其他副本恢复；只有一个副本的分区会丢失这些记录。</translation></message>
+  <message><source>%1. The cluster keeps its data</source>
+    <translation>%1。集群的数据保持不变</translation></message>
+  <message><source>%1: corrected a flipped bit in the leader epoch of the record batch at offset %2</source>
+    <translation>%1：已纠正偏移量 %2 处记录批次的 Leader 纪元中的一个翻转位</translation></message>
+  <message><source>%1: leader %2 lacks the committed records from offset %3 to %4. This broker keeps them and no longer follows. To go on, stop it, move the partition's directory elsewhere and start it again.</source>
+    <translation>%1：Leader %2 缺少偏移量 %3 到 %4 的已提交记录。此 Broker 保留这些记录，并不再跟随。要继续，请停止此 Broker，将分区目录移到别处，然后重新启动。</translation></message>
+  <message><source>%1: rebuilding its damaged index</source>
+    <translation>%1：正在重建损坏的索引</translation></message>
+  <message><source>%1: the committed records from offset %2 to %3 were replaced by what leader %4 has</source>
+    <translation>%1：偏移量 %2 到 %3 的已提交记录已被 Leader %4 上的内容替换</translation></message>
+  <message><source>%1: the record batch at offset %2 has a leader epoch that does not match leader-epoch-checkpoint</source>
+    <translation>%1：偏移量 %2 处记录批次的 Leader 纪元与 leader-epoch-checkpoint 不符</translation></message>
+  <message><source>%1; %2</source><comment>what several brokers answered</comment>
+    <translation>%1；%2</translation></message>
   <message><source>%1; for %2: %3</source>
     <translation>%1；对于 %2：%3</translation></message>
   <message numerus="yes"><source>%Ln aborted message(s)</source>
     <translation><numerusform>%Ln 条已中止的消息</numerusform></translation></message>
   <message numerus="yes"><source>%Ln batch(es)</source>
     <translation><numerusform>%Ln 个批次</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln byte(s)</source>
+    <translation><numerusform>%Ln 字节</numerusform></translation></message>
   <message numerus="yes"><source>%Ln connection(s)</source>
     <translation><numerusform>%Ln 个连接</numerusform></translation></message>
   <message numerus="yes"><source>%Ln day(s)</source>
@@ -4153,6 +4258,72 @@
     <translation><numerusform>%Ln 条记录</numerusform></translation></message>
   <message numerus="yes"><source>%Ln second(s)</source>
     <translation><numerusform>%Ln 秒</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln 个主题</numerusform></translation></message>
+  <message><source>'%1' cannot be forked, because its cluster sets %2, which a fork cannot share</source>
+    <translation>无法从“%1”分叉，因为其集群设置了 %2，而分叉无法共用该配置</translation></message>
+  <message><source>'%1' cannot be forked, because its dynamic quorum stores the original's addresses</source>
+    <translation>无法从“%1”分叉，因为其动态仲裁存储了原集群的地址</translation></message>
+  <message><source>'%1' has no open transaction</source>
+    <translation>“%1”没有未完成的事务</translation></message>
+  <message><source>'%1' is not a broker; write its ID, such as 2</source>
+    <translation>“%1”不是 Broker；请写出其 ID，例如 2</translation></message>
+  <message><source>'%1' is not a duration; write a number with ms, s, m, h or d, such as 200ms</source>
+    <translation>“%1”不是时长；请写数字加 ms、s、m、h 或 d，例如 200ms</translation></message>
+  <message><source>'%1' is not a fault of a disk; choose slow, full or fail</source>
+    <translation>“%1”不是磁盘故障；请选择 slow、full 或 fail</translation></message>
+  <message><source>'%1' is not a fault; choose %2</source>
+    <translation>“%1”不是故障；请选择 %2</translation></message>
+  <message><source>'%1' is not a list of brokers; write IDs, such as 2 or 2,3</source>
+    <translation>“%1”不是 Broker 列表；请写出 ID，例如 2 或 2,3</translation></message>
+  <message><source>'%1' is not a partition; write TOPIC:PARTITION, such as orders:0</source>
+    <translation>“%1”不是分区；请写成“主题:分区”，例如 orders:0</translation></message>
+  <message><source>'%1' is not a rate from 1B/s to 100GB/s; write a number with B/s, kB/s, MB/s, GB/s, KiB/s, MiB/s or GiB/s</source>
+    <translation>“%1”不是 1B/s 到 100GB/s 之间的速率；请写数字加 B/s、kB/s、MB/s、GB/s、KiB/s、MiB/s 或 GiB/s</translation></message>
+  <message><source>'%1' is not a topic name</source>
+    <translation>“%1”不是主题名称</translation></message>
+  <message><source>'%1' is not a topic; name a partition with --partition</source>
+    <translation>“%1”不是主题；请用 --partition 指定分区</translation></message>
+  <message><source>'%1' is not a valid tag: use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter, a digit or '_'</source>
+    <translation>“%1”不是有效的标签：请使用 1 到 64 个字母、数字、“.”、“_”或“-”，并以字母、数字或“_”开头</translation></message>
+  <message><source>'%1' is not an API of brokers; use Kafka's name, such as %2</source>
+    <translation>“%1”不是 Broker 的 API；请使用 Kafka 中的名称，例如 %2</translation></message>
+  <message><source>'%1' is not an option of %2, which takes %3</source>
+    <translation>“%1”不是 %2 的选项；可用的选项有 %3</translation></message>
+  <message><source>'%1' is not an option of %2, which takes no options</source>
+    <translation>“%1”不是 %2 的选项；该故障没有选项</translation></message>
+  <message><source>'%1' is not one of Kafka's errors; for %2, choose %3</source>
+    <translation>“%1”不是 Kafka 的错误码；对于 %2，请选择 %3</translation></message>
+  <message><source>'%1' is one of Samsa's own clients, which faults never affect</source>
+    <translation>“%1”是 Samsa 自己的客户端，不受任何故障影响</translation></message>
+  <message><source>'%1' is one word too many; write %2</source>
+    <translation>“%1”是多余的；请写成 %2</translation></message>
+  <message><source>'%1' is still playing; stop it first, or heal all faults</source>
+    <translation>“%1”仍在运行；请先将其停止，或修复所有故障</translation></message>
+  <message><source>'%1' is too long; the most is 36500d</source>
+    <translation>“%1”过长；最大为 36500d</translation></message>
+  <message><source>'%1' is too often; the least is %2</source>
+    <translation>“%1”过于频繁；最小间隔为 %2</translation></message>
+  <message><source>'%1' must be from 1ms to %2d</source>
+    <translation>“%1”必须在 1ms 到 %2d 之间</translation></message>
+  <message><source>'%1' must begin with the shorter time</source>
+    <translation>“%1”必须以较短的时间开头</translation></message>
+  <message><source>'%1' needs a time, as in '%2 5s restart 2'</source>
+    <translation>“%1”需要指定时间，例如“%2 5s restart 2”</translation></message>
+  <message><source>--after does not apply to %1; it applies to Produce, OffsetCommit, TxnOffsetCommit, EndTxn and ShareAcknowledge</source>
+    <translation>--after 不适用于 %1；仅适用于 Produce、OffsetCommit、TxnOffsetCommit、EndTxn 和 ShareAcknowledge</translation></message>
+  <message><source>--chance must be above 0 and at most 1, such as 0.02, 2% or 1/50, not '%1'</source>
+    <translation>--chance 必须大于 0 且不超过 1，例如 0.02、2% 或 1/50，而不是“%1”</translation></message>
+  <message><source>--group needs an API whose requests name a group: %1</source>
+    <translation>--group 需要请求中包含组的 API：%1</translation></message>
+  <message><source>--one-way applies to %1 only between brokers</source>
+    <translation>对于 %1，--one-way 仅适用于 Broker 之间</translation></message>
+  <message><source>--partition needs an API whose requests name a partition: %1</source>
+    <translation>--partition 需要请求中包含分区的 API：%1</translation></message>
+  <message><source>--seed applies only with --chance</source>
+    <translation>--seed 只能与 --chance 一起使用</translation></message>
+  <message><source>--topic needs an API whose requests name a topic: %1</source>
+    <translation>--topic 需要请求中包含主题的 API：%1</translation></message>
   <message><source>1 in %1</source>
     <translation>概率 1/%1</translation></message>
   <message><source>A batch was stored in %1 at offsets %2 and %3</source>
@@ -4164,9 +4335,25 @@
   <message><source>A consumer that ends without leaving is noticed only when its session times out.</source>
     <translation>未离开组就结束的消费者，只有在会话超时后才会被发现。</translation></message>
   <message><source>A gap between its fetches could not be read to its end.</source>
-    <translation>其拉取之间的某个空缺未能读完。</translation></message>
+    <translation>该组两次拉取之间的某个间隙未能读完。</translation></message>
+  <message><source>A metadata record has unknown type %1.</source>
+    <translation>元数据记录的类型 %1 未知。</translation></message>
+  <message><source>A record batch ends beyond the last possible offset.</source>
+    <translation>记录批次的末尾超出了最大可能的偏移量。</translation></message>
+  <message><source>A record batch has a negative record count or last offset delta.</source>
+    <translation>记录批次的记录数或最后的偏移量增量为负数。</translation></message>
+  <message><source>A record batch has an invalid length of %1.</source>
+    <translation>记录批次的长度 %1 无效。</translation></message>
+  <message><source>A record batch has bytes after its last record.</source>
+    <translation>记录批次的最后一条记录之后还有多余的字节。</translation></message>
+  <message><source>A record batch has unknown format %1.</source>
+    <translation>记录批次的格式 %1 未知。</translation></message>
   <message><source>A retry after a lost response stores the batch twice.</source>
     <translation>响应丢失后的重试会使批次被存储两次。</translation></message>
+  <message><source>A snapshot has replaced the records before offset %1.</source>
+    <translation>偏移量 %1 之前的记录已被快照取代。</translation></message>
+  <message><source>API %1 has no version %2</source>
+    <translation>API %1 没有版本 %2</translation></message>
   <message><source>Aborts an open transaction as if it had timed out.</source>
     <translation>中止未完成的事务，如同其已超时。</translation></message>
   <message><source>Affects only clients that logged in as this user.</source>
@@ -4187,6 +4374,8 @@
     <translation>仅影响此进程中的客户端。</translation></message>
   <message><source>Aged the data by %1</source>
     <translation>数据已老化 %1</translation></message>
+  <message><source>All topics</source>
+    <translation>所有主题</translation></message>
   <message><source>Allows an error that Kafka would not return there.</source>
     <translation>允许 Kafka 在该处不会返回的错误。</translation></message>
   <message><source>Answer %1 with %2</source>
@@ -4194,13 +4383,13 @@
   <message><source>Answered %1 from %2 with %3</source>
     <translation>已用 %3 响应来自 %2 的 %1</translation></message>
   <message><source>Answers requests with one of Kafka's errors. A request takes effect only if it would in Kafka.</source>
-    <translation>以 Kafka 的某个错误响应请求。请求仅在 Kafka 中也会生效时才生效。</translation></message>
+    <translation>以 Kafka 的某个错误响应请求。只有在 Kafka 中同样会生效的请求才会生效。</translation></message>
   <message><source>At %1: %2</source>
-    <translation>%1 时：%2</translation></message>
+    <translation>%1后：%2</translation></message>
   <message><source>At the start: %1</source>
     <translation>开始时：%1</translation></message>
   <message><source>Await %1 before exiting</source>
-    <translation>退出前等待 %1 完成</translation></message>
+    <translation>退出前用 await 等待 %1 完成</translation></message>
   <message><source>Behave like Kafka</source>
     <translation>模拟 Kafka 的行为</translation></message>
   <message><source>Break the disk of %1</source>
@@ -4229,10 +4418,14 @@
     <translation>Broker %1 已暂停</translation></message>
   <message><source>Broker %1 was resumed</source>
     <translation>Broker %1 已恢复运行</translation></message>
+  <message><source>Broker %1: %2</source>
+    <translation>Broker %1：%2</translation></message>
+  <message><source>Brokers only</source>
+    <translation>仅 Broker</translation></message>
   <message><source>Call %1 before exiting</source>
     <translation>退出前调用 %1</translation></message>
   <message><source>Call %1 in a loop, and resume what was paused</source>
-    <translation>循环调用 %1，并恢复已暂停的部分</translation></message>
+    <translation>循环调用 %1，并恢复已暂停的分区</translation></message>
   <message><source>Call %1 on the consumer before exiting</source>
     <translation>退出前对消费者调用 %1</translation></message>
   <message><source>Call %1 while processing or raise %2</source>
@@ -4245,6 +4438,14 @@
     <translation>为 --chance 选择另一个随机序列。</translation></message>
   <message><source>Close the consumer before exiting</source>
     <translation>退出前关闭消费者</translation></message>
+  <message><source>Closed by the broker</source>
+    <translation>被 Broker 关闭</translation></message>
+  <message><source>Closed by the broker, reopened after %1 ms</source>
+    <translation>被 Broker 关闭，%1 毫秒后重新连接</translation></message>
+  <message><source>Closed by the client</source>
+    <translation>被客户端关闭</translation></message>
+  <message><source>Closed by the client, reopened after %1 ms</source>
+    <translation>被客户端关闭，%1 毫秒后重新连接</translation></message>
   <message><source>Closes clients' connections now. With an API or a trigger, it closes them when a request arrives.</source>
     <translation>立即关闭客户端的连接。若指定了 API 或触发条件，则在请求到达时关闭。</translation></message>
   <message><source>Commit once per poll(), or pass %1</source>
@@ -4256,13 +4457,15 @@
   <message><source>Compacted %1</source>
     <translation>已压实 %1</translation></message>
   <message><source>Connect one %1 and share it</source>
-    <translation>只连接一个 %1 并共用</translation></message>
+    <translation>只连接一个 %1 并复用</translation></message>
+  <message><source>Control</source><comment>a type of record</comment>
+    <translation>控制记录</translation></message>
   <message><source>Create one %1 and share it</source>
-    <translation>只创建一个 %1 并共用</translation></message>
+    <translation>只创建一个 %1 并复用</translation></message>
   <message><source>Create one %1 or %2 and share it</source>
-    <translation>只创建一个 %1 或 %2 并共用</translation></message>
+    <translation>只创建一个 %1 或 %2 并复用</translation></message>
   <message><source>Create one producer and share it</source>
-    <translation>只创建一个生产者并共用</translation></message>
+    <translation>只创建一个生产者并复用</translation></message>
   <message><source>Cut %1 from %2</source><comment>a fault</comment>
     <translation>切断 %1 与 %2 的连接</translation></message>
   <message><source>Cut %1 from %2</source><comment>past tense</comment>
@@ -4270,7 +4473,7 @@
   <message><source>Cuts brokers off from each other, or clients from brokers. Data waits, and no connection closes.</source>
     <translation>切断 Broker 之间或客户端与 Broker 之间的通信。数据会等待，连接不会关闭。</translation></message>
   <message><source>Cuts off a partition's leader, waits for a write, and kills it. Records that only the leader had are lost.</source>
-    <translation>切断分区的 Leader，等待一次写入，然后将其强制终止。仅存在于 Leader 上的记录会丢失。</translation></message>
+    <translation>切断分区的 Leader，等待一次写入，然后强制终止该 Leader。仅存在于 Leader 上的记录会丢失。</translation></message>
   <message><source>Delay %1 by %2</source>
     <translation>将 %1 延迟 %2</translation></message>
   <message><source>Delays clients' requests, or the traffic between brokers, and keeps the order.</source>
@@ -4279,6 +4482,8 @@
     <translation>断开 %1</translation></message>
   <message><source>Disconnect %1 at %2 requests</source>
     <translation>在 %2 请求时断开 %1</translation></message>
+  <message><source>Disconnected</source><comment>a closed connection, in the column of requests</comment>
+    <translation>已断开</translation></message>
   <message><source>Disconnected %1</source>
     <translation>已断开 %1</translation></message>
   <message><source>Disconnected %1 when it sent %2</source>
@@ -4348,39 +4553,47 @@
   <message><source>Hold %1 requests for %2</source>
     <translation>将 %1 请求扣留 %2</translation></message>
   <message><source>It committed past messages that were never delivered to it.</source>
-    <translation>其提交越过了从未投递给它的消息。</translation></message>
+    <translation>该组提交的偏移量越过了从未投递给它的消息。</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
     <translation>无法确定 %1 是否跳过了消息</translation></message>
   <message><source>It never learns whether a message was stored.</source>
-    <translation>它永远无法得知消息是否已存储。</translation></message>
+    <translation>该客户端无从得知消息是否已存储。</translation></message>
   <message><source>It reads with read_uncommitted, and a transaction's outcome is not known yet.</source>
-    <translation>它以 read_uncommitted 读取，且某个事务的结果尚未可知。</translation></message>
+    <translation>该客户端以 read_uncommitted 读取，且某个事务的结果尚未确定。</translation></message>
   <message><source>It reads with read_uncommitted.</source>
-    <translation>它以 read_uncommitted 读取。</translation></message>
+    <translation>该客户端以 read_uncommitted 读取。</translation></message>
   <message><source>It retried after a lost response or an error, without a producer ID.</source>
-    <translation>它在响应丢失或出错后进行了重试，且没有生产者 ID。</translation></message>
+    <translation>该客户端在响应丢失或出错后进行了重试，且没有生产者 ID。</translation></message>
+  <message><source>It runs Kafka Streams, whose local state is ahead of the snapshot. Delete its state directory first.</source>
+    <translation>该客户端运行 Kafka Streams，其本地状态比快照更新。请先删除其状态目录。</translation></message>
+  <message><source>It uses the transactional ID %1, and the rewind ends its producer's session.</source>
+    <translation>该客户端使用事务 ID %1，回退会结束其生产者的会话。</translation></message>
   <message><source>It wrote %1 that way</source>
-    <translation>它以这种方式写入了 %1</translation></message>
+    <translation>该客户端以这种方式写入了 %1</translation></message>
   <message><source>It wrote %1 without a producer ID</source>
-    <translation>它写入了 %1，均没有生产者 ID</translation></message>
+    <translation>该客户端写入了 %1，均没有生产者 ID</translation></message>
   <message><source>Its fetches cannot be told from those of another group in the same process.</source>
-    <translation>无法将其拉取与同一进程中另一个组的拉取区分开。</translation></message>
+    <translation>无法区分该组与同一进程中另一个组的拉取。</translation></message>
   <message><source>Its members send heartbeats, but fetched nothing for %1 s after %2.</source>
-    <translation>其成员仍在发送心跳，但在%2 之后已有 %1 秒未拉取。</translation></message>
+    <translation>该组的成员仍在发送心跳，但在 %2 之后已有 %1 秒未拉取。</translation></message>
   <message><source>Its members send heartbeats, but fetched nothing for %1 s.</source>
-    <translation>其成员仍在发送心跳，但已有 %1 秒未拉取。</translation></message>
+    <translation>该组的成员仍在发送心跳，但已有 %1 秒未拉取。</translation></message>
+  <message><source>Kafka does not answer %1 with %2 after it has taken effect; leave out --after, add --unrealistic, or choose %3</source>
+    <translation>Kafka 不会在请求生效后以 %2 响应 %1；请去掉 --after、加上 --unrealistic，或选择 %3</translation></message>
+  <message><source>Kafka does not answer %1 with %2; add --unrealistic, or choose %3</source>
+    <translation>Kafka 不会以 %2 响应 %1；请加上 --unrealistic，或选择 %3</translation></message>
   <message><source>Keep calling %1 after errors</source>
     <translation>出错后继续调用 %1</translation></message>
   <message><source>Keep calling %1 after errors, and resume what was paused</source>
-    <translation>出错后继续调用 %1，并恢复已暂停的部分</translation></message>
+    <translation>出错后继续调用 %1，并恢复已暂停的分区</translation></message>
   <message><source>Keep calling poll() after errors, and resume() what was paused</source>
-    <translation>出错后继续调用 poll()，并用 resume() 恢复已暂停的部分</translation></message>
+    <translation>出错后继续调用 poll()，并用 resume() 恢复已暂停的分区</translation></message>
   <message><source>Keep consumers open and subscribed</source>
     <translation>保持消费者开启并处于订阅状态</translation></message>
   <message><source>Keep consumers open and subscribed, or set %1</source>
     <translation>保持消费者开启并处于订阅状态，或设置 %1</translation></message>
   <message><source>Keep polling after errors, and resume what was paused</source>
-    <translation>出错后继续轮询，并恢复已暂停的部分</translation></message>
+    <translation>出错后继续轮询，并恢复已暂停的分区</translation></message>
   <message><source>Keep the %1 open</source>
     <translation>保持 %1 开启</translation></message>
   <message><source>Keep the %1 open, or set %2</source>
@@ -4416,7 +4629,7 @@
   <message><source>Lower %1 or raise %2</source>
     <translation>调低 %1 或调高 %2</translation></message>
   <message><source>Made %1 rebalance</source>
-    <translation>已使 %1 再均衡</translation></message>
+    <translation>已触发 %1 的再均衡</translation></message>
   <message><source>Make consumers ignore duplicates, because kafka-go's Writer has no idempotence</source>
     <translation>让消费者忽略重复消息，因为 kafka-go 的 Writer 不支持幂等性</translation></message>
   <message><source>Makes a broker's disk sync late, run out of space, or fail.</source>
@@ -4424,7 +4637,9 @@
   <message><source>Makes the cluster as unforgiving as Apache Kafka while the fault lasts.</source>
     <translation>在故障期间使集群像 Apache Kafka 一样严格。</translation></message>
   <message><source>Makes the coordinator of a group or transactional ID answer that it is still loading.</source>
-    <translation>使组或事务 ID 的协调器回答仍在加载。</translation></message>
+    <translation>使组或事务 ID 的协调器返回“仍在加载”。</translation></message>
+  <message><source>Messages of format %1 (from before Kafka 0.11) are not supported; only record batches of format 2 are.</source>
+    <translation>不支持格式 %1（Kafka 0.11 之前）的消息；仅支持格式 2 的记录批次。</translation></message>
   <message><source>Messages wait in %1 from offset %2</source>
     <translation>%1 中从偏移量 %2 起有消息在等待</translation></message>
   <message><source>Move the coordinator of %1</source>
@@ -4466,7 +4681,7 @@
   <message><source>No group skipped a message</source>
     <translation>没有组跳过消息</translation></message>
   <message><source>No group with lag has gone the last 60 s without fetching.</source>
-    <translation>没有存在积压的组在最近 60 秒内未拉取。</translation></message>
+    <translation>最近 60 秒内，所有存在积压的组都进行过拉取。</translation></message>
   <message><source>No key that was sampled was moved by a different hash function.</source>
     <translation>抽样的键都没有因哈希函数不同而换分区。</translation></message>
   <message><source>No member missed a rebalance</source>
@@ -4479,6 +4694,12 @@
     <translation>没有进程为每条消息创建生产者</translation></message>
   <message><source>No read_uncommitted fetch returned messages of an aborted transaction.</source>
     <translation>没有 read_uncommitted 拉取返回已中止事务的消息。</translation></message>
+  <message><source>No records</source>
+    <translation>无记录</translation></message>
+  <message><source>No response</source>
+    <translation>无响应</translation></message>
+  <message><source>No response needed</source>
+    <translation>无需响应</translation></message>
   <message><source>No topic is written with two partitioners</source>
     <translation>没有主题被两种分区器写入</translation></message>
   <message><source>Node %1 truncated its metadata log from offset %2 to %3 to match the quorum leader</source>
@@ -4488,11 +4709,15 @@
   <message><source>None did so %1 times in a row.</source>
     <translation>没有消费者连续 %1 次这样做。</translation></message>
   <message><source>None used 20 short-lived producers in a minute.</source>
-    <translation>没有进程在一分钟内使用 20 个短命的生产者。</translation></message>
+    <translation>没有进程在一分钟内使用 20 个生命周期很短的生产者。</translation></message>
+  <message><source>Not captured</source>
+    <translation>未捕获</translation></message>
   <message><source>Not every broker answered.</source>
     <translation>并非所有 Broker 都已响应。</translation></message>
   <message><source>Offsets %1 to %2 of %3 were never delivered</source>
     <translation>%3 的偏移量 %1 到 %2 从未被投递</translation></message>
+  <message><source>Only the first %1 fields are shown</source>
+    <translation>仅显示前 %1 个字段</translation></message>
   <message><source>Pass %1</source><comment>advice</comment>
     <translation>传入 %1</translation></message>
   <message><source>Pass %1 or %2 to %3</source>
@@ -4512,7 +4737,7 @@
   <message><source>Paused %1</source>
     <translation>已暂停 %1</translation></message>
   <message><source>Perhaps %1 uses %2 and %3 uses %4. There were too few keys to tell.</source>
-    <translation>%1 可能使用 %2，而 %3 使用 %4。键太少，无法确定。</translation></message>
+    <translation>%1 可能使用 %2，而 %3 可能使用 %4。键太少，无法确定。</translation></message>
   <message><source>Poll more often or raise %1</source>
     <translation>更频繁地轮询，或调高 %1</translation></message>
   <message><source>Process %1 (%2) used %3 producers within a minute, each for at most two batches</source>
@@ -4524,21 +4749,25 @@
   <message><source>Raise %1</source><comment>advice</comment>
     <translation>调高 %1</translation></message>
   <message><source>Rebalance %1</source>
-    <translation>再均衡 %1</translation></message>
+    <translation>触发 %1 的再均衡</translation></message>
   <message><source>Rebalanced %1</source>
-    <translation>已再均衡 %1</translation></message>
+    <translation>已触发 %1 的再均衡</translation></message>
   <message><source>Rebalances within a minute of a fault are not counted.</source>
     <translation>故障后一分钟内的再均衡不计入。</translation></message>
+  <message><source>Record %1 of the batch at offset %2 is damaged.</source>
+    <translation>偏移量 %2 处批次中的记录 %1 已损坏。</translation></message>
   <message><source>Remove %1</source><comment>advice</comment>
     <translation>移除 %1</translation></message>
   <message><source>Remove the partitioner argument</source>
     <translation>移除 partitioner 参数</translation></message>
   <message><source>Removes a member from its group. Name it by its member ID, instance ID or client ID.</source>
     <translation>将成员移出所在的组。用成员 ID、实例 ID 或客户端 ID 指定。</translation></message>
+  <message><source>Response lost</source>
+    <translation>响应丢失</translation></message>
   <message><source>Restart %1</source>
     <translation>重启 %1</translation></message>
   <message><source>Restart the consumer after a CRASH event, and resume() what was paused</source>
-    <translation>在 CRASH 事件后重启消费者，并用 resume() 恢复已暂停的部分</translation></message>
+    <translation>在 CRASH 事件后重启消费者，并用 resume() 恢复已暂停的分区</translation></message>
   <message><source>Restarted %1</source>
     <translation>已重启 %1</translation></message>
   <message><source>Resume broker %1</source>
@@ -4547,6 +4776,10 @@
     <translation>尽早从 %1 返回，或调高 %2</translation></message>
   <message><source>Rewound to the snapshot %1</source>
     <translation>已回退到快照 %1</translation></message>
+  <message><source>Samsa cannot imitate how Kafka answers %1 with %2; add --unrealistic, or choose %3</source>
+    <translation>Samsa 无法模拟 Kafka 以 %2 响应 %1 的方式；请加上 --unrealistic，或选择 %3</translation></message>
+  <message><source>Schemas were registered after the snapshot. If it has cached one of their IDs, its messages cannot be decoded.</source>
+    <translation>快照之后注册过 Schema。如果该客户端缓存了其中某个 ID，其消息将无法解码。</translation></message>
   <message><source>Set %1</source><comment>advice</comment>
     <translation>设置 %1</translation></message>
   <message><source>Set %1 and %2</source><comment>advice</comment>
@@ -4601,80 +4834,202 @@
     <translation>用 %1 获取更少的记录，或调高 %2</translation></message>
   <message><source>That is allowed with at-least-once delivery. The count includes messages that a client fetched ahead and discarded.</source>
     <translation>这在至少一次投递中是允许的。该数量包含客户端预取后丢弃的消息。</translation></message>
+  <message><source>The batch at offset %1 is damaged.</source>
+    <translation>偏移量 %1 处的批次已损坏。</translation></message>
+  <message><source>The broker handled this request, but the client never received the response.</source>
+    <translation>Broker 已处理此请求，但客户端未收到响应。</translation></message>
   <message><source>The brokers stored %1 with a producer ID.</source>
     <translation>Broker 存储了 %1，均带有生产者 ID。</translation></message>
   <message><source>The brokers stored %1.</source>
     <translation>Broker 存储了 %1。</translation></message>
+  <message><source>The data ends in the middle of a record batch.</source>
+    <translation>数据在记录批次的中间结束。</translation></message>
   <message><source>The first went to %1</source>
-    <translation>第一个写入了 %1</translation></message>
+    <translation>第一个批次写入了 %1</translation></message>
   <message><source>The leader of %1 moved from broker %2 to %3</source>
     <translation>%1 的 Leader 从 Broker %2 转移到了 %3</translation></message>
+  <message><source>The newest batches may be missing, because broker %1 has not written its journal to the segments.</source>
+    <translation>最新的批次可能缺失，因为 Broker %1 尚未将预写日志写入日志段。</translation></message>
   <message><source>The partition's leader did not say whether a gap holds messages.</source>
-    <translation>分区的 Leader 未说明空缺中是否有消息。</translation></message>
+    <translation>分区的 Leader 未说明间隙中是否有消息。</translation></message>
+  <message><source>The request was not captured: %1</source>
+    <translation>未捕获该请求：%1</translation></message>
+  <message><source>The response was not captured: %1</source>
+    <translation>未捕获该响应：%1</translation></message>
+  <message><source>The rewind ends the sessions of transactional producers.</source>
+    <translation>回退会结束事务生产者的会话。</translation></message>
   <message><source>Their process is unknown.</source>
-    <translation>其进程未知。</translation></message>
+    <translation>这些生产者所在的进程未知。</translation></message>
   <message><source>There are too many gaps between its fetches to check them all.</source>
-    <translation>其拉取之间的空缺太多，无法全部检查。</translation></message>
+    <translation>该组各次拉取之间的间隙太多，无法全部检查。</translation></message>
+  <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but its response was lost. %3.</source>
+    <translation>此批次存储了两次，位于偏移量 %1 和 %2。第一次写入已成功，但响应丢失了。%3。</translation></message>
+  <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but the client was not told so. %3.</source>
+    <translation>此批次存储了两次，位于偏移量 %1 和 %2。第一次写入已成功，但客户端并不知情。%3。</translation></message>
   <message><source>Time is up: %1</source>
     <translation>时间已到：%1</translation></message>
   <message><source>Took the snapshot %1</source>
     <translation>已创建快照 %1</translation></message>
+  <message><source>Unknown</source><comment>a type of record</comment>
+    <translation>未知</translation></message>
   <message><source>Use %1</source><comment>advice</comment>
     <translation>使用 %1</translation></message>
   <message><source>Use %1 and %2</source><comment>advice</comment>
     <translation>使用 %1 和 %2</translation></message>
   <message><source>Used up: %1</source>
     <translation>次数已用完：%1</translation></message>
+  <message><source>Waiting</source><comment>a request</comment>
+    <translation>等待中</translation></message>
   <message><source>When group %1 is stable: %2</source>
     <translation>当组 %1 稳定时：%2</translation></message>
   <message><source>Withdrawn: %1</source>
     <translation>已撤回：%1</translation></message>
+  <message><source>a broker</source><comment>after "needs"</comment>
+    <translation>Broker</translation></message>
   <message><source>a client asked for an election</source>
     <translation>客户端请求了选举</translation></message>
   <message><source>a client without an ID</source>
     <translation>没有 ID 的客户端</translation></message>
+  <message><source>a cluster has at most %1 faults at a time; heal some first</source>
+    <translation>一个集群最多同时有 %1 个故障；请先修复一些</translation></message>
+  <message><source>a cluster with a dynamic quorum cannot be forked</source>
+    <translation>使用动态仲裁的集群无法分叉</translation></message>
+  <message><source>a critical write failed: %1; this node is exiting and will recover from its disk when restarted</source>
+    <translation>关键写入失败：%1；此节点正在退出，重启后将从磁盘恢复</translation></message>
+  <message><source>a duration</source><comment>after "needs"</comment>
+    <translation>时长</translation></message>
   <message><source>a fault evicted %1</source>
     <translation>故障逐出了 %1</translation></message>
   <message><source>a fault forced a rebalance</source>
     <translation>故障强制触发了再均衡</translation></message>
+  <message><source>a fault has at most %1 words</source>
+    <translation>一个故障最多只能有 %1 个词</translation></message>
+  <message><source>a fault must follow '%1'</source>
+    <translation>“%1”后面必须跟一个故障</translation></message>
+  <message><source>a fault needs a verb: %1</source>
+    <translation>故障需要一个动词：%1</translation></message>
+  <message><source>a group</source><comment>after "needs"</comment>
+    <translation>组名</translation></message>
+  <message><source>a log directory was replaced, and its partitions will be restored from any other replicas: %1</source>
+    <translation>日志目录已被替换，其分区将从其他副本（如有）恢复：%1</translation></message>
   <message><source>a member</source>
     <translation>某个成员</translation></message>
+  <message><source>a member</source><comment>after "needs"</comment>
+    <translation>成员</translation></message>
+  <message><source>a partition</source><comment>after "needs"</comment>
+    <translation>分区</translation></message>
+  <message><source>a rate</source><comment>after "needs"</comment>
+    <translation>速率</translation></message>
   <message><source>a restarted leader may have lacked records</source>
     <translation>重启的 Leader 可能缺少记录</translation></message>
   <message><source>a rewind</source><comment>after "after" or "the cause may be"</comment>
     <translation>回退</translation></message>
+  <message><source>a rewind cannot replace %1, which is a link, a file or another file system; fork the snapshot instead</source>
+    <translation>回退无法替换 %1，因为它是链接、文件或另一个文件系统；请改为从快照分叉</translation></message>
+  <message><source>a script has at most %1 MiB</source>
+    <translation>脚本最大为 %1 MiB</translation></message>
+  <message><source>a script has at most %1 steps</source>
+    <translation>脚本最多只能有 %1 个步骤</translation></message>
   <message><source>a snapshot</source><comment>after "after" or "the cause may be"</comment>
     <translation>快照</translation></message>
+  <message><source>a transactional ID</source><comment>after "needs"</comment>
+    <translation>事务 ID</translation></message>
+  <message><source>a word of a fault cannot contain control characters</source>
+    <translation>故障中的词不能包含控制字符</translation></message>
+  <message><source>a word of a fault has at most %1 bytes</source>
+    <translation>故障中的每个词最多 %1 字节</translation></message>
+  <message><source>abort</source><comment>the marker that ends a transaction</comment>
+    <translation>中止</translation></message>
   <message><source>after it has taken effect</source>
     <translation>在请求生效之后</translation></message>
   <message><source>all clients</source>
     <translation>所有客户端</translation></message>
+  <message><source>all in-sync replicas</source>
+    <translation>所有已同步副本</translation></message>
+  <message><source>an API</source><comment>after "needs"</comment>
+    <translation>API</translation></message>
+  <message><source>an error code</source><comment>after "needs"</comment>
+    <translation>错误码</translation></message>
+  <message><source>and %1 more</source><comment>groups, keys or resources in a request</comment>
+    <translation>另有 %1 个</translation></message>
+  <message><source>any producer with the transactional ID %1</source>
+    <translation>使用事务 ID %1 的所有生产者</translation></message>
+  <message><source>any producer with the transactional IDs %1</source>
+    <translation>使用事务 ID %1 的所有生产者</translation></message>
+  <message><source>any producer with the transactional IDs %1 and %2 more</source>
+    <translation>使用事务 ID %1 及另外 %2 个 ID 的所有生产者</translation></message>
   <message><source>both ways</source>
     <translation>双向</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
+  <message><source>broker %1 already leads %2; choose %3</source>
+    <translation>Broker %1 已是 %2 的 Leader；请选择 %3</translation></message>
   <message><source>broker %1 asked to be fenced</source>
     <translation>Broker %1 请求被隔离</translation></message>
   <message><source>broker %1 came back and may have lost records</source>
     <translation>Broker %1 已恢复，且可能丢失了记录</translation></message>
+  <message><source>broker %1 did not answer within %2 s</source>
+    <translation>Broker %1 未在 %2 秒内响应</translation></message>
+  <message><source>broker %1 did not confirm the change within %2 s</source>
+    <translation>Broker %1 未在 %2 秒内确认更改</translation></message>
   <message><source>broker %1 died</source><comment>a cause</comment>
     <translation>Broker %1 已宕机</translation></message>
+  <message><source>broker %1 has no files for partition %2 of '%3'; choose from brokers %4</source>
+    <translation>Broker %1 没有“%3”分区 %2 的文件；请从 Broker %4 中选择</translation></message>
+  <message><source>broker %1 has no in-sync replica of %2; choose %3</source>
+    <translation>Broker %1 没有 %2 的已同步副本；请选择 %3</translation></message>
+  <message><source>broker %1 has the only in-sync replica of %2, so no other can lead</source>
+    <translation>%2 唯一的已同步副本在 Broker %1 上，因此其他 Broker 无法成为 Leader</translation></message>
+  <message><source>broker %1 is %2</source><comment>%2 is a state</comment>
+    <translation>Broker %1 %2</translation></message>
+  <message><source>broker %1 is already %2</source>
+    <translation>Broker %1 当前%2</translation></message>
   <message><source>broker %1 is back</source><comment>a cause</comment>
     <translation>Broker %1 已恢复</translation></message>
+  <message><source>broker %1 is on both sides</source>
+    <translation>Broker %1 同时出现在两侧</translation></message>
   <message><source>broker %1 is shutting down</source>
     <translation>Broker %1 正在关闭</translation></message>
   <message><source>broker %1 restarted</source>
     <translation>Broker %1 已重启</translation></message>
   <message><source>broker %1 sent no heartbeat for %2 s</source>
     <translation>Broker %1 已 %2 秒未发送心跳</translation></message>
+  <message><source>broker %1 was killed, but %2 got no new leader within %3</source>
+    <translation>Broker %1 已被强制终止，但 %2 在 %3 内没有选出新 Leader</translation></message>
   <message><source>broker %1 was unregistered</source>
     <translation>Broker %1 已注销</translation></message>
   <message><source>brokers %1</source>
     <translation>Broker %1</translation></message>
+  <message><source>commit</source><comment>the marker that ends a transaction</comment>
+    <translation>提交</translation></message>
+  <message><source>control batch</source>
+    <translation>控制批次</translation></message>
+  <message><source>control: %1</source>
+    <translation>控制记录：%1</translation></message>
+  <message><source>control: %1, coordinator epoch %2</source>
+    <translation>控制记录：%1，协调器纪元 %2</translation></message>
+  <message><source>corrected a flipped bit while reading the journal entry at byte %1</source>
+    <translation>读取第 %1 字节处的预写日志条目时纠正了一个翻转位</translation></message>
+  <message><source>correlation ID %1</source>
+    <translation>关联 ID %1</translation></message>
+  <message><source>correlation ID %1, client ID %2</source>
+    <translation>关联 ID %1，客户端 ID %2</translation></message>
+  <message><source>crashed</source><comment>after "broker 1 is"</comment>
+    <translation>已崩溃</translation></message>
+  <message><source>cut needs brokers or clients, as in 'cut 3', 'cut 1 2,3' or 'cut --client checkout'</source>
+    <translation>cut 需要指定 Broker 或客户端，例如“cut 3”“cut 1 2,3”或“cut --client checkout”</translation></message>
+  <message><source>empty</source>
+    <translation>空</translation></message>
   <message><source>ended</source>
     <translation>已结束</translation></message>
+  <message><source>epoch %1</source>
+    <translation>纪元 %1</translation></message>
+  <message><source>errors cannot be injected into '%1'; choose %2</source>
+    <translation>无法向“%1”注入错误；请选择 %2</translation></message>
   <message><source>every request</source>
     <translation>每个请求</translation></message>
+  <message><source>exchange %1 was dropped to make room for newer ones</source>
+    <translation>请求 %1 已被丢弃，以便为更新的请求腾出空间</translation></message>
   <message><source>fault %1</source>
     <translation>故障 %1</translation></message>
   <message><source>for %1</source><comment>a client</comment>
@@ -4687,26 +5042,72 @@
     <translation>从 %1 发往 %2</translation></message>
   <message><source>from the %1 request</source><comment>%1 is the 3 of "3rd"</comment>
     <translation>从第 %1 个请求起</translation></message>
+  <message><source>generation %1</source>
+    <translation>第 %1 代</translation></message>
   <message><source>group %1</source>
     <translation>组 %1</translation></message>
+  <message><source>group %1, %2</source>
+    <translation>组 %1，%2</translation></message>
+  <message><source>header %1</source>
+    <translation>消息头 %1</translation></message>
+  <message><source>heal ends all of the script's faults and takes no more words; use --for to end one</source>
+    <translation>heal 会结束脚本的所有故障，不接受其他参数；要结束单个故障，请使用 --for</translation></message>
   <message><source>it caught up</source>
-    <translation>它已追上</translation></message>
+    <translation>该副本已追上 Leader</translation></message>
   <message><source>it fell behind</source>
-    <translation>它已落后</translation></message>
+    <translation>该副本已落后</translation></message>
+  <message><source>it is too large</source><comment>a request or a response</comment>
+    <translation>内容过大</translation></message>
   <message><source>its assignment settings changed</source>
-    <translation>其分配配置发生了变化</translation></message>
+    <translation>该组的分配配置发生了变化</translation></message>
   <message><source>its coordinator could not keep the assignment</source>
-    <translation>其协调器未能保留分配</translation></message>
+    <translation>协调器未能保留分配结果</translation></message>
   <message><source>its topics or their partitions changed</source>
-    <translation>其主题或主题的分区发生了变化</translation></message>
+    <translation>该组的主题或其分区发生了变化</translation></message>
+  <message><source>keys and values</source>
+    <translation>键和值</translation></message>
+  <message><source>killed</source><comment>after "broker 1 is"</comment>
+    <translation>已被强制终止</translation></message>
   <message><source>kills the leader; records that only it has are lost, even if they were acknowledged</source>
     <translation>强制终止 Leader；仅存在于其上的记录会丢失，即使已被确认</translation></message>
+  <message><source>leader change</source>
+    <translation>Leader 变更</translation></message>
   <message><source>like Kafka</source>
     <translation>与 Kafka 一致</translation></message>
+  <message><source>line %1: %2</source>
+    <translation>第 %1 行：%2</translation></message>
+  <message><source>lose-unreplicated waits at most 30s for a write; shorten --for</source>
+    <translation>lose-unreplicated 等待写入的时间最多为 30s；请缩短 --for</translation></message>
+  <message><source>never captured</source>
+    <translation>从不捕获</translation></message>
+  <message><source>no batch</source>
+    <translation>没有批次</translation></message>
+  <message><source>no broker is responsible for '%1'; check the name, or try again after the election</source>
+    <translation>没有 Broker 负责“%1”；请检查名称，或在选举后重试</translation></message>
+  <message><source>no broker of '%1' has files for partition %2 of '%3'</source>
+    <translation>“%1”中没有 Broker 存有“%3”分区 %2 的文件</translation></message>
+  <message><source>no leader could be elected without broker %1, which leads %2; this needs a cluster with three running brokers</source>
+    <translation>缺少 Broker %1（%2 的 Leader）将无法选出 Leader；这需要集群有三个正在运行的 Broker</translation></message>
+  <message><source>no partition is waiting for another broker any more</source>
+    <translation>已没有分区在等待其他 Broker</translation></message>
+  <message><source>no record reached the leader of %1 within %2, so none was lost; keep a producer writing to the partition while this fault runs</source>
+    <translation>%2 内没有记录到达 %1 的 Leader，因此没有丢失记录；请在此故障期间让生产者持续写入该分区</translation></message>
+  <message><source>no records</source>
+    <translation>无记录</translation></message>
+  <message><source>no response</source>
+    <translation>无响应</translation></message>
+  <message><source>not captured</source>
+    <translation>未捕获</translation></message>
+  <message><source>not compressed</source>
+    <translation>未压缩</translation></message>
+  <message><source>not idempotent</source>
+    <translation>非幂等</translation></message>
   <message><source>of a fault</source>
     <translation>故障</translation></message>
   <message><source>of a reassignment</source>
     <translation>重分配</translation></message>
+  <message><source>offset %1</source>
+    <translation>偏移量 %1</translation></message>
   <message><source>on %1</source>
     <translation>在 %1 上</translation></message>
   <message><source>on %1 %2</source><comment>on broker 1 for a client</comment>
@@ -4721,34 +5122,226 @@
     <translation>仅限 acks=all</translation></message>
   <message><source>partition %1</source>
     <translation>分区 %1</translation></message>
+  <message><source>partitions such as %1 have no leader: this broker crashed, and broker %2, which is down, may have records that it lacks. Start broker %3, or give those records up with an unclean election.</source>
+    <translation>%1 等分区没有 Leader：此 Broker 曾崩溃，而已宕机的 Broker %2 可能有它缺少的记录。请启动 Broker %3，或选举未同步的 Leader 以放弃这些记录。</translation></message>
+  <message><source>paused</source><comment>after "broker 1 is"</comment>
+    <translation>已暂停</translation></message>
   <message><source>process %1</source>
     <translation>进程 %1</translation></message>
   <message><source>responses only</source>
     <translation>仅响应</translation></message>
+  <message><source>running</source><comment>after "broker 1 is"</comment>
+    <translation>正在运行</translation></message>
+  <message><source>samsa-broker could not process the snapshot: %1</source>
+    <translation>samsa-broker 无法处理快照：%1</translation></message>
+  <message><source>samsa-broker could not process the snapshot: it was killed</source>
+    <translation>samsa-broker 无法处理快照：进程已被强制终止</translation></message>
+  <message><source>snapshot footer</source>
+    <translation>快照尾</translation></message>
+  <message><source>snapshot header</source>
+    <translation>快照头</translation></message>
+  <message><source>snapshots need Samsa's engine, and the cluster '%1' runs Apache Kafka</source>
+    <translation>快照需要 Samsa 的引擎，而集群“%1”运行的是 Apache Kafka</translation></message>
+  <message><source>snapshots need the data in the cluster's own directory, and the cluster '%1' sets log.dirs, log.dir or metadata.log.dir</source>
+    <translation>快照要求数据位于集群自己的目录中，而集群“%1”设置了 log.dirs、log.dir 或 metadata.log.dir</translation></message>
   <message><source>stable with %1</source>
     <translation>已稳定，共 %1</translation></message>
+  <message><source>starting</source><comment>after "broker 1 is"</comment>
+    <translation>正在启动</translation></message>
+  <message><source>stopped</source><comment>after "broker 1 is"</comment>
+    <translation>已停止</translation></message>
+  <message><source>stopping</source><comment>after "broker 1 is"</comment>
+    <translation>正在停止</translation></message>
+  <message><source>the broker cannot do '%1' now</source>
+    <translation>Broker 目前无法执行“%1”</translation></message>
+  <message><source>the brokers could not be held still; nothing changed</source>
+    <translation>无法暂停各 Broker；未做任何更改</translation></message>
+  <message><source>the change to %1 could not be written: %2</source>
+    <translation>无法写入对 %1 的更改：%2</translation></message>
+  <message><source>the choices are %1</source>
+    <translation>可选项有：%1</translation></message>
+  <message><source>the clock advances by at most 100 years in at most %1 steps; rewind or reset the cluster to start over</source>
+    <translation>时钟最多分 %1 次快进，总计不超过 100 年；要重新开始，请回退或重置集群</translation></message>
+  <message><source>the clock has advanced, but %1</source>
+    <translation>时钟已快进，但出现了问题：%1</translation></message>
+  <message><source>the clock only goes forward; to go back, rewind</source>
+    <translation>时钟只能向前；要回到过去，请回退</translation></message>
   <message><source>the cluster</source><comment>after "cut a client from"</comment>
     <translation>集群</translation></message>
+  <message><source>the cluster '%1' already has a snapshot '%2'; delete it, or choose a tag other than: %3</source>
+    <translation>集群“%1”已有快照“%2”；请将其删除，或选择以下标签之外的标签：%3</translation></message>
+  <message><source>the cluster '%1' has no snapshot '%2'; it has: %3</source>
+    <translation>集群“%1”没有快照“%2”；现有：%3</translation></message>
+  <message><source>the cluster '%1' has no snapshots; 'samsa cluster snapshot %2 TAG' takes one</source>
+    <translation>集群“%1”没有快照；可用“samsa cluster snapshot %2 TAG”创建</translation></message>
+  <message><source>the cluster '%1' stopped before it answered</source>
+    <translation>集群“%1”在响应之前已停止</translation></message>
+  <message><source>the cluster has no broker %1</source>
+    <translation>集群没有 Broker %1</translation></message>
+  <message><source>the cluster has no broker %1; it has %2</source>
+    <translation>集群没有 Broker %1；现有 %2</translation></message>
+  <message><source>the cluster has no data yet; start it first</source>
+    <translation>集群还没有数据；请先启动</translation></message>
+  <message><source>the cluster has no other broker than %1; to affect clients, use --client or --broker</source>
+    <translation>除 %1 外，集群没有其他 Broker；要影响客户端，请使用 --client 或 --broker</translation></message>
+  <message><source>the cluster is shutting down</source>
+    <translation>集群正在关闭</translation></message>
+  <message><source>the cluster is shutting down; try again once it has stopped</source>
+    <translation>集群正在关闭；请在停止后重试</translation></message>
+  <message><source>the cluster was rewound, but did not start: %1</source>
+    <translation>集群已回退，但未能启动：%1</translation></message>
+  <message><source>the cluster was stopped or the copy took too long; nothing changed</source>
+    <translation>集群已停止或复制耗时过长；未做任何更改</translation></message>
+  <message><source>the cluster's supervisor did not respond within %1 s</source>
+    <translation>集群的监管进程未在 %1 秒内响应</translation></message>
+  <message><source>the controller lost its quorum during the election</source>
+    <translation>控制器在选举期间失去了仲裁多数</translation></message>
   <message><source>the controller returns partitions to their preferred leaders</source>
     <translation>控制器将分区交还给首选 Leader</translation></message>
+  <message><source>the coordinator of %1 is still loading</source>
+    <translation>%1 的协调器仍在加载</translation></message>
+  <message><source>the coordinator of '%1' could not finish: %2</source>
+    <translation>“%1”的协调器未能完成操作：%2</translation></message>
+  <message><source>the dead-letter topic could not be created</source>
+    <translation>无法创建死信主题</translation></message>
+  <message><source>the dead-letter topic could not be created: %1</source>
+    <translation>无法创建死信主题：%1</translation></message>
+  <message><source>the default chaos</source>
+    <translation>默认的混沌测试</translation></message>
+  <message><source>the disk is full or over quota; nothing will be acknowledged until space is available: %1</source>
+    <translation>磁盘已满或超出配额；在有可用空间之前不会确认任何写入：%1</translation></message>
+  <message><source>the disk of node %1 was replaced: the node will follow the other controllers and vote once it has their metadata. Its partitions are restored from other replicas; those without one start empty.</source>
+    <translation>节点 %1 的磁盘已被替换：该节点将跟随其他控制器，并在获得元数据后参与投票。其分区会从其他副本恢复；没有其他副本的分区将从空开始。</translation></message>
+  <message><source>the fault has ended and broker %1 was started, but it does not serve yet; it may be waiting for other brokers</source>
+    <translation>故障已结束，Broker %1 也已启动，但尚未提供服务；可能正在等待其他 Broker</translation></message>
+  <message><source>the fault was healed before it was complete</source>
+    <translation>故障在完成之前已被修复</translation></message>
+  <message><source>the fork '%1' was created, but did not start: %2</source>
+    <translation>分叉“%1”已创建，但未能启动：%2</translation></message>
+  <message><source>the group '%1' has no member '%2'; %3</source>
+    <translation>组“%1”没有成员“%2”；%3</translation></message>
+  <message><source>the group '%1' has no members</source>
+    <translation>组“%1”没有成员</translation></message>
+  <message><source>the group no longer has a dead-letter topic</source>
+    <translation>该组已没有死信主题</translation></message>
+  <message><source>the lab has no call named '%1'</source>
+    <translation>实验室没有名为“%1”的调用</translation></message>
+  <message><source>the last batch declares %1 bytes, but the file is too short.</source>
+    <translation>最后一个批次声明了 %1 字节，但文件长度不足。</translation></message>
+  <message><source>the leader only</source>
+    <translation>仅 Leader</translation></message>
+  <message><source>the metadata has been restored: this controller can vote again</source>
+    <translation>元数据已恢复，此控制器可以再次投票</translation></message>
+  <message><source>the metadata has been restored: this controller can vote again; %1</source>
+    <translation>元数据已恢复，此控制器可以再次投票；%1</translation></message>
+  <message><source>the name '%1' is taken, and a fork needs a new one; the clusters are: %2</source>
+    <translation>名称“%1”已被占用，分叉需要新名称；现有集群：%2</translation></message>
+  <message><source>the original records could not be read</source>
+    <translation>无法读取原始记录</translation></message>
   <message><source>the others</source><comment>brokers, after "from", "to" or "and"</comment>
     <translation>其他 Broker</translation></message>
   <message><source>the outage of broker %1</source>
-    <translation>Broker %1 的中断</translation></message>
+    <translation>Broker %1 宕机</translation></message>
+  <message><source>the partition must be a whole number from %1 to %2, not '%3'</source>
+    <translation>分区必须是 %1 到 %2 之间的整数，而不是“%3”</translation></message>
+  <message><source>the process ended before it answered</source>
+    <translation>进程在响应之前已结束</translation></message>
+  <message><source>the quote %1 is not closed</source>
+    <translation>引号 %1 未闭合</translation></message>
+  <message><source>the record of this node's last vote is damaged and will be rebuilt: %1</source>
+    <translation>此节点上次投票的记录已损坏，将被重建：%1</translation></message>
+  <message><source>the records of %1 and %2 more are lost: the only replica was on this broker</source>
+    <translation>%1 及另外 %2 个分区的记录已丢失：唯一的副本位于此 Broker 上</translation></message>
+  <message><source>the records of %1 are lost: the only replica was on this broker</source>
+    <translation>%1 的记录已丢失：唯一的副本位于此 Broker 上</translation></message>
+  <message><source>the rewind could not be completed: %1. Fix that, and 'samsa cluster up %2' completes it</source>
+    <translation>回退未能完成：%1。解决该问题后，运行“samsa cluster up %2”即可完成回退</translation></message>
+  <message><source>the script was stopped before it began</source>
+    <translation>脚本在开始之前已被停止</translation></message>
+  <message><source>the snapshot '%1' is damaged, or a newer Samsa took it; delete it or choose another</source>
+    <translation>快照“%1”已损坏，或由更新版本的 Samsa 创建；请将其删除或另选一个</translation></message>
+  <message><source>the snapshot has no metadata log</source>
+    <translation>快照没有元数据日志</translation></message>
+  <message><source>the snapshot is damaged: it lacks records of %1</source>
+    <translation>快照已损坏：缺少 %1 的记录</translation></message>
+  <message><source>the snapshot's description cannot be read: %1</source>
+    <translation>无法读取快照的描述：%1</translation></message>
+  <message><source>the snapshot's metadata log is damaged</source>
+    <translation>快照的元数据日志已损坏</translation></message>
   <message><source>the state of broker %1 changed</source>
     <translation>Broker %1 的状态发生了变化</translation></message>
+  <message><source>the tag '%1' is kept for the state that a rewind abandons; choose another</source>
+    <translation>标签“%1”保留给回退之前的状态；请另选一个</translation></message>
+  <message><source>the topic %1 does not exist</source>
+    <translation>主题 %1 不存在</translation></message>
+  <message><source>the topic %1 does not have %2=true</source>
+    <translation>主题 %1 未设置 %2=true</translation></message>
+  <message><source>the topic '%1' has no partition %2; its last one is %3</source>
+    <translation>主题“%1”没有分区 %2；最后一个分区是 %3</translation></message>
+  <message><source>there are none</source><comment>groups, members or topics to choose from</comment>
+    <translation>没有可选项</translation></message>
+  <message><source>there is no exchange %1</source>
+    <translation>没有请求 %1</translation></message>
+  <message><source>there is no fault %1 to heal; choose %2</source>
+    <translation>没有可修复的故障 %1；请选择 %2</translation></message>
+  <message><source>there is no fault %1 to heal; the cluster has no faults</source>
+    <translation>没有可修复的故障 %1；集群没有故障</translation></message>
+  <message><source>there is no group '%1'</source>
+    <translation>没有组“%1”</translation></message>
+  <message><source>there is no group '%1'; %2</source>
+    <translation>没有组“%1”；%2</translation></message>
+  <message><source>there is no partition %1</source>
+    <translation>分区 %1 不存在</translation></message>
+  <message><source>there is no topic '%1'; %2</source>
+    <translation>没有主题“%1”；%2</translation></message>
+  <message><source>there is no topic named '%1'</source>
+    <translation>没有名为“%1”的主题</translation></message>
+  <message><source>there is no transactional ID '%1'</source>
+    <translation>没有事务 ID“%1”</translation></message>
+  <message><source>there is no transactional ID '%1'; %2</source>
+    <translation>没有事务 ID“%1”；%2</translation></message>
+  <message><source>there was too much traffic</source>
+    <translation>流量过大</translation></message>
+  <message><source>this is not text; save the script as UTF-8</source>
+    <translation>这不是文本；请将脚本保存为 UTF-8</translation></message>
+  <message><source>this needs Samsa's engine, and the cluster runs Apache Kafka</source>
+    <translation>此操作需要 Samsa 的引擎，而该集群运行的是 Apache Kafka</translation></message>
   <message><source>to %1</source>
     <translation>发往 %1</translation></message>
+  <message><source>too many files are open; writes are paused until some are closed: %1</source>
+    <translation>打开的文件过多；在关闭部分文件之前暂停写入：%1</translation></message>
   <message><source>topic %1</source>
     <translation>主题 %1</translation></message>
   <message><source>traffic between %1 and %2</source>
     <translation>%1 与 %2 之间的流量</translation></message>
   <message><source>traffic from %1 to %2</source>
     <translation>从 %1 到 %2 的流量</translation></message>
+  <message><source>transactional</source>
+    <translation>事务性</translation></message>
+  <message><source>transactional ID %1</source>
+    <translation>事务 ID %1</translation></message>
+  <message><source>transactional ID %1, abort</source>
+    <translation>事务 ID %1，中止</translation></message>
+  <message><source>transactional ID %1, commit</source>
+    <translation>事务 ID %1，提交</translation></message>
+  <message><source>treating %1 as empty: %2</source>
+    <translation>将 %1 视为空：%2</translation></message>
+  <message><source>turning like-kafka off</source>
+    <translation>关闭 like-kafka</translation></message>
+  <message><source>unknown</source>
+    <translation>未知</translation></message>
   <message><source>until healed</source>
     <translation>直到修复</translation></message>
   <message><source>user %1</source>
     <translation>用户 %1</translation></message>
+  <message><source>voters</source><comment>of the quorum</comment>
+    <translation>投票者</translation></message>
+  <message><source>write 'like-kafka', 'like-kafka on' or 'like-kafka off'</source>
+    <translation>请写成“like-kafka”“like-kafka on”或“like-kafka off”</translation></message>
+  <message><source>write 'when group GROUP stable', followed by a fault</source>
+    <translation>请写成“when group 组名 stable”，后跟一个故障</translation></message>
+  <message><source>writing to %1 failed with %2</source>
+    <translation>写入 %1 失败，错误为 %2</translation></message>
 </context>
 <context>
   <name>ErrorText</name>
@@ -6030,6 +6623,13 @@
     <translation><numerusform>对象，%n 个字段</numerusform></translation></message>
 </context>
 <context>
+  <name>Keychain</name>
+  <message><source>keychain</source>
+    <translation>密钥环</translation></message>
+  <message><source>there is no such entry</source>
+    <translation>没有该条目</translation></message>
+</context>
+<context>
   <name>Ksql</name>
   <message><source>%1 is now stored in another topic</source>
     <translation>%1 现在存储在另一个主题中</translation></message>
@@ -6969,8 +7569,6 @@
     <translation><numerusform>%n 项配置</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
     <translation><numerusform>%n 个主题将被永久删除（消息：最多 %1）。</numerusform></translation></message>
-  <message><source>; choose another port, or leave it empty to use a free one</source>
-    <translation>；请选择其他端口，或留空以使用空闲端口</translation></message>
   <message><source>Add broker</source>
     <translation>添加 Broker</translation></message>
   <message><source>All its topics and messages will be permanently deleted.</source>
@@ -6987,8 +7585,6 @@
     <translation>更改 %1 的配置</translation></message>
   <message><source>Connected now: %1.</source>
     <translation>当前已连接：%1。</translation></message>
-  <message><source>Create a secure cluster, or explicitly allow access without a password.</source>
-    <translation>请创建安全集群，或明确允许无密码访问。</translation></message>
   <message><source>Delete</source>
     <translation>删除</translation></message>
   <message><source>Delete cluster</source>
@@ -7051,8 +7647,6 @@
     <translation>已更新 %1 的配置</translation></message>
   <message><source>Upgrade cluster</source>
     <translation>升级集群</translation></message>
-  <message><source>a line takes</source>
-    <translation>a line takes</translation></message>
   <message><source>a program run by %1</source>
     <translation>由 %1 运行的程序</translation></message>
   <message><source>broker %1 of %2</source>
@@ -7075,16 +7669,12 @@
     <translation>运行中</translation></message>
   <message><source>running again</source>
     <translation>已重新运行</translation></message>
-  <message><source>specify after the address how</source>
-    <translation>specify after the address how</translation></message>
   <message><source>starting</source>
     <translation>启动中</translation></message>
   <message><source>stopped</source>
     <translation>已停止</translation></message>
   <message><source>stopping</source>
     <translation>停止中</translation></message>
-  <message><source>the address must be followed by</source>
-    <translation>the address must be followed by</translation></message>
   <message><source>the stored change is incomplete</source>
     <translation>存储的变更不完整</translation></message>
   <message><source>there is no such broker</source>
@@ -8162,8 +8752,8 @@
     <translation>添加脱敏规则</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>错误文本可能引用失败消息的部分内容。</translation></message>
-  <message><source>Dead letter topics and keys that repeat the value need rules of their own.</source>
-    <translation>死信主题以及重复该值的键需要单独的规则。</translation></message>
+  <message><source>Dead-letter and retry topics that are named after the topic are masked, too. Those with other names, and keys that repeat the value, need rules of their own.</source>
+    <translation>以该主题命名的死信主题和重试主题也会被脱敏。使用其他名称的此类主题，以及重复该值的键，需要单独的规则。</translation></message>
   <message><source>Field</source>
     <translation>字段</translation></message>
   <message><source>Find fields that look personal</source>
@@ -8740,6 +9330,23 @@
     <translation>分区</translation></message>
 </context>
 <context>
+  <name>OperationForm</name>
+  <message><source>Assignment</source>
+    <translation>分配</translation></message>
+  <message><source>File</source>
+    <translation>文件</translation></message>
+  <message><source>Group</source>
+    <translation>组</translation></message>
+  <message><source>Replace throttle</source>
+    <translation>替换限流</translation></message>
+  <message><source>Throttle</source>
+    <translation>限流</translation></message>
+  <message><source>Tolerance</source>
+    <translation>容差</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+</context>
+<context>
   <name>Operations</name>
   <message><source>"%1" is neither true nor false</source>
     <translation>“%1”既不是 true 也不是 false</translation></message>
@@ -9002,6 +9609,19 @@
     <translation>集群未报告此信息</translation></message>
   <message><source>this kind of login cannot ask for the quorum</source>
     <translation>这种登录方式无法查询仲裁</translation></message>
+</context>
+<context>
+  <name>PortableTime</name>
+  <message><source>%1 h ago</source>
+    <translation>%1 小时前</translation></message>
+  <message><source>%1 min ago</source>
+    <translation>%1 分钟前</translation></message>
+  <message><source>%1 s ago</source>
+    <translation>%1 秒前</translation></message>
+  <message><source>today</source>
+    <translation>今天</translation></message>
+  <message><source>yesterday</source>
+    <translation>昨天</translation></message>
 </context>
 <context>
   <name>PreviewCard</name>
@@ -9571,6 +10191,11 @@
     <translation>清理会移除的内容</translation></message>
   <message><source>some messages could not be read (%1)</source>
     <translation>部分消息无法读取（%1）</translation></message>
+</context>
+<context>
+  <name>Reason</name>
+  <message><source>the broker at %1 is not responding</source>
+    <translation>位于 %1 的 Broker 无响应</translation></message>
 </context>
 <context>
   <name>Registry</name>
@@ -12123,8 +12748,8 @@
     <translation>仅集群中存在的内容不算作漂移。</translation></message>
   <message><source>Impossible</source>
     <translation>无法执行</translation></message>
-  <message><source>It changes nothing. The exit code is 3 if there is any drift.</source>
-    <translation>不做任何更改。如有漂移，退出码为 3。</translation></message>
+  <message><source>It changes nothing. The exit code is 3 if there is any drift, or if what could not be read may hide some.</source>
+    <translation>不做任何更改。如有漂移，或无法读取的部分可能存在漂移，退出码为 3。</translation></message>
   <message><source>It creates and updates, and deletes only with --prune. A section that the file omits is not managed. If the file has a mistake, or asks for something impossible, nothing is applied.</source>
     <translation>执行创建和更新，仅在指定 --prune 时删除。文件省略的部分不受管理。如果文件有误或要求无法实现，则不应用任何内容。</translation></message>
   <message><source>It is kept, because %1 refers to it.</source>
@@ -14098,6 +14723,205 @@
     <translation>主题</translation></message>
 </context>
 <context>
+  <name>models::Attempt</name>
+  <message><source>%1, port %2</source>
+    <translation>%1，端口 %2</translation></message>
+  <message><source>API versions</source>
+    <translation>API 版本</translation></message>
+  <message><source>AWS credentials</source>
+    <translation>AWS 凭据</translation></message>
+  <message><source>Google credentials</source>
+    <translation>Google 凭据</translation></message>
+  <message><source>SCRAM users</source>
+    <translation>SCRAM 用户</translation></message>
+  <message><source>a Kerberos ticket for %1</source>
+    <translation>用于 %1 的 Kerberos 票据</translation></message>
+  <message><source>a Kerberos ticket of %1</source>
+    <translation>%1 的 Kerberos 票据</translation></message>
+  <message><source>a token from %1</source>
+    <translation>从 %1 获取令牌</translation></message>
+  <message><source>abort a transaction</source>
+    <translation>中止事务</translation></message>
+  <message><source>abort transaction</source>
+    <translation>中止事务</translation></message>
+  <message><source>access check</source>
+    <translation>访问权限检查</translation></message>
+  <message><source>add ACLs</source>
+    <translation>添加 ACL</translation></message>
+  <message><source>add partitions to %1</source>
+    <translation>为 %1 添加分区</translation></message>
+  <message><source>begin a transaction</source>
+    <translation>开始事务</translation></message>
+  <message><source>broker settings</source>
+    <translation>Broker 配置</translation></message>
+  <message><source>certificates</source>
+    <translation>证书</translation></message>
+  <message><source>change quota</source>
+    <translation>更改配额</translation></message>
+  <message><source>commit a transaction</source>
+    <translation>提交事务</translation></message>
+  <message><source>commit offsets of %1</source>
+    <translation>提交 %1 的偏移量</translation></message>
+  <message><source>committed offsets</source>
+    <translation>已提交的偏移量</translation></message>
+  <message><source>committed offsets of group %1</source>
+    <translation>组 %1 的已提交偏移量</translation></message>
+  <message><source>configuration</source>
+    <translation>配置</translation></message>
+  <message><source>configure %1</source>
+    <translation>配置 %1</translation></message>
+  <message><source>configure all brokers</source>
+    <translation>配置所有 Broker</translation></message>
+  <message><source>configure topics</source>
+    <translation>配置主题</translation></message>
+  <message><source>connection settings</source>
+    <translation>连接配置</translation></message>
+  <message><source>controller</source>
+    <translation>控制器</translation></message>
+  <message><source>controller quorum</source>
+    <translation>控制器仲裁</translation></message>
+  <message><source>coordinator of %1</source>
+    <translation>%1 的协调器</translation></message>
+  <message><source>create %1</source>
+    <translation>创建 %1</translation></message>
+  <message><source>create topic %1</source>
+    <translation>创建主题 %1</translation></message>
+  <message><source>database</source>
+    <translation>数据库</translation></message>
+  <message><source>delete %1</source>
+    <translation>删除 %1</translation></message>
+  <message><source>delete ACLs</source>
+    <translation>删除 ACL</translation></message>
+  <message><source>delete group %1</source>
+    <translation>删除组 %1</translation></message>
+  <message><source>delete messages</source>
+    <translation>删除消息</translation></message>
+  <message><source>delete offsets of group %1</source>
+    <translation>删除组 %1 的偏移量</translation></message>
+  <message><source>delete the user %1</source>
+    <translation>删除用户 %1</translation></message>
+  <message><source>delete topic %1</source>
+    <translation>删除主题 %1</translation></message>
+  <message><source>delivery counts</source>
+    <translation>投递次数</translation></message>
+  <message><source>describe cluster</source>
+    <translation>查询集群</translation></message>
+  <message><source>describe group %1</source>
+    <translation>查询组 %1</translation></message>
+  <message><source>describe groups</source>
+    <translation>查询组</translation></message>
+  <message><source>describe topics</source>
+    <translation>查询主题</translation></message>
+  <message><source>elect leaders</source>
+    <translation>选举 Leader</translation></message>
+  <message><source>feature levels</source>
+    <translation>功能级别</translation></message>
+  <message><source>fetch</source>
+    <translation>拉取消息</translation></message>
+  <message><source>keychain</source>
+    <translation>密钥环</translation></message>
+  <message><source>kubectl (context %1)</source>
+    <translation>kubectl（上下文 %1）</translation></message>
+  <message><source>line %1</source>
+    <translation>第 %1 行</translation></message>
+  <message><source>list groups</source>
+    <translation>列出组</translation></message>
+  <message><source>list offsets</source>
+    <translation>列出偏移量</translation></message>
+  <message><source>log directories</source>
+    <translation>日志目录</translation></message>
+  <message><source>log directories of %1:%2</source>
+    <translation>%1:%2 的日志目录</translation></message>
+  <message><source>log in to %1</source>
+    <translation>登录 %1</translation></message>
+  <message><source>log in with Kerberos</source>
+    <translation>使用 Kerberos 登录</translation></message>
+  <message><source>log in with SCRAM</source>
+    <translation>使用 SCRAM 登录</translation></message>
+  <message><source>message %1-%2</source>
+    <translation>消息 %1-%2</translation></message>
+  <message><source>metadata</source>
+    <translation>元数据</translation></message>
+  <message><source>metadata of %1</source>
+    <translation>%1 的元数据</translation></message>
+  <message><source>migrate %1 to schema %2</source>
+    <translation>将 %1 迁移到 Schema %2</translation></message>
+  <message><source>move replicas</source>
+    <translation>迁移副本</translation></message>
+  <message><source>offsets of %1</source>
+    <translation>%1 的偏移量</translation></message>
+  <message><source>open %1</source>
+    <translation>打开 %1</translation></message>
+  <message><source>partition %1</source>
+    <translation>分区 %1</translation></message>
+  <message><source>position of the replay</source>
+    <translation>重放的位置</translation></message>
+  <message><source>producers</source>
+    <translation>生产者</translation></message>
+  <message><source>producers of %1</source>
+    <translation>%1 的生产者</translation></message>
+  <message><source>quorum</source>
+    <translation>仲裁</translation></message>
+  <message><source>read %1</source>
+    <translation>读取 %1</translation></message>
+  <message><source>read %1-%2</source>
+    <translation>读取 %1-%2</translation></message>
+  <message><source>read %1-%2 at %3</source>
+    <translation>读取 %1-%2 的 %3 处</translation></message>
+  <message><source>reassign partitions</source>
+    <translation>重分配分区</translation></message>
+  <message><source>reassignments</source>
+    <translation>重分配</translation></message>
+  <message><source>remove member</source>
+    <translation>移除成员</translation></message>
+  <message><source>replay to %1</source>
+    <translation>重放到 %1</translation></message>
+  <message><source>send message %1-%2 to %3</source>
+    <translation>将消息 %1-%2 发送到 %3</translation></message>
+  <message><source>send to %1</source>
+    <translation>发送到 %1</translation></message>
+  <message><source>set offsets of group %1</source>
+    <translation>设置组 %1 的偏移量</translation></message>
+  <message><source>set start offsets</source>
+    <translation>设置起始偏移量</translation></message>
+  <message><source>set the password of %1</source>
+    <translation>设置 %1 的密码</translation></message>
+  <message><source>settings of %1</source>
+    <translation>%1 的配置</translation></message>
+  <message><source>sizes on disk</source>
+    <translation>磁盘占用</translation></message>
+  <message><source>ssl.truststore.location in sasl.jaas.config</source>
+    <translation>sasl.jaas.config 中的 ssl.truststore.location</translation></message>
+  <message><source>start offsets</source>
+    <translation>起始偏移量</translation></message>
+  <message><source>start transactions</source>
+    <translation>启用事务</translation></message>
+  <message><source>the Avro schema</source>
+    <translation>Avro Schema</translation></message>
+  <message><source>the Protobuf schema</source>
+    <translation>Protobuf Schema</translation></message>
+  <message><source>the batch at offset %1 of partition %2</source>
+    <translation>分区 %2 中偏移量 %1 处的批次</translation></message>
+  <message><source>the descriptor set</source>
+    <translation>描述符集</translation></message>
+  <message><source>the name '%1'</source>
+    <translation>名称“%1”</translation></message>
+  <message><source>topic settings</source>
+    <translation>主题配置</translation></message>
+  <message><source>topics</source>
+    <translation>主题</translation></message>
+  <message><source>transactions</source>
+    <translation>事务</translation></message>
+  <message><source>transactions of %1</source>
+    <translation>%1 的事务</translation></message>
+  <message><source>unread messages</source>
+    <translation>未读消息</translation></message>
+  <message><source>unregister broker</source>
+    <translation>注销 Broker</translation></message>
+  <message><source>vault</source>
+    <translation>保险库</translation></message>
+</context>
+<context>
   <name>models::Certainty</name>
   <message><source>%1 (stale)</source>
     <translation>%1（已过时）</translation></message>
@@ -14121,6 +14945,873 @@
     <translation>最多 %1</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
+</context>
+<context>
+  <name>models::Reason</name>
+  <message><source>%1 (at byte %2 of %3)</source>
+    <translation>%1（位于第 %2 字节，共 %3 字节）</translation></message>
+  <message><source>%1 (raise the limit with 'ulimit -n' before starting the cluster)</source>
+    <translation>%1（请在启动集群前用“ulimit -n”提高上限）</translation></message>
+  <message><source>%1 (reported by %2)</source>
+    <translation>%1（报告方：%2）</translation></message>
+  <message><source>%1 at byte %2</source>
+    <translation>%1（第 %2 字节处）</translation></message>
+  <message><source>%1 before the response arrived: the request may still have been applied</source>
+    <translation>%1，此时尚未收到响应：请求仍有可能已被执行</translation></message>
+  <message><source>%1 belongs to another user, who could change its contents; set SAMSA_HOME to a directory of your own</source>
+    <translation>%1 属于其他用户，其内容可能被该用户更改；请将 SAMSA_HOME 设为您自己的目录</translation></message>
+  <message><source>%1 can only be %2 here, not "%3": %4.</source>
+    <translation>%1 在此只能是 %2，不能是“%3”：%4。</translation></message>
+  <message><source>%1 cannot be on Java's class path because it contains a colon; move Apache Kafka, or pass a link to it</source>
+    <translation>%1 包含冒号，不能加入 Java 的类路径；请移动 Apache Kafka，或指定一个指向它的链接</translation></message>
+  <message><source>%1 cannot be read (%2); remove the directory %3 to start over</source>
+    <translation>无法读取 %1（%2）；请删除目录 %3 后重新开始</translation></message>
+  <message><source>%1 cannot be read; run `gcloud auth application-default login`, or name a service account's key file as google.key.file or GOOGLE_APPLICATION_CREDENTIALS</source>
+    <translation>无法读取 %1；请运行 `gcloud auth application-default login`，或通过 google.key.file 或 GOOGLE_APPLICATION_CREDENTIALS 指定服务账号的密钥文件</translation></message>
+  <message><source>%1 cannot be used: %2.</source>
+    <translation>无法使用配置 %1：%2。</translation></message>
+  <message><source>%1 could not reach it in time</source>
+    <translation>%1 未能及时访问到它</translation></message>
+  <message><source>%1 did not finish in time</source>
+    <translation>%1 未能及时完成</translation></message>
+  <message><source>%1 exceeds the limit of %2 bytes</source>
+    <translation>%1 超过了 %2 字节的上限</translation></message>
+  <message><source>%1 has "%2", which is not of the form %3.</source>
+    <translation>%1 包含“%2”，不符合 %3 的格式。</translation></message>
+  <message><source>%1 has no usable private key</source>
+    <translation>%1 中没有可用的私钥</translation></message>
+  <message><source>%1 has the type %2; use a service account's key, or run `gcloud auth application-default login` without impersonation</source>
+    <translation>%1 的类型为 %2；请使用服务账号的密钥，或在不模拟身份的情况下运行 `gcloud auth application-default login`</translation></message>
+  <message><source>%1 has version %2, but this program supports version %3</source>
+    <translation>%1 的版本为 %2，但本程序支持的版本为 %3</translation></message>
+  <message><source>%1 is a key store that only Java reads. Convert it to PKCS#12 and use that file: keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12</source>
+    <translation>%1 是只有 Java 能读取的密钥库。请将其转换为 PKCS#12 并使用转换后的文件：keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12</translation></message>
+  <message><source>%1 is invalid; remove the cluster's directory to start over</source>
+    <translation>%1 无效；请删除该集群的目录后重新开始</translation></message>
+  <message><source>%1 is locked by another process</source>
+    <translation>%1 已被其他进程锁定</translation></message>
+  <message><source>%1 is missing: install samsa-broker beside this program, or set SAMSA_BROKER</source>
+    <translation>缺少 %1：请将 samsa-broker 安装在本程序旁，或设置 SAMSA_BROKER</translation></message>
+  <message><source>%1 is missing: install samsa-registry beside this program, or set SAMSA_REGISTRY</source>
+    <translation>缺少 %1：请将 samsa-registry 安装在本程序旁，或设置 SAMSA_REGISTRY</translation></message>
+  <message><source>%1 is not a JSON credentials file</source>
+    <translation>%1 不是 JSON 凭据文件</translation></message>
+  <message><source>%1 is not a Kafka home: it has no libs/ directory</source>
+    <translation>%1 不是 Kafka 的安装目录：其中没有 libs/ 目录</translation></message>
+  <message><source>%1 is not a port</source>
+    <translation>%1 不是端口</translation></message>
+  <message><source>%1 is not a readable PEM file or a directory</source>
+    <translation>%1 既不是可读的 PEM 文件，也不是目录</translation></message>
+  <message><source>%1 is not an address of this machine</source>
+    <translation>%1 不是本机的地址</translation></message>
+  <message><source>%1 is not an address of this machine (%2)</source>
+    <translation>%1 不是本机的地址（%2）</translation></message>
+  <message><source>%1 is not an address of this machine (%2); available addresses: %3</source>
+    <translation>%1 不是本机的地址（%2）；可用地址：%3</translation></message>
+  <message><source>%1 is not an address of this machine; available addresses: %2</source>
+    <translation>%1 不是本机的地址；可用地址：%2</translation></message>
+  <message><source>%1 is still locked by another process</source>
+    <translation>%1 仍被其他进程锁定</translation></message>
+  <message><source>%1 must be %2, not "%3".</source>
+    <translation>配置 %1 必须是%2，不能是“%3”。</translation></message>
+  <message><source>%1 must be %2.</source>
+    <translation>%1 必须是 %2。</translation></message>
+  <message><source>%1 must be PEM for the listener %2, not %3: Java key stores are not supported.</source>
+    <translation>监听器 %2 的 %1 必须是 PEM，不能是 %3：不支持 Java 密钥库。</translation></message>
+  <message><source>%1 names the listener %2 twice.</source>
+    <translation>%1 两次指定了监听器 %2。</translation></message>
+  <message><source>%1 needs a user</source>
+    <translation>%1 需要用户</translation></message>
+  <message><source>%1 of %2 partitions failed; %3</source>
+    <translation>%2 个分区中有 %1 个失败；%3</translation></message>
+  <message><source>%1 printed no credentials</source>
+    <translation>%1 没有输出凭据</translation></message>
+  <message><source>%1 produced too much output</source>
+    <translation>%1 的输出过多</translation></message>
+  <message><source>%1 should be its directory but is a file: move the file elsewhere</source>
+    <translation>%1 应是其目录，却是一个文件：请将该文件移到别处</translation></message>
+  <message><source>%1 tagged fields do not fit into the message</source>
+    <translation>消息容纳不下 %1 个标记字段</translation></message>
+  <message><source>%1. Stop that program (find it with 'ss -ltnp sport = :%2'), or run 'samsa cluster up %3 --registry-port PORT' with a different port</source>
+    <translation>%1。请停止该程序（可用“ss -ltnp sport = :%2”查找），或换一个端口运行“samsa cluster up %3 --registry-port PORT”</translation></message>
+  <message><source>%1:// must be followed by HOST or HOST:PORT</source>
+    <translation>%1:// 后面必须是 HOST 或 HOST:PORT</translation></message>
+  <message><source>%1; check that the key in %2 has not been disabled or deleted</source>
+    <translation>%1；请确认 %2 中的密钥未被停用或删除</translation></message>
+  <message><source>%1; choose another port, or leave it empty to use a free one</source>
+    <translation>%1；请选择其他端口，或留空以使用空闲端口</translation></message>
+  <message><source>%1; if the token endpoint has a private CA, name its PEM file as https.ca.location</source>
+    <translation>%1；如果令牌端点使用私有 CA，请通过 https.ca.location 指定其 PEM 文件</translation></message>
+  <message><source>%1; install samsa-supervisor beside this program, or set SAMSA_SUPERVISOR</source>
+    <translation>%1；请将 samsa-supervisor 安装在本程序旁，或设置 SAMSA_SUPERVISOR</translation></message>
+  <message><source>%1; run `gcloud auth application-default login` again</source>
+    <translation>%1；请重新运行 `gcloud auth application-default login`</translation></message>
+  <message><source>'%1' is not a security protocol</source>
+    <translation>“%1”不是安全协议</translation></message>
+  <message><source>'%1' is not a valid cluster name: use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter, a digit or '_'</source>
+    <translation>“%1”不是有效的集群名称：请使用 1 到 64 个字母、数字、“.”、“_”或“-”，并以字母、数字或“_”开头</translation></message>
+  <message><source>'%1' is not host:port</source>
+    <translation>“%1”不符合“主机:端口”的格式</translation></message>
+  <message><source>'%1' was not written by this program</source>
+    <translation>“%1”不是本程序写入的</translation></message>
+  <message><source>'%1=%2' is not a valid broker property: it must have a name and fit on one line</source>
+    <translation>“%1=%2”不是有效的 Broker 配置：它必须有名称，且只占一行</translation></message>
+  <message><source>* or a list of PARTITION:BROKER</source>
+    <translation>星号 * 或 PARTITION:BROKER 的列表</translation></message>
+  <message><source>--listen names the listener %1 twice</source>
+    <translation>--listen 两次指定了监听器 %1</translation></message>
+  <message><source>A batch specifies compression codec %1, which does not exist.</source>
+    <translation>某个批次指定的压缩编解码器 %1 不存在。</translation></message>
+  <message><source>A compressed batch holds more than %1 bytes.</source>
+    <translation>某个压缩批次的内容超过 %1 字节。</translation></message>
+  <message><source>A record batch ends beyond the last possible offset.</source>
+    <translation>记录批次的末尾超出了最大可能的偏移量。</translation></message>
+  <message><source>A record batch has a negative record count or last offset delta.</source>
+    <translation>记录批次的记录数或最后的偏移量增量为负数。</translation></message>
+  <message><source>A record batch has an invalid length of %1.</source>
+    <translation>记录批次的长度 %1 无效。</translation></message>
+  <message><source>A record batch has bytes after its last record.</source>
+    <translation>记录批次的最后一条记录之后还有多余的字节。</translation></message>
+  <message><source>A record batch has unknown format %1.</source>
+    <translation>记录批次的格式 %1 未知。</translation></message>
+  <message><source>Apache Kafka needs Java, which was not found: install a JRE (17 or newer) or set JAVA_HOME</source>
+    <translation>Apache Kafka 需要 Java，但未找到：请安装 JRE（17 或更高版本）或设置 JAVA_HOME</translation></message>
+  <message><source>Apache Kafka stored %1 at its first start and ignores a new value in its properties file. Start the cluster and run 'kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2'</source>
+    <translation>Apache Kafka 在首次启动时已保存 %1，会忽略属性文件中的新值。请启动集群并运行“kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2”</translation></message>
+  <message><source>Configuration '%1' must not be empty.</source>
+    <translation>配置“%1”不能为空。</translation></message>
+  <message><source>Configuration '%1' values must not be empty.</source>
+    <translation>配置“%1”的各个值不能为空。</translation></message>
+  <message><source>Expected value to be either true or false</source>
+    <translation>值必须是 true 或 false</translation></message>
+  <message><source>Invalid value %1 for configuration %2: %3</source>
+    <translation>配置 %2 的值 %1 无效：%3</translation></message>
+  <message><source>Java classes are not loaded</source>
+    <translation>不会加载 Java 类</translation></message>
+  <message><source>Java classes are not loaded, so ${...} in other values would be taken literally</source>
+    <translation>不会加载 Java 类，因此其他值中的 ${...} 会按字面处理</translation></message>
+  <message><source>Java classes are not loaded, so clients would have no quota</source>
+    <translation>不会加载 Java 类，因此客户端将没有配额</translation></message>
+  <message><source>Java classes are not loaded, so settings would change without the policy</source>
+    <translation>不会加载 Java 类，因此更改配置时不会应用该策略</translation></message>
+  <message><source>Java classes are not loaded, so this class would not check logins</source>
+    <translation>不会加载 Java 类，因此该类不会检查登录</translation></message>
+  <message><source>Java classes are not loaded, so topics would be created without the policy</source>
+    <translation>不会加载 Java 类，因此创建主题时不会应用该策略</translation></message>
+  <message><source>Messages of format %1 (from before Kafka 0.11) are not supported; only record batches of format 2 are.</source>
+    <translation>不支持格式 %1（Kafka 0.11 之前）的消息；仅支持格式 2 的记录批次。</translation></message>
+  <message><source>Not a number of type %1</source>
+    <translation>不是 %1 类型的数字</translation></message>
+  <message><source>Record %1 of the batch at offset %2 is damaged.</source>
+    <translation>偏移量 %2 处批次中的记录 %1 已损坏。</translation></message>
+  <message><source>Samsa and the broker have no version of this request in common</source>
+    <translation>Samsa 与 Broker 没有共同支持的此请求版本</translation></message>
+  <message><source>String must be non-empty</source>
+    <translation>文本不能为空</translation></message>
+  <message><source>String must be one of: %1</source>
+    <translation>必须是以下值之一：%1</translation></message>
+  <message><source>The %1 data of a batch is damaged.</source>
+    <translation>某个批次的 %1 数据已损坏。</translation></message>
+  <message><source>The data ends in the middle of a record batch.</source>
+    <translation>数据在记录批次的中间结束。</translation></message>
+  <message><source>The listener %1 needs a certificate: either ssl.keystore.location, a PEM file with key and certificates, or ssl.keystore.certificate.chain with ssl.keystore.key.</source>
+    <translation>监听器 %1 需要证书：请设置 ssl.keystore.location（包含密钥和证书的 PEM 文件），或同时设置 ssl.keystore.certificate.chain 和 ssl.keystore.key。</translation></message>
+  <message><source>The other nodes are running.</source>
+    <translation>其他节点正在运行。</translation></message>
+  <message><source>The setting %1 is given twice; keep one of the two lines.</source>
+    <translation>配置 %1 出现了两次；请只保留其中一行。</translation></message>
+  <message><source>There is no per-listener setting %1.</source>
+    <translation>没有针对单个监听器的配置 %1。</translation></message>
+  <message><source>There is no setting %1.</source>
+    <translation>没有配置 %1。</translation></message>
+  <message><source>There is no setting %1. Did you mean %2?</source>
+    <translation>没有配置 %1。是否要输入 %2？</translation></message>
+  <message><source>Value must be at least %1</source>
+    <translation>值不得小于 %1</translation></message>
+  <message><source>Value must be between %1 and %2 or equal to -1</source>
+    <translation>值必须介于 %1 和 %2 之间，或等于 -1</translation></message>
+  <message><source>Value must be no more than %1</source>
+    <translation>值不得大于 %1</translation></message>
+  <message><source>Warning: %1 turns off certificate verification (enable.ssl.certificate.verification), so anyone on the network can pose as a broker. Name the cluster's CA in ssl.ca.location instead.</source>
+    <translation>警告：%1 关闭了证书验证（enable.ssl.certificate.verification），网络上的任何人都可以冒充 Broker。请改为在 ssl.ca.location 中指定集群的 CA。</translation></message>
+  <message><source>a %1 of %2 bytes does not fit into the message</source>
+    <translation>消息容纳不下 %2 字节的“%1”类型字段</translation></message>
+  <message><source>a Google login is sent only to *.managedkafka.*.cloud.goog, over SASL_SSL with verified certificates and without ssl.ca.pem</source>
+    <translation>Google 登录身份只会发送到 *.managedkafka.*.cloud.goog，且须使用 SASL_SSL、验证证书并且不设置 ssl.ca.pem</translation></message>
+  <message><source>a Kubernetes namespace has only lower-case letters, digits and hyphens</source>
+    <translation>Kubernetes 命名空间只能包含小写字母、数字和连字符</translation></message>
+  <message><source>a Kubernetes route takes no password: kubectl logs in as your kubeconfig says</source>
+    <translation>Kubernetes 路由不使用密码：kubectl 按您的 kubeconfig 登录</translation></message>
+  <message><source>a SOCKS5 user name or password can be at most 255 bytes long</source>
+    <translation>SOCKS5 用户名或密码最长 255 字节</translation></message>
+  <message><source>a bad \u escape</source>
+    <translation>无效的 \u 转义序列</translation></message>
+  <message><source>a bad escape</source>
+    <translation>无效的转义序列</translation></message>
+  <message><source>a batch cannot be read</source>
+    <translation>有一个批次无法读取</translation></message>
+  <message><source>a batch of more than %1 MiB</source>
+    <translation>批次超过 %1 MiB</translation></message>
+  <message><source>a batch with invalid offsets or counts</source>
+    <translation>批次的偏移量或计数无效</translation></message>
+  <message><source>a colon is missing</source>
+    <translation>缺少冒号</translation></message>
+  <message><source>a comma or the end of an object or array is missing</source>
+    <translation>缺少逗号，或对象、数组未结束</translation></message>
+  <message><source>a control character in a string</source>
+    <translation>字符串中有控制字符</translation></message>
+  <message><source>a header name contains a zero byte, where the client library would truncate it</source>
+    <translation>某个消息头的名称包含零字节，客户端库会在此处将其截断</translation></message>
+  <message><source>a keytab needs a principal</source>
+    <translation>keytab 需要主体</translation></message>
+  <message><source>a line takes an address of this machine, such as 172.17.0.1 or 0.0.0.0, or NAME://ADDRESS:PORT, not '%1'</source>
+    <translation>每行应为本机的一个地址（如 172.17.0.1 或 0.0.0.0）或 NAME://ADDRESS:PORT，不能是“%1”</translation></message>
+  <message><source>a list</source>
+    <translation>列表</translation></message>
+  <message><source>a list of %1</source>
+    <translation>由 %1 组成的列表</translation></message>
+  <message><source>a local broker has 1 to %1 log directories, not %2</source>
+    <translation>本地 Broker 可有 1 到 %1 个日志目录，不能是 %2 个</translation></message>
+  <message><source>a local cluster has 0 to %1 racks, not %2</source>
+    <translation>本地集群可有 0 到 %1 个机架，不能是 %2 个</translation></message>
+  <message><source>a local cluster has 1 to %1 brokers, not %2</source>
+    <translation>本地集群可有 1 到 %1 个 Broker，不能是 %2 个</translation></message>
+  <message><source>a login lasts until its connection closes</source>
+    <translation>登录在其连接关闭前一直有效</translation></message>
+  <message><source>a member name is missing</source>
+    <translation>缺少成员名称</translation></message>
+  <message><source>a message does not fit into its batch</source>
+    <translation>某条消息超出了其所在批次</translation></message>
+  <message><source>a message extends past its end</source>
+    <translation>有一条消息超出了其末尾</translation></message>
+  <message><source>a message that is not a JSON object</source>
+    <translation>消息不是 JSON 对象</translation></message>
+  <message><source>a non-nullable byte array is null</source>
+    <translation>不可为 null 的字节数组为 null</translation></message>
+  <message><source>a non-nullable record set is null</source>
+    <translation>不可为 null 的记录集为 null</translation></message>
+  <message><source>a non-nullable string is null</source>
+    <translation>不可为 null 的字符串为 null</translation></message>
+  <message><source>a number</source>
+    <translation>数字</translation></message>
+  <message><source>a number from %1 to %2</source>
+    <translation>介于 %1 和 %2 之间的数字</translation></message>
+  <message><source>a number of at least %1</source>
+    <translation>不小于 %1 的数字</translation></message>
+  <message><source>a password</source>
+    <translation>密码</translation></message>
+  <message><source>a password needs a user name and can be at most 255 bytes long</source>
+    <translation>密码需要配合用户名，且最长 255 字节</translation></message>
+  <message><source>a password without a user</source>
+    <translation>有密码但没有用户</translation></message>
+  <message><source>a port-forward is not a proxy</source>
+    <translation>端口转发不是代理</translation></message>
+  <message><source>a quota on the cluster blocks all reads</source>
+    <translation>集群上的配额阻止了所有读取</translation></message>
+  <message><source>a record has an unknown format</source>
+    <translation>某条记录的格式未知</translation></message>
+  <message><source>a response header: %1</source>
+    <translation>响应头：%1</translation></message>
+  <message><source>a response of %1 bytes: is this a Kafka port?</source>
+    <translation>响应长达 %1 字节：这是 Kafka 端口吗？</translation></message>
+  <message><source>a response that does not match the request</source>
+    <translation>响应与请求不匹配</translation></message>
+  <message><source>a text</source>
+    <translation>文本</translation></message>
+  <message><source>a transaction is still open</source>
+    <translation>仍有事务未结束</translation></message>
+  <message><source>a value that begins with a digit, a dot or a minus sign must be quoted</source>
+    <translation>以数字、点或减号开头的值必须加引号</translation></message>
+  <message><source>a variable-length number is too long</source>
+    <translation>变长数字过长</translation></message>
+  <message><source>a vault already exists</source>
+    <translation>保险库已存在</translation></message>
+  <message><source>a whole number</source>
+    <translation>整数</translation></message>
+  <message><source>a whole number from %1 to %2</source>
+    <translation>介于 %1 和 %2 之间的整数</translation></message>
+  <message><source>a whole number from %1 to %2, or -1</source>
+    <translation>介于 %1 和 %2 之间的整数或 -1</translation></message>
+  <message><source>a whole number of at least %1</source>
+    <translation>不小于 %1 的整数</translation></message>
+  <message><source>a whole number of at least %1, or -1</source>
+    <translation>不小于 %1 的整数或 -1</translation></message>
+  <message><source>advertised.listeners has "%1", which no client can connect to.</source>
+    <translation>advertised.listeners 包含“%1”，任何客户端都无法连接到它。</translation></message>
+  <message><source>advertised.listeners has %1, which is not in listeners.</source>
+    <translation>advertised.listeners 包含 %1，但 listeners 中没有它。</translation></message>
+  <message><source>alive</source>
+    <translation>存活</translation></message>
+  <message><source>an access key has two parts, its ID and its secret, and one is missing</source>
+    <translation>访问密钥由 ID 和 Secret 两部分组成，现缺少其中之一</translation></message>
+  <message><source>an array of %1 elements does not fit into the message</source>
+    <translation>消息容纳不下含 %1 个元素的数组</translation></message>
+  <message><source>an earlier request for it is still pending</source>
+    <translation>之前对它的请求仍未完成</translation></message>
+  <message><source>an empty response</source>
+    <translation>响应为空</translation></message>
+  <message><source>an event of an unknown kind</source>
+    <translation>未知类型的事件</translation></message>
+  <message><source>an option is not of the form name="value"</source>
+    <translation>有一个选项不符合 name="value" 的格式</translation></message>
+  <message><source>an unexpected response</source>
+    <translation>意外的响应</translation></message>
+  <message><source>another password is being checked</source>
+    <translation>正在检查另一个密码</translation></message>
+  <message><source>another supervisor still holds %1; see %2</source>
+    <translation>另一个监管进程仍占用 %1；请查看 %2</translation></message>
+  <message><source>another window has created a vault: unlock it</source>
+    <translation>另一个窗口已创建保险库：请将其解锁</translation></message>
+  <message><source>broker %1 is down</source>
+    <translation>Broker %1 已宕机</translation></message>
+  <message><source>broker.heartbeat.interval.ms must be at most half of broker.session.timeout.ms.</source>
+    <translation>broker.heartbeat.interval.ms 不得超过 broker.session.timeout.ms 的一半。</translation></message>
+  <message><source>cancelled</source>
+    <translation>已取消</translation></message>
+  <message><source>cannot read the keytab %1</source>
+    <translation>无法读取 keytab %1</translation></message>
+  <message><source>cannot start: %1</source>
+    <translation>无法启动：%1</translation></message>
+  <message><source>certificate verify failed: %1</source>
+    <translation>证书验证失败：%1</translation></message>
+  <message><source>controller.listener.names must name the listener of the controller quorum, such as CONTROLLER.</source>
+    <translation>controller.listener.names 必须指定控制器仲裁的监听器，如 CONTROLLER。</translation></message>
+  <message><source>controller.quorum.voters does not list this node, %1, though process.roles includes controller.</source>
+    <translation>process.roles 包含 controller，但 controller.quorum.voters 未列出此节点（%1）。</translation></message>
+  <message><source>controller.quorum.voters lists this node, %1, though process.roles does not include controller.</source>
+    <translation>process.roles 不包含 controller，但 controller.quorum.voters 列出了此节点（%1）。</translation></message>
+  <message><source>controller.quorum.voters must list the controllers to contact when samsa.link.secret.file is set: a node has to know the id of the node it logs in to.</source>
+    <translation>设置了 samsa.link.secret.file 时，controller.quorum.voters 必须列出要联系的控制器：节点必须知道所登录节点的 ID。</translation></message>
+  <message><source>controller.quorum.voters must list the controllers: id@host:port, separated by commas. For a dynamic quorum, set controller.quorum.bootstrap.servers instead.</source>
+    <translation>controller.quorum.voters 必须列出各控制器：id@host:port，以逗号分隔。如使用动态仲裁，请改为设置 controller.quorum.bootstrap.servers。</translation></message>
+  <message><source>controller.quorum.voters names the controller %1 twice.</source>
+    <translation>controller.quorum.voters 两次指定了控制器 %1。</translation></message>
+  <message><source>copy to %1: %2</source>
+    <translation>复制到 %1：%2</translation></message>
+  <message><source>corrupt messages after offset %1</source>
+    <translation>偏移量 %1 之后的消息已损坏</translation></message>
+  <message><source>could not create a folder for its socket</source>
+    <translation>无法为其套接字创建文件夹</translation></message>
+  <message><source>could not derive the key: is there enough memory?</source>
+    <translation>无法派生密钥：内存是否充足？</translation></message>
+  <message><source>could not start %1: %2</source>
+    <translation>无法启动程序 %1：%2</translation></message>
+  <message><source>crashed</source>
+    <translation>已崩溃</translation></message>
+  <message><source>create %1: %2</source>
+    <translation>创建 %1：%2</translation></message>
+  <message><source>create a directory in %1: %2</source>
+    <translation>在 %1 中创建目录：%2</translation></message>
+  <message><source>create directory %1: %2</source>
+    <translation>创建目录 %1：%2</translation></message>
+  <message><source>did not start in time and was killed</source>
+    <translation>未能及时启动，已被强制终止</translation></message>
+  <message><source>did not stop in time and was killed</source>
+    <translation>未能及时停止，已被强制终止</translation></message>
+  <message><source>down</source>
+    <translation>未运行</translation></message>
+  <message><source>earliest, latest, or by_duration:PT1H</source>
+    <translation>以下之一：earliest、latest 或 by_duration:PT1H</translation></message>
+  <message><source>ended</source>
+    <translation>已退出</translation></message>
+  <message><source>ended by signal %1 (%2)</source>
+    <translation>被信号 %1 终止（%2）</translation></message>
+  <message><source>ended with exit code %1</source>
+    <translation>已退出，退出码为 %1</translation></message>
+  <message><source>exit status %1</source>
+    <translation>退出码 %1</translation></message>
+  <message><source>expected a value</source>
+    <translation>此处应有一个值</translation></message>
+  <message><source>extensions must be NAME=VALUE, separated by commas; names can contain only letters</source>
+    <translation>扩展必须是以逗号分隔的 NAME=VALUE；名称只能包含字母</translation></message>
+  <message><source>given a value</source>
+    <translation>非空值</translation></message>
+  <message><source>has no racks</source>
+    <translation>没有机架</translation></message>
+  <message><source>inspect %1: %2</source>
+    <translation>检查 %1：%2</translation></message>
+  <message><source>inter.broker.listener.name and security.inter.broker.protocol serve the same purpose; keep only one of them.</source>
+    <translation>inter.broker.listener.name 与 security.inter.broker.protocol 用途相同；请只保留其中一个。</translation></message>
+  <message><source>inter.broker.listener.name is %1, which is not in listeners.</source>
+    <translation>inter.broker.listener.name 为 %1，但 listeners 中没有它。</translation></message>
+  <message><source>is not secure</source>
+    <translation>未启用安全保护</translation></message>
+  <message><source>it can contain only letters, digits and . _ / @ : + - because it is passed to a shell</source>
+    <translation>该值会传给 shell，因此只能包含字母、数字和 . _ / @ : + -</translation></message>
+  <message><source>it closed the connection</source>
+    <translation>对方关闭了连接</translation></message>
+  <message><source>it contains a ${...} for Java's configuration providers: replace it with the actual value</source>
+    <translation>其中包含供 Java 配置提供程序使用的 ${...}：请替换为实际的值</translation></message>
+  <message><source>it does not begin with a login module</source>
+    <translation>它不是以登录模块开头</translation></message>
+  <message><source>it does not end with a semicolon</source>
+    <translation>它不是以分号结尾</translation></message>
+  <message><source>it exited with status %1</source>
+    <translation>它已退出，退出码为 %1</translation></message>
+  <message><source>it has more than one login module</source>
+    <translation>它包含多个登录模块</translation></message>
+  <message><source>it has no nodes, or too many</source>
+    <translation>其中没有节点，或节点过多</translation></message>
+  <message><source>it is not a JSON object</source>
+    <translation>它不是 JSON 对象</translation></message>
+  <message><source>it is not connected yet</source>
+    <translation>它尚未连接</translation></message>
+  <message><source>it supports no requests</source>
+    <translation>它不支持任何请求</translation></message>
+  <message><source>it was terminated by signal %1</source>
+    <translation>它被信号 %1 终止</translation></message>
+  <message><source>it was written by a newer Samsa</source>
+    <translation>它由更新版本的 Samsa 写入</translation></message>
+  <message><source>it was written by a newer Samsa (schema %1, this version supports %2)</source>
+    <translation>它由更新版本的 Samsa 写入（Schema %1，此版本支持 %2）</translation></message>
+  <message><source>its checksum is wrong</source>
+    <translation>其校验和错误</translation></message>
+  <message><source>its disk is missing: the directory %1 is empty or not formatted, though the node has run before. If it is just unmounted, mount it and run 'samsa cluster restart %2 %3'; if it is lost, 'samsa cluster replace-disk %2 %3' restores the node from the others</source>
+    <translation>其磁盘缺失：该节点曾经运行过，但目录 %1 为空或未格式化。如果只是未挂载，请挂载后运行“samsa cluster restart %2 %3”；如果已丢失，“samsa cluster replace-disk %2 %3”可从其他节点恢复该节点</translation></message>
+  <message><source>its disk was replaced: its data will be restored from the other nodes at the next start</source>
+    <translation>其磁盘已更换：下次启动时将从其他节点恢复数据</translation></message>
+  <message><source>its engine is %1</source>
+    <translation>其引擎是 %1</translation></message>
+  <message><source>its entry is not one of Samsa's</source>
+    <translation>其条目不是 Samsa 创建的</translation></message>
+  <message><source>its first port is %1</source>
+    <translation>其第一个端口是 %1</translation></message>
+  <message><source>its leader has messages up to offset %1 only: those after it were lost</source>
+    <translation>其 Leader 只有截至偏移量 %1 的消息：之后的消息已丢失</translation></message>
+  <message><source>its leader is not responding</source>
+    <translation>其 Leader 无响应</translation></message>
+  <message><source>its length does not match the stored length</source>
+    <translation>其长度与保存的长度不符</translation></message>
+  <message><source>its master password was changed in another window: unlock it again</source>
+    <translation>其主密码已在另一个窗口中更改：请重新解锁</translation></message>
+  <message><source>its timestamp is 0, which the client library would replace with the current time</source>
+    <translation>其时间戳为 0，客户端库会将其替换为当前时间</translation></message>
+  <message><source>killed</source>
+    <translation>已强制终止</translation></message>
+  <message><source>kubernetes:// must be followed by CONTEXT/NAMESPACE</source>
+    <translation>kubernetes:// 后面必须是 CONTEXT/NAMESPACE</translation></message>
+  <message><source>letters, digits, '.', '_' and '-' only, at most 100 of them</source>
+    <translation>只能包含字母、数字、“.”、“_”和“-”，最多 100 个字符</translation></message>
+  <message><source>libcurl could not be initialized</source>
+    <translation>无法初始化 libcurl</translation></message>
+  <message><source>line %1 has a \u without four hexadecimal digits after it; write a backslash as \\</source>
+    <translation>第 %1 行的 \u 后面没有四位十六进制数字；反斜杠请写作 \\</translation></message>
+  <message><source>list %1: %2</source>
+    <translation>列出 %1：%2</translation></message>
+  <message><source>listen on %1: %2</source>
+    <translation>监听 %1：%2</translation></message>
+  <message><source>listen on port %1: %2</source>
+    <translation>监听端口 %1：%2</translation></message>
+  <message><source>listener.name.%1.plain.sasl.jaas.config must list the PLAIN users: %2</source>
+    <translation>listener.name.%1.plain.sasl.jaas.config 必须列出 PLAIN 用户：%2</translation></message>
+  <message><source>listener.security.protocol.map has %1 for the listener %2; it must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.</source>
+    <translation>listener.security.protocol.map 为监听器 %2 指定了 %1；必须是 PLAINTEXT、SSL、SASL_PLAINTEXT 或 SASL_SSL。</translation></message>
+  <message><source>listener.security.protocol.map has no entry for the listener %1. Add its protocol, such as %1:PLAINTEXT, to the existing entries.</source>
+    <translation>listener.security.protocol.map 中没有监听器 %1 的条目。请在现有条目中添加其协议，如 %1:PLAINTEXT。</translation></message>
+  <message><source>listeners has a controller listener, but process.roles does not include controller.</source>
+    <translation>listeners 中有控制器监听器，但 process.roles 不包含 controller。</translation></message>
+  <message><source>listeners has no address for clients: only controller listeners.</source>
+    <translation>listeners 中没有供客户端使用的地址，只有控制器监听器。</translation></message>
+  <message><source>listeners has no address for the controller listener %1.</source>
+    <translation>listeners 中没有控制器监听器 %1 的地址。</translation></message>
+  <message><source>lock %1: %2</source>
+    <translation>锁定 %1：%2</translation></message>
+  <message><source>log.dirs must name at least one directory.</source>
+    <translation>log.dirs 必须至少指定一个目录。</translation></message>
+  <message><source>log.dirs names %1 twice.</source>
+    <translation>log.dirs 两次指定了 %1。</translation></message>
+  <message><source>missing from the broker's response</source>
+    <translation>Broker 的响应中缺少此项</translation></message>
+  <message><source>more than 500 levels</source>
+    <translation>嵌套超过 500 层</translation></message>
+  <message><source>no TLS connection could be made</source>
+    <translation>无法建立 TLS 连接</translation></message>
+  <message><source>no bootstrap servers</source>
+    <translation>没有引导服务器</translation></message>
+  <message><source>no leader</source>
+    <translation>没有 Leader</translation></message>
+  <message><source>no other authorizer can be loaded</source>
+    <translation>无法加载其他授权器</translation></message>
+  <message><source>no other class can be loaded</source>
+    <translation>无法加载其他类</translation></message>
+  <message><source>no other host name check is available</source>
+    <translation>没有其他主机名检查方式</translation></message>
+  <message><source>no partition can be read</source>
+    <translation>所有分区都无法读取</translation></message>
+  <message><source>node %1 %2 before it was paused</source>
+    <translation>节点 %1 未能暂停（%2）</translation></message>
+  <message><source>node %1 %2 before it was ready. The end of its log:</source>
+    <translation>节点 %1 未能就绪（%2）。其日志末尾：</translation></message>
+  <message><source>node %1 %2 before it was ready; it printed nothing</source>
+    <translation>节点 %1 未能就绪（%2）；它没有任何输出</translation></message>
+  <message><source>node %1 cannot start: %2. Run 'samsa cluster up %3' with a different --listen, or with '--listen localhost' to listen on this machine only</source>
+    <translation>节点 %1 无法启动：%2。请换一个 --listen 运行“samsa cluster up %3”，或使用“--listen localhost”仅在本机监听</translation></message>
+  <message><source>node %1 cannot start: %2. Stop that program (find it with 'ss -ltnp sport = :%3'), or recreate the cluster on different ports: 'samsa cluster down %4 --delete', then 'up' with --port</source>
+    <translation>节点 %1 无法启动：%2。请停止该程序（可用“ss -ltnp sport = :%3”查找），或在其他端口上重新创建集群：先运行“samsa cluster down %4 --delete”，再带 --port 运行“up”</translation></message>
+  <message><source>node %1 is not %2: it is %3</source>
+    <translation>节点 %1 的状态不是“%2”，而是“%3”</translation></message>
+  <message><source>node %1 was not started: %2</source>
+    <translation>节点 %1 未启动：%2</translation></message>
+  <message><source>node.id and broker.id differ; keep node.id only.</source>
+    <translation>node.id 与 broker.id 不一致；请只保留 node.id。</translation></message>
+  <message><source>node.id must be set to a number that is unique within the cluster.</source>
+    <translation>node.id 必须设为集群内唯一的数字。</translation></message>
+  <message><source>not a number</source>
+    <translation>不是数字</translation></message>
+  <message><source>not authorized to describe log directories</source>
+    <translation>无权查询日志目录</translation></message>
+  <message><source>not available with this kind of login, which only librdkafka supports</source>
+    <translation>此登录方式仅受 librdkafka 支持，无法使用该功能</translation></message>
+  <message><source>not connected</source>
+    <translation>未连接</translation></message>
+  <message><source>not every node of the cluster '%1' is running, and all of them must support a new feature level; start the cluster with 'samsa cluster up %1'</source>
+    <translation>集群“%1”并非所有节点都在运行，而新的功能级别须得到所有节点的支持；请用“samsa cluster up %1”启动集群</translation></message>
+  <message><source>older versions are not secure</source>
+    <translation>更早的版本不安全</translation></message>
+  <message><source>one of %1</source>
+    <translation>%1 之一</translation></message>
+  <message><source>only librdkafka supports %1</source>
+    <translation>只有 librdkafka 支持 %1</translation></message>
+  <message><source>only librdkafka supports the setting %1</source>
+    <translation>只有 librdkafka 支持配置 %1</translation></message>
+  <message><source>open %1: %2</source>
+    <translation>打开 %1：%2</translation></message>
+  <message><source>out of memory</source>
+    <translation>内存不足</translation></message>
+  <message><source>partition %1 has no leader</source>
+    <translation>分区 %1 没有 Leader</translation></message>
+  <message><source>paused</source>
+    <translation>已暂停</translation></message>
+  <message><source>port %1 is in use by another program</source>
+    <translation>端口 %1 已被其他程序占用</translation></message>
+  <message><source>port %1 leaves no room for the other brokers' ports</source>
+    <translation>端口 %1 之后容纳不下其他 Broker 的端口</translation></message>
+  <message><source>process.roles must specify this node's roles: broker, controller, or broker,controller.</source>
+    <translation>process.roles 必须指定此节点的角色：broker、controller 或 broker,controller。</translation></message>
+  <message><source>protocol error on the supervisor connection: %1</source>
+    <translation>与监管进程的连接出现协议错误：%1</translation></message>
+  <message><source>read %1: %2</source>
+    <translation>读取 %1：%2</translation></message>
+  <message><source>refused</source>
+    <translation>被 Broker 拒绝</translation></message>
+  <message><source>remove %1: %2</source>
+    <translation>删除 %1：%2</translation></message>
+  <message><source>rename %1: %2</source>
+    <translation>重命名 %1：%2</translation></message>
+  <message><source>replace the placeholder %1 with the real value</source>
+    <translation>请将占位符 %1 替换为实际的值</translation></message>
+  <message><source>running</source>
+    <translation>运行中</translation></message>
+  <message><source>samsa.link.secret.file must be set when an authorizer is configured: without the cluster's secret any client could impersonate a node.</source>
+    <translation>配置了授权器时必须设置 samsa.link.secret.file：没有集群的机密，任何客户端都可以冒充节点。</translation></message>
+  <message><source>samsa.link.secret.file must be set when nodes connect over a SASL listener: they log in with the cluster's secret.</source>
+    <translation>节点通过 SASL 监听器连接时必须设置 samsa.link.secret.file：节点使用集群的机密登录。</translation></message>
+  <message><source>sasl.enabled.mechanisms has %1; the listener %2 supports %3.</source>
+    <translation>sasl.enabled.mechanisms 包含 %1；监听器 %2 支持 %3。</translation></message>
+  <message><source>sasl.enabled.mechanisms must name a mechanism for the listener %1.</source>
+    <translation>sasl.enabled.mechanisms 必须为监听器 %1 指定一种机制。</translation></message>
+  <message><source>settings of all brokers cannot be changed with this kind of login</source>
+    <translation>使用此登录方式无法更改所有 Broker 的配置</translation></message>
+  <message><source>some partitions have no leader</source>
+    <translation>部分分区没有 Leader</translation></message>
+  <message><source>specify after the address how remote clients reach this machine, because they cannot connect to %1: a name such as host.docker.internal</source>
+    <translation>远程客户端无法连接到 %1，请在地址后指定它们访问本机的方式：如 host.docker.internal 这样的名称</translation></message>
+  <message><source>specify after the address how remote clients reach this machine, because they cannot connect to %1: a name such as host.docker.internal, or one of %2</source>
+    <translation>远程客户端无法连接到 %1，请在地址后指定它们访问本机的方式：如 host.docker.internal 这样的名称，或以下地址之一：%2</translation></message>
+  <message><source>specify the proxy as socks5://HOST:PORT, ssh://USER@HOST or kubernetes://CONTEXT/NAMESPACE</source>
+    <translation>请按 socks5://HOST:PORT、ssh://USER@HOST 或 kubernetes://CONTEXT/NAMESPACE 的格式指定代理</translation></message>
+  <message><source>specify where Apache Kafka is installed: --kafka-home DIR, the directory that contains libs/ and bin/</source>
+    <translation>请指定 Apache Kafka 的安装位置：--kafka-home DIR，即包含 libs/ 和 bin/ 的目录</translation></message>
+  <message><source>ssh is not installed: install the OpenSSH client</source>
+    <translation>ssh 未安装：请安装 OpenSSH 客户端</translation></message>
+  <message><source>ssh passwords are not supported: it logs in with your keys or your agent</source>
+    <translation>不支持 ssh 密码：ssh 使用您的密钥或代理程序登录</translation></message>
+  <message><source>ssl.client.auth is %1 for the listener %2, but neither ssl.truststore.location nor ssl.truststore.certificates is set to verify clients.</source>
+    <translation>监听器 %2 的 ssl.client.auth 为 %1，但未设置用于验证客户端的 ssl.truststore.location 或 ssl.truststore.certificates。</translation></message>
+  <message><source>start %1: %2</source>
+    <translation>启动 %1：%2</translation></message>
+  <message><source>starting</source>
+    <translation>正在启动</translation></message>
+  <message><source>stopped</source>
+    <translation>已停止</translation></message>
+  <message><source>stopping</source>
+    <translation>正在停止</translation></message>
+  <message><source>sync %1: %2</source>
+    <translation>将 %1 同步到磁盘：%2</translation></message>
+  <message><source>tagged fields are out of order</source>
+    <translation>标记字段的顺序不正确</translation></message>
+  <message><source>terminated by signal %1</source>
+    <translation>被信号 %1 终止</translation></message>
+  <message><source>the AWS region cannot be determined from the bootstrap servers</source>
+    <translation>无法根据引导服务器确定 AWS 区域</translation></message>
+  <message><source>the SOCKS5 proxy %1:%2</source>
+    <translation>SOCKS5 代理 %1:%2</translation></message>
+  <message><source>the URL must start with https://</source>
+    <translation>URL 必须以 https:// 开头</translation></message>
+  <message><source>the address must be followed by a host, such as host.docker.internal, or HOST:PORT, not '%1'</source>
+    <translation>地址后面必须是主机（如 host.docker.internal）或 HOST:PORT，不能是“%1”</translation></message>
+  <message><source>the answer has no valid access_token</source>
+    <translation>响应中没有有效的 access_token</translation></message>
+  <message><source>the broker asks for %1 iterations; %2 to %3 are supported</source>
+    <translation>Broker 要求迭代 %1 次；支持的范围是 %2 到 %3</translation></message>
+  <message><source>the broker closed the connection</source>
+    <translation>Broker 关闭了连接</translation></message>
+  <message><source>the broker closed the connection during the TLS handshake: is this its TLS port?</source>
+    <translation>Broker 在 TLS 握手期间关闭了连接：这是它的 TLS 端口吗？</translation></message>
+  <message><source>the broker continued after the Kerberos exchange was complete</source>
+    <translation>Kerberos 交换完成后 Broker 仍在继续发送</translation></message>
+  <message><source>the broker could not prove that it knows the password</source>
+    <translation>Broker 无法证明它知道密码</translation></message>
+  <message><source>the broker did not answer</source>
+    <translation>Broker 未响应</translation></message>
+  <message><source>the broker does not support %1; it offers %2</source>
+    <translation>Broker 不支持 %1；它提供 %2</translation></message>
+  <message><source>the broker does not support this request</source>
+    <translation>Broker 不支持此请求</translation></message>
+  <message><source>the broker has no cluster metadata yet</source>
+    <translation>Broker 尚无集群元数据</translation></message>
+  <message><source>the broker is too old for it</source>
+    <translation>Broker 版本过旧，不支持此操作</translation></message>
+  <message><source>the broker rejected the token</source>
+    <translation>Broker 拒绝了令牌</translation></message>
+  <message><source>the broker requires a SASL security layer, which is not supported; use TLS</source>
+    <translation>Broker 要求使用不受支持的 SASL 安全层；请使用 TLS</translation></message>
+  <message><source>the broker returned the wrong nonce</source>
+    <translation>Broker 返回了错误的 nonce</translation></message>
+  <message><source>the broker returns no more messages</source>
+    <translation>Broker 不再返回消息</translation></message>
+  <message><source>the broker returns no more messages, although it reported offsets up to %1</source>
+    <translation>Broker 报告的偏移量直到 %1，却不再返回消息</translation></message>
+  <message><source>the broker says %1</source>
+    <translation>Broker 的答复是 %1</translation></message>
+  <message><source>the broker that has this information is unavailable</source>
+    <translation>掌握此信息的 Broker 不可用</translation></message>
+  <message><source>the broker uses TLS, but this connection is not encrypted</source>
+    <translation>Broker 使用 TLS，但此连接未加密</translation></message>
+  <message><source>the broker's response is empty</source>
+    <translation>Broker 的响应为空</translation></message>
+  <message><source>the broker's response is not valid SCRAM</source>
+    <translation>Broker 的响应不是有效的 SCRAM</translation></message>
+  <message><source>the broker's salt is invalid</source>
+    <translation>Broker 的盐值无效</translation></message>
+  <message><source>the checksum of a batch is wrong</source>
+    <translation>某个批次的校验和错误</translation></message>
+  <message><source>the client ID is missing</source>
+    <translation>缺少客户端 ID</translation></message>
+  <message><source>the cluster '%1' exists and %2; remove it with 'samsa cluster down %1 --delete', or choose another name</source>
+    <translation>集群“%1”已存在（%2）；请用“samsa cluster down %1 --delete”将其删除，或选择其他名称</translation></message>
+  <message><source>the cluster '%1' exists and has %2 brokers, not %3; 'samsa cluster add %1' adds one, 'samsa cluster down %1 --delete' removes the cluster</source>
+    <translation>集群“%1”已存在，有 %2 个 Broker，而不是 %3 个；“samsa cluster add %1”可添加一个，“samsa cluster down %1 --delete”可删除该集群</translation></message>
+  <message><source>the cluster '%1' has no node %2; 'samsa cluster status %1' lists its nodes</source>
+    <translation>集群“%1”没有节点 %2；“samsa cluster status %1”可列出其节点</translation></message>
+  <message><source>the cluster '%1' is down; start it with 'samsa cluster up %1'</source>
+    <translation>集群“%1”未运行；请用“samsa cluster up %1”启动</translation></message>
+  <message><source>the cluster '%1' is not secure</source>
+    <translation>集群“%1”未启用安全保护</translation></message>
+  <message><source>the cluster '%1' is running with different settings; run 'samsa cluster down %1' first</source>
+    <translation>集群“%1”正以不同的配置运行；请先运行“samsa cluster down %1”</translation></message>
+  <message><source>the cluster '%1' is running; run 'samsa cluster down %1' first</source>
+    <translation>集群“%1”正在运行；请先运行“samsa cluster down %1”</translation></message>
+  <message><source>the cluster '%1' runs Apache Kafka: raise its feature levels with Kafka's own 'bin/kafka-features.sh --bootstrap-server %2 upgrade'</source>
+    <translation>集群“%1”运行的是 Apache Kafka：请用 Kafka 自带的“bin/kafka-features.sh --bootstrap-server %2 upgrade”提升其功能级别</translation></message>
+  <message><source>the cluster already has the maximum of %1 brokers</source>
+    <translation>集群的 Broker 数已达上限 %1 个</translation></message>
+  <message><source>the cluster is shutting down; try again once it has stopped</source>
+    <translation>集群正在关闭；请在停止后重试</translation></message>
+  <message><source>the cluster's supervisor did not exit within %1 ms</source>
+    <translation>集群的监管进程未在 %1 毫秒内退出</translation></message>
+  <message><source>the cluster's supervisor did not respond within %1 ms</source>
+    <translation>集群的监管进程未在 %1 毫秒内响应</translation></message>
+  <message><source>the cluster's supervisor exited without responding</source>
+    <translation>集群的监管进程未响应就已退出</translation></message>
+  <message><source>the cluster's supervisor has exited</source>
+    <translation>集群的监管进程已退出</translation></message>
+  <message><source>the cluster's supervisor sent a line that is too long</source>
+    <translation>集群的监管进程发送的一行过长</translation></message>
+  <message><source>the connection does not use TLS</source>
+    <translation>该连接未使用 TLS</translation></message>
+  <message><source>the connection was closed</source>
+    <translation>连接已关闭</translation></message>
+  <message><source>the connection was idle for too long</source>
+    <translation>连接空闲时间过长</translation></message>
+  <message><source>the credentials do not name their account; set google.principal to its email address</source>
+    <translation>凭据未指明所属账号；请将 google.principal 设为该账号的电子邮件地址</translation></message>
+  <message><source>the environment has no AWS_ACCESS_KEY_ID, and %1 has no profile %2</source>
+    <translation>环境中没有 AWS_ACCESS_KEY_ID，%1 中也没有配置文件 %2</translation></message>
+  <message><source>the feature levels of the cluster '%1' were not raised: %2</source>
+    <translation>集群“%1”的功能级别未提升：%2</translation></message>
+  <message><source>the file has been modified</source>
+    <translation>文件已被修改</translation></message>
+  <message><source>the file is damaged or truncated</source>
+    <translation>文件已损坏或被截断</translation></message>
+  <message><source>the file is truncated</source>
+    <translation>文件被截断</translation></message>
+  <message><source>the file uses key derivation settings that Samsa does not support</source>
+    <translation>文件使用了 Samsa 不支持的密钥派生设置</translation></message>
+  <message><source>the first port must leave room for %1 ports: choose one from 1 to %2</source>
+    <translation>第一个端口之后须能容纳 %1 个端口：请在 1 到 %2 之间选择</translation></message>
+  <message><source>the headers of a message are damaged</source>
+    <translation>某条消息的消息头已损坏</translation></message>
+  <message><source>the host name lookup timed out</source>
+    <translation>主机名解析超时</translation></message>
+  <message><source>the key store cannot be opened: %1</source>
+    <translation>无法打开密钥库：%1</translation></message>
+  <message><source>the key store has no certificate with a private key</source>
+    <translation>密钥库中没有带私钥的证书</translation></message>
+  <message><source>the listener %1 already exists; choose a different name</source>
+    <translation>监听器 %1 已存在；请选择其他名称</translation></message>
+  <message><source>the login did not finish</source>
+    <translation>登录未完成</translation></message>
+  <message><source>the login module is not followed by 'required'</source>
+    <translation>登录模块后面没有“required”</translation></message>
+  <message><source>the message has too many array elements</source>
+    <translation>消息中的数组元素过多</translation></message>
+  <message><source>the message is truncated</source>
+    <translation>消息被截断</translation></message>
+  <message><source>the name of a Java class</source>
+    <translation>一个 Java 类名</translation></message>
+  <message><source>the node no longer exists</source>
+    <translation>该节点已不存在</translation></message>
+  <message><source>the offset is out of range</source>
+    <translation>偏移量超出范围</translation></message>
+  <message><source>the partition is missing from the response</source>
+    <translation>响应中缺少该分区</translation></message>
+  <message><source>the password is empty</source>
+    <translation>密码为空</translation></message>
+  <message><source>the path of the folder for clusters contains a control character or is not valid UTF-8, so brokers cannot be configured with it; set SAMSA_HOME to another folder</source>
+    <translation>集群文件夹的路径包含控制字符或不是有效的 UTF-8，无法用于配置 Broker；请将 SAMSA_HOME 设为其他文件夹</translation></message>
+  <message><source>the principal of a certificate is its full name</source>
+    <translation>证书的主体是其完整名称</translation></message>
+  <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
+    <translation>配置文件 %1 没有自己的密钥，而可用于获取密钥的 AWS 命令行工具未安装</translation></message>
+  <message><source>the provider returned %1</source>
+    <translation>服务商返回了 %1</translation></message>
+  <message><source>the proxy could not reach it</source>
+    <translation>代理无法访问它</translation></message>
+  <message><source>the proxy does not support password authentication</source>
+    <translation>代理不支持密码认证</translation></message>
+  <message><source>the proxy does not support this address type</source>
+    <translation>代理不支持此地址类型</translation></message>
+  <message><source>the proxy rejected the user name or password</source>
+    <translation>代理拒绝了用户名或密码</translation></message>
+  <message><source>the proxy requires a user name and password</source>
+    <translation>代理要求提供用户名和密码</translation></message>
+  <message><source>the proxy's rules forbid this server</source>
+    <translation>代理的规则禁止访问此服务器</translation></message>
+  <message><source>the realm's Kerberos servers are not responding</source>
+    <translation>该领域的 Kerberos 服务器无响应</translation></message>
+  <message><source>the response is too large</source>
+    <translation>响应过大</translation></message>
+  <message><source>the rewind could not be completed: %1. Fix that, and 'samsa cluster up %2' completes it</source>
+    <translation>回退未能完成：%1。解决该问题后，运行“samsa cluster up %2”即可完成回退</translation></message>
+  <message><source>the schema registry %1 before it was ready. The end of its log:</source>
+    <translation>Schema Registry 未能就绪（%1）。其日志末尾：</translation></message>
+  <message><source>the schema registry cannot start: %1</source>
+    <translation>Schema Registry 无法启动：%1</translation></message>
+  <message><source>the schema registry ended by signal %1 (%2)</source>
+    <translation>Schema Registry 被信号 %1 终止（%2）</translation></message>
+  <message><source>the schema registry ended with exit code %1</source>
+    <translation>Schema Registry 已退出，退出码为 %1</translation></message>
+  <message><source>the source has too many partitions for a target with %1: its position does not fit</source>
+    <translation>源的分区过多，只有 %1 个分区的目标容纳不下其位置</translation></message>
+  <message><source>the store cannot be opened with this password: %1</source>
+    <translation>无法用此密码打开存储库：%1</translation></message>
+  <message><source>the store has no certificate</source>
+    <translation>存储库中没有证书</translation></message>
+  <message><source>the time range ends (%1) before it begins (%2)</source>
+    <translation>时间范围的结束时间（%1）早于开始时间（%2）</translation></message>
+  <message><source>the token already expired at %1: is this computer's clock right?</source>
+    <translation>令牌已于 %1 过期：本机的时钟是否准确？</translation></message>
+  <message><source>the token endpoint URL must start with https://</source>
+    <translation>令牌端点 URL 必须以 https:// 开头</translation></message>
+  <message><source>the token has no expiry time</source>
+    <translation>令牌没有过期时间</translation></message>
+  <message><source>the topic has no partition %1</source>
+    <translation>该主题没有分区 %1</translation></message>
+  <message><source>the value is not accepted</source>
+    <translation>该值不被接受</translation></message>
+  <message><source>the value is too large to be shown as JSON</source>
+    <translation>值过大，无法显示为 JSON</translation></message>
+  <message><source>the vault is locked</source>
+    <translation>保险库已锁定</translation></message>
+  <message><source>there is no block of free ports from %1 to %2; specify a port with --port</source>
+    <translation>%1 到 %2 之间没有连续的空闲端口；请用 --port 指定端口</translation></message>
+  <message><source>there is no cluster named '%1'; 'samsa cluster list' shows existing clusters, 'samsa cluster up %1' creates one</source>
+    <translation>没有名为“%1”的集群；“samsa cluster list”可列出现有集群，“samsa cluster up %1”可创建集群</translation></message>
+  <message><source>there is no message at this offset</source>
+    <translation>此偏移量处没有消息</translation></message>
+  <message><source>there is no message at this offset any more</source>
+    <translation>此偏移量处已没有消息</translation></message>
+  <message><source>there is no such broker</source>
+    <translation>该 Broker 不存在</translation></message>
+  <message><source>there is no such group</source>
+    <translation>该组不存在</translation></message>
+  <message><source>there is no such topic</source>
+    <translation>没有此主题</translation></message>
+  <message><source>there is no tiered storage</source>
+    <translation>没有分层存储</translation></message>
+  <message><source>there is no vault</source>
+    <translation>没有保险库</translation></message>
+  <message><source>these messages have since been deleted</source>
+    <translation>这些消息已被删除</translation></message>
+  <message><source>they would take over 512 MB to read</source>
+    <translation>需要读取的数据超过 512 MB</translation></message>
+  <message><source>this cluster has no passwords: anyone who can reach %1 could read, change and delete all its data. Create a secure cluster, or explicitly allow access without a password.</source>
+    <translation>此集群没有密码：任何能访问 %1 的人都可以读取、更改和删除其全部数据。请创建安全集群，或明确允许无密码访问。</translation></message>
+  <message><source>this connection changes topics one by one</source>
+    <translation>此连接只能逐个更改主题</translation></message>
+  <message><source>this file is not a Samsa vault</source>
+    <translation>此文件不是 Samsa 保险库</translation></message>
+  <message><source>this file is too large to be a vault</source>
+    <translation>此文件过大，不可能是保险库</translation></message>
+  <message><source>this is not a PKCS#12 key store; convert a Java key store with: keytool -importkeystore -deststoretype PKCS12</source>
+    <translation>这不是 PKCS#12 密钥库；Java 密钥库可用以下命令转换：keytool -importkeystore -deststoretype PKCS12</translation></message>
+  <message><source>this is not a PKCS#12 store: %1</source>
+    <translation>这不是 PKCS#12 存储库：%1</translation></message>
+  <message><source>this is not a SOCKS5 proxy</source>
+    <translation>这不是 SOCKS5 代理</translation></message>
+  <message><source>this is not a valid host name</source>
+    <translation>这不是有效的主机名</translation></message>
+  <message><source>this is not a valid host name for a certificate</source>
+    <translation>这不是可用于证书的有效主机名</translation></message>
+  <message><source>this is not a valid host or user name</source>
+    <translation>这不是有效的主机名或用户名</translation></message>
+  <message><source>this is not a valid topic name</source>
+    <translation>这不是有效的主题名称</translation></message>
+  <message><source>this is not the name of a Strimzi cluster</source>
+    <translation>这不是 Strimzi 集群的名称</translation></message>
+  <message><source>this is not the name of a kubectl context</source>
+    <translation>这不是 kubectl 上下文的名称</translation></message>
+  <message><source>this is too large to be client settings</source>
+    <translation>内容过大，不可能是客户端配置</translation></message>
+  <message><source>this login cannot see %1</source>
+    <translation>此登录身份看不到 %1</translation></message>
+  <message><source>this machine</source>
+    <translation>本机</translation></message>
+  <message><source>this session has no keychain</source>
+    <translation>此会话没有密钥环</translation></message>
+  <message><source>this supervisor does not support the call '%1'; it may be older than the calling program: stop the cluster and start it again</source>
+    <translation>此监管进程不支持调用“%1”；它可能比调用方程序旧：请停止集群后重新启动</translation></message>
+  <message><source>timed out</source>
+    <translation>已超时</translation></message>
+  <message><source>to assume a role, add a profile with this role_arn to ~/.aws/config and name it as awsProfileName</source>
+    <translation>如需代入角色，请在 ~/.aws/config 中添加带有此 role_arn 的配置文件，并通过 awsProfileName 指定</translation></message>
+  <message><source>too many values</source>
+    <translation>值过多</translation></message>
+  <message><source>true or false</source>
+    <translation>true 或 false</translation></message>
+  <message><source>unexpected text after the value</source>
+    <translation>值后面有多余的文本</translation></message>
+  <message><source>unterminated string</source>
+    <translation>字符串未结束</translation></message>
+  <message><source>was created with --log-dirs %1</source>
+    <translation>创建时使用了 --log-dirs %1</translation></message>
+  <message><source>was created with --racks %1</source>
+    <translation>创建时使用了 --racks %1</translation></message>
+  <message><source>write %1: %2</source>
+    <translation>写入 %1：%2</translation></message>
+  <message><source>wrong master password</source>
+    <translation>主密码错误</translation></message>
 </context>
 <context>
   <name>models::access::RuleTableModel</name>
@@ -15986,6 +17677,11 @@
     <translation>点击重新打开</translation></message>
   <message><source>edited</source>
     <translation>已编辑</translation></message>
+</context>
+<context>
+  <name>ui::compose::NumberField</name>
+  <message><source>%1 must be a whole number.</source>
+    <translation>%1必须是整数。</translation></message>
 </context>
 <context>
   <name>ui::compose::OptionsForm</name>
@@ -18405,7 +20101,7 @@
   <message><source>Leadership unknown</source>
     <translation>Leader 情况未知</translation></message>
   <message><source>Leads %1</source>
-    <translation>%1 的 Leader</translation></message>
+    <translation>%1 个 Leader</translation></message>
   <message numerus="yes"><source>Leads %Ln partition(s)</source>
     <translation><numerusform>%Ln 个分区的 Leader</numerusform></translation></message>
   <message><source>Leads no partitions</source>
@@ -21332,6 +23028,8 @@
     <translation>分区</translation></message>
   <message><source>Right</source>
     <translation>正确</translation></message>
+  <message><source>SASL over TLS</source>
+    <translation>基于 TLS 的 SASL</translation></message>
   <message><source>Sample topics</source>
     <translation>示例主题</translation></message>
   <message><source>Search</source>
@@ -21364,10 +23062,14 @@
     <translation>错误</translation></message>
   <message><source>a choice</source>
     <translation>一个选项</translation></message>
+  <message><source>a name with / in it</source>
+    <translation>含有 / 的名称</translation></message>
   <message><source>accent</source>
     <translation>强调</translation></message>
   <message><source>bad</source>
     <translation>异常</translation></message>
+  <message><source>cannot be changed</source>
+    <translation>无法更改</translation></message>
   <message><source>disabled</source>
     <translation>已禁用</translation></message>
   <message><source>elections</source>
@@ -21715,6 +23417,11 @@
     <translation>停止：%1</translation></message>
   <message><source>Times are shown and typed in this zone. Click to change it.</source>
     <translation>时间按此时区显示和输入。点击可更改。</translation></message>
+</context>
+<context>
+  <name>ui::shell::Tab</name>
+  <message><source>draft</source>
+    <translation>草稿</translation></message>
 </context>
 <context>
   <name>ui::shell::TabStrip</name>

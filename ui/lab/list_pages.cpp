@@ -12,7 +12,6 @@
 #include "ui/widgets/plain_table_view.h"
 
 #include <QMenu>
-#include <QSpinBox>
 
 namespace ui::lab {
 
@@ -127,7 +126,7 @@ shell::PageHeader ConnectionsPage::header() const {
 SegmentsPage::SegmentsPage(shell::PageContext& context, LabTools tools, QWidget* parent)
     : LabPage(u"segments"_s, {Part::Faults}, context, std::move(tools), parent)
     , m_topic(makeChoice(tr("Topic"), 22, content()))
-    , m_partition(new QSpinBox(content()))
+    , m_partition(new widgets::NumberBox(content()))
     , m_more(addCommand(
           {.id = u"more"_s, .text = tr("Read more batches"), .run = [this] { readBatches(m_nextOffset, true); }}))
     , m_batchRows{{{u"first"_s, tr("First offset"), true},
