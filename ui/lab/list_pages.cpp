@@ -9,6 +9,7 @@
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/number_box.h"
 #include "ui/widgets/plain_table_view.h"
 
 #include <QMenu>
