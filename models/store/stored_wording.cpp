@@ -15,11 +15,8 @@ using namespace Qt::StringLiterals;
 /// A name that repeats a template's words can be split in very many ways.
 constexpr int kStoredAttemptsMax = 300;
 constexpr qsizetype kStoredLengthMax = 1000;
-
-const QRegularExpression& storedArgument() {
-    static const QRegularExpression argument(u"%(?:([1-9])|L?n)"_s);
-    return argument;
-}
+/// The count of a plural is read as the last argument, %9.
+constexpr qsizetype kCountIndex = 8;
 
 qint64 digitsIn(const QString& text) {
     return QString(text).removeIf([](QChar c) { return !c.isDigit(); }).toLongLong();
@@ -34,18 +31,6 @@ std::optional<QString> amountInLocale(QStringView text) {
         return {};
     const QString decimal = match.captured(2).isEmpty() ? QString() : QLocale().decimalPoint() + match.captured(2);
     return format::count(digitsIn(match.captured(1))) + decimal + match.captured(3);
-}
-
-/// Fills all arguments in one pass, because a name may contain "%2".
-QString withStoredArguments(const QString& text, const std::vector<QString>& arguments) {
-    QString filled;
-    qsizetype done = 0;
-    for (auto all = storedArgument().globalMatch(text); all.hasNext();) {
-        const auto match = all.next();
-        filled += text.sliced(done, match.capturedStart() - done) + arguments.at(match.captured(1).toUInt());
-        done = match.capturedEnd();
-    }
-    return filled + text.sliced(done);
 }
 
 } // namespace
@@ -63,13 +48,12 @@ void StoredWording::add(const char* context, std::initializer_list<StoredTemplat
                 forms.append(form.isEmpty() ? QString::fromUtf8(each.source) : form);
             }
             forms.removeDuplicates();
-            for (const QString& form : std::as_const(forms)) {
-                Pattern pattern{context, each, form.split(storedArgument())};
-                for (auto all = storedArgument().globalMatch(form); all.hasNext();)
-                    pattern.numbers.append(all.next().captured(1).toInt());
+            for (QString& form : forms) {
+                form.replace(u"%Ln"_s, u"%9"_s).replace(u"%n"_s, u"%9"_s);
+                Pattern pattern{context, each, SentencePattern(form)};
                 const auto length = [](const Pattern& one) {
                     qsizetype sum = 0;
-                    for (const QString& literal : one.literals)
+                    for (const QString& literal : one.sentence.literals())
                         sum += literal.size();
                     return sum;
                 };
@@ -83,13 +67,13 @@ void StoredWording::add(const char* context, std::initializer_list<StoredTemplat
 QString StoredWording::reworded(const QString& stored) const {
     if (stored.size() > kStoredLengthMax)
         return stored;
-    int attempts = 0;
-    const auto sentence = reword('s', stored, attempts);
-    return sentence ? *sentence : reword('l', stored, attempts).value_or(stored);
+    int attemptsLeft = kStoredAttemptsMax;
+    const auto sentence = reword('s', stored, attemptsLeft);
+    return sentence ? *sentence : reword('l', stored, attemptsLeft).value_or(stored);
 }
 
-std::optional<QString> StoredWording::reword(char kind, QStringView text, int& attempts) const {
-    if (text.isEmpty() || ++attempts > kStoredAttemptsMax)
+std::optional<QString> StoredWording::reword(char kind, QStringView text, int& attemptsLeft) const {
+    if (text.isEmpty())
         return {};
     switch (kind) {
     case 'n':
@@ -104,53 +88,35 @@ std::optional<QString> StoredWording::reword(char kind, QStringView text, int& a
         constexpr QStringView kSeparator = u"  \u00b7  ";
         const qsizetype at = text.lastIndexOf(kSeparator);
         const QStringView last = at < 0 ? text : text.sliced(at + kSeparator.size());
-        return text.chopped(last.size()).toString() + match(kind, last, attempts).value_or(last.toString());
+        return text.chopped(last.size()).toString() + match(kind, last, attemptsLeft).value_or(last.toString());
     }
     default:
-        return match(kind, text, attempts);
+        return match(kind, text, attemptsLeft);
     }
 }
 
-std::optional<QString> StoredWording::match(char kind, QStringView text, int& attempts) const {
+std::optional<QString> StoredWording::match(char kind, QStringView text, int& attemptsLeft) const {
     for (const auto& pattern : m_patterns) {
-        if (pattern.origin.kind != kind || !text.startsWith(pattern.literals.first()) ||
-            !text.endsWith(pattern.literals.last()))
+        if (pattern.origin.kind != kind)
             continue;
-        Arguments arguments(10);
-        if (!read(pattern, 0, text.sliced(pattern.literals.first().size()), arguments, attempts))
+        const auto arguments = pattern.sentence.argumentsOf(text, attemptsLeft, [&](qsizetype index, QStringView part) {
+            return reword(index == kCountIndex ? 'a' : QByteArrayView(pattern.origin.arguments).at(index), part,
+                          attemptsLeft);
+        });
+        if (!arguments)
             continue;
+        const QString amount = arguments->value(kCountIndex);
         // A singular may spell its number out, and "%1 message(s)" is counted by its argument.
         const QByteArrayView source(pattern.origin.source);
         const bool hasCount = source.contains("%n") || source.contains("%Ln");
-        const qint64 count = hasCount                 ? (arguments[0].isEmpty() ? 1 : digitsIn(arguments[0]))
-                             : source.contains("(s)") ? digitsIn(arguments[1])
+        const qint64 count = hasCount                 ? (amount.isEmpty() ? 1 : digitsIn(amount))
+                             : source.contains("(s)") ? digitsIn(arguments->value(0))
                                                       : -1;
-        return withStoredArguments(
-            QCoreApplication::translate(pattern.context, pattern.origin.source, pattern.origin.note,
-                                        static_cast<int>(std::min<qint64>(count, 2'000'000'000))),
-            arguments);
+        return filledTemplate(QCoreApplication::translate(pattern.context, pattern.origin.source, pattern.origin.note,
+                                                          static_cast<int>(std::min<qint64>(count, 2'000'000'000))),
+                              *arguments);
     }
     return {};
-}
-
-/// `text` begins with the argument `index`, and must end with the pattern.
-bool StoredWording::read(const Pattern& pattern, qsizetype index, QStringView text, Arguments& arguments,
-                         int& attempts) const {
-    if (index == pattern.numbers.size())
-        return text.isEmpty();
-    const int number = pattern.numbers[index];
-    const char kind = number == 0 ? 'a' : QByteArrayView(pattern.origin.arguments).at(number - 1);
-    const QString& next = pattern.literals[index + 1];
-    const bool isLast = index + 1 == pattern.numbers.size();
-    for (auto at = isLast ? text.size() - next.size() : text.indexOf(next); at >= 0 && attempts <= kStoredAttemptsMax;
-         at = isLast ? -1 : text.indexOf(next, at + 1)) {
-        const auto argument = reword(kind, text.first(at), attempts);
-        if (argument && read(pattern, index + 1, text.sliced(at + next.size()), arguments, attempts)) {
-            arguments.at(static_cast<std::size_t>(number)) = *argument;
-            return true;
-        }
-    }
-    return false;
 }
 
 } // namespace models

@@ -2,7 +2,9 @@
 // Rewords a sentence that an earlier run stored, whichever of Samsa's languages it spoke. The result is only for
 // showing. Any thread.
 
-#include <QStringList>
+#include "models/base/sentence_pattern.h"
+
+#include <QString>
 #include <optional>
 #include <vector>
 
@@ -33,14 +35,11 @@ private:
     struct Pattern {
         const char* context = "";
         StoredTemplate origin = {};
-        QStringList literals = {}; ///< Before, between and after the arguments.
-        QList<int> numbers = {};   ///< Of the arguments, in this language's order. %n is 0.
+        SentencePattern sentence;
     };
-    using Arguments = std::vector<QString>;
 
-    std::optional<QString> reword(char kind, QStringView text, int& attempts) const;
-    std::optional<QString> match(char kind, QStringView text, int& attempts) const;
-    bool read(const Pattern& pattern, qsizetype index, QStringView text, Arguments& arguments, int& attempts) const;
+    std::optional<QString> reword(char kind, QStringView text, int& attemptsLeft) const;
+    std::optional<QString> match(char kind, QStringView text, int& attemptsLeft) const;
 
     std::vector<Pattern> m_patterns; ///< Those with the most words come first.
 };
