@@ -1,0 +1,6 @@
+version: 1
+topics:
+  secrets: {partitions: 1, replicas: 1, config: {}}
+acls:
+  - {principal: "User:carol", resource: topic, name: sec, pattern: prefixed, operations: [Read]}
+  - {principal: "User:dave", resource: group, name: payroll, operations: [Read], permission: deny}
