@@ -25,19 +25,19 @@ using nlohmann::ordered_json;
 constexpr int kUnfinished = -1;
 
 std::atomic<bool> g_stop{false};
-std::atomic<bool> g_hasDeadline{false};
-std::atomic<int> g_exitCode{kUnfinished};
+std::atomic<bool> gHasDeadline{false};
+std::atomic<int> gExitCode{kUnfinished};
 
 /// librdkafka can wait without end for a cluster that has gone, so an alarm ends the process. Only the first call
 /// counts. It is safe in a signal handler.
 void exitSoon() {
-    if (!g_hasDeadline.exchange(true))
+    if (!gHasDeadline.exchange(true))
         ::alarm(static_cast<unsigned>(app::demo::kFlushAfterStop.count()) + 1);
 }
 
 void onExitDeadline(int) {
     constexpr std::string_view kMessage = "samsa demo: stopped without waiting for the cluster's answer\n";
-    const int code = g_exitCode;
+    const int code = gExitCode;
     pollfd errors{STDERR_FILENO, POLLOUT, 0};
     if (code == kUnfinished && ::poll(&errors, 1, 0) == 1) {
         [[maybe_unused]] const auto written = ::write(STDERR_FILENO, kMessage.data(), kMessage.size());
@@ -178,12 +178,12 @@ int main(int argc, char** argv) {
                                        [&](const std::string& sentence) { report.notice(sentence); },
                                        [&](const Progress& all) {
                                            report.summary(all);
-                                           g_exitCode = all.acknowledged > 0 && all.failed == 0 ? kOk : kFailure;
+                                           gExitCode = all.acknowledged > 0 && all.failed == 0 ? kOk : kFailure;
                                            exitSoon();
                                        }};
     if (const auto seen = app::demo::run(options, events, g_stop); !seen) {
         fmt::print(stderr, "samsa demo: {}\n", seen.error().message);
         return kFailure;
     }
-    return g_exitCode;
+    return gExitCode;
 }

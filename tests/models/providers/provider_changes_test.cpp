@@ -59,7 +59,11 @@ class ProviderChangesTest : public QObject {
         const QString exporting = u"state export --kind topics --prefix "_s + prefix;
         VERIFY_SEEN(create(u"kept"_s));
         tests::Outcome complete;
-        QTRY_VERIFY2_WITH_TIMEOUT((complete = run(exporting)).code == 0, complete.err, 20'000);
+        const auto exportsCompletely = [&] {
+            complete = run(exporting);
+            return complete.code == 0;
+        };
+        QTRY_VERIFY2_WITH_TIMEOUT(exportsCompletely(), complete.err, 20'000);
         const QString state = m_cluster->write(u"state.yaml"_s, complete.out);
         VERIFY_SEEN(create(u"old"_s));
         QTRY_VERIFY_WITH_TIMEOUT(run(u"state apply %1 --prune --yes"_s.arg(state)).code == 0 && !exists(u"old"_s),
