@@ -4563,7 +4563,7 @@
   <message><source>It reads with read_uncommitted.</source>
     <translation>Der Client liest mit read_uncommitted.</translation></message>
   <message><source>It retried after a lost response or an error, without a producer ID.</source>
-    <translation>Der Client hat nach einer verlorenen Antwort oder einem Fehler ohne Producer-ID erneut gesendet.</translation></message>
+    <translation>Der Client hat keine Producer-ID und hat nach einer verlorenen Antwort oder einem Fehler erneut gesendet.</translation></message>
   <message><source>It runs Kafka Streams, whose local state is ahead of the snapshot. Delete its state directory first.</source>
     <translation>Der Client verwendet Kafka Streams, dessen lokaler Zustand neuer ist als der Snapshot. Löschen Sie zuerst sein Zustandsverzeichnis.</translation></message>
   <message><source>It uses the transactional ID %1, and the rewind ends its producer's session.</source>
@@ -5345,6 +5345,12 @@
 </context>
 <context>
   <name>ErrorText</name>
+  <message><source>%1 %2</source><comment>two sentences</comment>
+    <translation>%1 %2</translation></message>
+  <message><source>%1.</source>
+    <translation>%1.</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
   <message><source>Already exists</source>
     <translation>Existiert bereits</translation></message>
   <message><source>Ask your administrator for permission, or connect as another user.</source>
@@ -5547,11 +5553,11 @@
   <message><source>registered at %1</source>
     <translation>registriert unter %1</translation></message>
   <message><source>the cluster no longer lists it</source>
-    <translation>der Cluster führt ihn nicht mehr</translation></message>
+    <translation>der Cluster listet ihn nicht mehr auf</translation></message>
   <message numerus="yes"><source>the cluster no longer lists it; it led %n partition(s)</source>
-    <translation><numerusform>der Cluster führt ihn nicht mehr; er war Leader von %n Partition</numerusform><numerusform>der Cluster führt ihn nicht mehr; er war Leader von %n Partitionen</numerusform></translation></message>
+    <translation><numerusform>der Cluster listet ihn nicht mehr auf; er war Leader von %n Partition</numerusform><numerusform>der Cluster listet ihn nicht mehr auf; er war Leader von %n Partitionen</numerusform></translation></message>
   <message><source>the cluster still lists it at %1</source>
-    <translation>der Cluster führt ihn noch unter %1</translation></message>
+    <translation>der Cluster listet ihn noch unter %1 auf</translation></message>
   <message><source>the quorum is back</source>
     <translation>das Quorum ist zurück</translation></message>
   <message><source>topic created</source>
@@ -6582,7 +6588,7 @@
 <context>
   <name>HealthEvidence</name>
   <message><source>%1 of its %2 voters do not answer</source>
-    <translation>%1 seiner %2 Voter antworten nicht</translation></message>
+    <translation>%1 von %2 Votern antworten nicht</translation></message>
   <message><source>the brokers cannot reach an active controller</source>
     <translation>die Broker erreichen keinen aktiven Controller</translation></message>
   <message><source>the cluster does not describe its quorum (%1)</source>
@@ -11624,11 +11630,11 @@
   <message><source>%1 Filters: %2.</source>
     <translation>%1 Filter: %2.</translation></message>
   <message><source>%1 Searching %2.</source>
-    <translation>%1 Durchsucht gerade %2.</translation></message>
+    <translation>%1 Filter: %2.</translation></message>
   <message><source>%1 The search was limited to %2.</source>
     <translation>%1 Die Suche war begrenzt auf %2.</translation></message>
   <message><source>%1 left.</source>
-    <translation>Noch %1.</translation></message>
+    <translation>Noch zu lesen: %1.</translation></message>
   <message><source>%1 match</source>
     <translation>%1 Treffer</translation></message>
   <message><source>%1 matches</source>
@@ -13640,7 +13646,7 @@
   <message><source>%1 of %2</source>
     <translation>%1 von %2</translation></message>
   <message><source>%1 replicas need as many brokers, but the cluster has %2 up</source>
-    <translation>%1 Replikate brauchen ebenso viele Broker, aber im Cluster laufen nur %2</translation></message>
+    <translation>%1 Replikate brauchen ebenso viele Broker, aber der Cluster hat nur %2 in Betrieb</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
   <message><source>%1 will be permanently deleted.</source>
@@ -17098,6 +17104,8 @@
   <name>ui::audit::EntryView</name>
   <message><source>%1 by %2</source><comment>time, user</comment>
     <translation>%1 von %2</translation></message>
+  <message><source>, </source><comment>between the parts of a list</comment>
+    <translation>, </translation></message>
   <message><source>After</source>
     <translation>Nachher</translation></message>
   <message><source>Attempted %1, but failed: %2</source>
@@ -17140,12 +17148,16 @@
     <translation>Mit dem Befehl samsa</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
+  <message><source>command line</source><comment>where a change was made</comment>
+    <translation>Kommandozeile</translation></message>
   <message><source>made from: %1</source>
     <translation>ausgeführt über: %1</translation></message>
   <message><source>removed</source>
     <translation>entfernt</translation></message>
   <message><source>undo of entry %1</source>
     <translation>macht Eintrag %1 rückgängig</translation></message>
+  <message><source>window</source><comment>where a change was made</comment>
+    <translation>Fenster</translation></message>
 </context>
 <context>
   <name>ui::changes::ChangeFlow</name>
@@ -19765,9 +19777,9 @@
   <message><source>Check-up</source>
     <translation>Diagnose</translation></message>
   <message><source>Clear</source>
-    <translation>Aufheben</translation></message>
+    <translation>Entfernen</translation></message>
   <message><source>Clear fault %1</source>
-    <translation>Störung %1 aufheben</translation></message>
+    <translation>Störung %1 entfernen</translation></message>
   <message><source>Clock</source>
     <translation>Uhr</translation></message>
   <message><source>Connect a producer first, or start the demo</source>
@@ -20308,11 +20320,11 @@
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>all up to %1; Enter shows a batch's messages</source>
-    <translation>alle bis %1; Eingabe zeigt die Nachrichten eines Batches</translation></message>
+    <translation>alle bis %1; die Eingabetaste zeigt die Nachrichten eines Batches</translation></message>
   <message><source>damaged</source>
     <translation>beschädigt</translation></message>
   <message><source>more follow; Enter shows a batch's messages</source>
-    <translation>weitere folgen; Eingabe zeigt die Nachrichten eines Batches</translation></message>
+    <translation>weitere folgen; die Eingabetaste zeigt die Nachrichten eines Batches</translation></message>
   <message><source>not compressed</source>
     <translation>unkomprimiert</translation></message>
   <message><source>on the disk of broker %1</source>
@@ -20549,6 +20561,8 @@
     <translation><numerusform>%n Regel bestanden</numerusform><numerusform>%n Regeln bestanden</numerusform></translation></message>
   <message numerus="yes"><source>%n warning(s)</source>
     <translation><numerusform>%n Warnung</numerusform><numerusform>%n Warnungen</numerusform></translation></message>
+  <message><source>, </source><comment>between the parts of a list</comment>
+    <translation>, </translation></message>
   <message><source>Broker %1 did not answer</source>
     <translation>Broker %1 hat nicht geantwortet</translation></message>
   <message><source>Brokers %1 did not answer</source>

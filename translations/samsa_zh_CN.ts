@@ -5345,6 +5345,12 @@
 </context>
 <context>
   <name>ErrorText</name>
+  <message><source>%1 %2</source><comment>two sentences</comment>
+    <translation>%1%2</translation></message>
+  <message><source>%1.</source>
+    <translation>%1。</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
   <message><source>Already exists</source>
     <translation>已存在</translation></message>
   <message><source>Ask your administrator for permission, or connect as another user.</source>
@@ -5408,7 +5414,7 @@
   <message><source>The broker closed the connection. Usually the port expects TLS, or a proxy cannot reach its broker. Samsa keeps trying.</source>
     <translation>Broker 关闭了连接。通常是该端口要求 TLS，或代理无法访问其 Broker。Samsa 会继续尝试。</translation></message>
   <message><source>The cluster is slow or busy. Try again in a moment, and check Overview for an unresponsive broker.</source>
-    <translation>集群较慢或正忙。请稍候重试，并在“概览”中查看是否有无响应的 Broker。</translation></message>
+    <translation>集群较慢或正忙。请稍后重试，并在“概览”中查看是否存在无响应的 Broker。</translation></message>
   <message><source>The cluster's state or policy does not allow this now.</source>
     <translation>集群的状态或策略目前不允许此操作。</translation></message>
   <message><source>The connection was refused. Check the port, and that the broker is running. Samsa keeps trying.</source>
@@ -5551,7 +5557,7 @@
   <message numerus="yes"><source>the cluster no longer lists it; it led %n partition(s)</source>
     <translation><numerusform>集群已不再列出它；它曾是 %n 个分区的 Leader</numerusform></translation></message>
   <message><source>the cluster still lists it at %1</source>
-    <translation>集群仍将其列在 %1</translation></message>
+    <translation>集群仍列出该 Broker，地址为 %1</translation></message>
   <message><source>the quorum is back</source>
     <translation>仲裁已恢复</translation></message>
   <message><source>topic created</source>
@@ -9637,7 +9643,7 @@
 <context>
   <name>ProblemPills</name>
   <message><source>%1 (+%2 internal)</source>
-    <translation>%1（另有内部 %2）</translation></message>
+    <translation>%1（另有 %2 个内部分区）</translation></message>
   <message><source>%1 in internal topics</source>
     <translation>内部主题中 %1</translation></message>
 </context>
@@ -11624,7 +11630,7 @@
   <message><source>%1 Filters: %2.</source>
     <translation>%1 筛选条件：%2。</translation></message>
   <message><source>%1 Searching %2.</source>
-    <translation>%1 正在搜索 %2。</translation></message>
+    <translation>%1 搜索范围：%2。</translation></message>
   <message><source>%1 The search was limited to %2.</source>
     <translation>%1 搜索范围限于 %2。</translation></message>
   <message><source>%1 left.</source>
@@ -11664,7 +11670,7 @@
   <message><source>Reading through librdkafka, which is slower: %1.</source>
     <translation>正通过 librdkafka 读取，速度较慢：%1。</translation></message>
   <message><source>Searched %1.</source>
-    <translation>已搜索 %1。</translation></message>
+    <translation>已搜索，范围：%1。</translation></message>
   <message><source>Searched all messages.</source>
     <translation>已搜索所有消息。</translation></message>
   <message><source>Searched only local data.</source>
@@ -17098,6 +17104,8 @@
   <name>ui::audit::EntryView</name>
   <message><source>%1 by %2</source><comment>time, user</comment>
     <translation>%1，操作者 %2</translation></message>
+  <message><source>, </source><comment>between the parts of a list</comment>
+    <translation>，</translation></message>
   <message><source>After</source>
     <translation>之后</translation></message>
   <message><source>Attempted %1, but failed: %2</source>
@@ -17140,12 +17148,16 @@
     <translation>使用 samsa 命令</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
+  <message><source>command line</source><comment>where a change was made</comment>
+    <translation>命令行</translation></message>
   <message><source>made from: %1</source>
     <translation>来源：%1</translation></message>
   <message><source>removed</source>
     <translation>已移除</translation></message>
   <message><source>undo of entry %1</source>
     <translation>撤销条目 %1</translation></message>
+  <message><source>window</source><comment>where a change was made</comment>
+    <translation>窗口</translation></message>
 </context>
 <context>
   <name>ui::changes::ChangeFlow</name>
@@ -20549,6 +20561,8 @@
     <translation><numerusform>%n 条规则通过</numerusform></translation></message>
   <message numerus="yes"><source>%n warning(s)</source>
     <translation><numerusform>%n 个警告</numerusform></translation></message>
+  <message><source>, </source><comment>between the parts of a list</comment>
+    <translation>，</translation></message>
   <message><source>Broker %1 did not answer</source>
     <translation>Broker %1 未响应</translation></message>
   <message><source>Brokers %1 did not answer</source>

@@ -67,6 +67,14 @@ StoredWording makeEventWording() {
                                       {"group no longer visible"},
                                       {"topic visible again"},
                                       {"group visible again"}});
+    wording.add("HealthEvidence",
+                {{"%1 of its %2 voters do not answer", "ii"}, {"the brokers cannot reach an active controller"}});
+    // These say how a node's process ended.
+    wording.add("models::Reason", {{"ended"},
+                                   {"ended by signal %1 (%2)", "in"},
+                                   {"ended with exit code %1", "i"},
+                                   {"did not start in time and was killed"},
+                                   {"did not stop in time and was killed"}});
     wording.add("models::session::ClusterSession", {{"no response"}, {"the cluster responds again"}});
     wording.add("models::workbench::Services", {{"broker %1 killed", "i"},
                                                 {"broker %1 died", "i"},

@@ -41,16 +41,23 @@ QString sentenceOf(const AuditEntry& entry) {
     return {};
 }
 
+/// The audit log stores the English name.
+QString frontEndName(const QString& via) {
+    if (via == u"window")
+        return EntryView::tr("window", "where a change was made");
+    return via == u"command line" ? EntryView::tr("command line", "where a change was made") : via;
+}
+
 /// "Entry 12 · made from: window · Kafka principal: alice"
 QString originOf(const AuditEntry& entry) {
     QStringList parts{EntryView::tr("Entry %1").arg(entry.id)};
     if (entry.undoes != 0)
         parts.append(EntryView::tr("undo of entry %1").arg(entry.undoes));
     if (!entry.via.isEmpty())
-        parts.append(EntryView::tr("made from: %1").arg(entry.via));
+        parts.append(EntryView::tr("made from: %1").arg(frontEndName(entry.via)));
     if (!entry.principal.isEmpty())
         parts.append(EntryView::tr("Kafka principal: %1").arg(entry.principal));
-    return parts.join(u", ");
+    return parts.join(EntryView::tr(", ", "between the parts of a list"));
 }
 
 } // namespace

@@ -65,7 +65,7 @@ QString Wording::summaryOf(const QList<Finding>& findings) {
         parts << tr("%1 unknown").arg(unknown);
     if (const int passed = count(Finding::Level::Passed))
         parts << tr("%n rule(s) passed", nullptr, passed);
-    return parts.join(u", "_s);
+    return parts.join(tr(", ", "between the parts of a list"));
 }
 
 QString Wording::gapsOf(const models::lab::Checkup& checkup) {

@@ -166,7 +166,7 @@ QString whatFailed(const models::Error& error) {
     const qsizetype space = what.indexOf(u' ');
     if (space > 0 && std::all_of(what.cbegin(), what.cbegin() + space, [](QChar c) { return c.isLetter(); }))
         what[0] = what[0].toUpper();
-    return error.why.isEmpty() ? what : what + QStringLiteral(": ") + error.why;
+    return error.why.isEmpty() ? what : QCoreApplication::translate("ErrorText", "%1: %2").arg(what, error.why);
 }
 
 QString nextStep(const models::Error& error) { return errorText(error).nextStep; }
@@ -175,8 +175,8 @@ QString failureSentence(const models::Error& error) {
     const QString next = nextStep(error);
     QString what = whatFailed(error);
     if (!what.isEmpty() && !QStringLiteral(".!?:…。！？：").contains(what.back()))
-        what += QLatin1Char('.');
-    return what + (next.isEmpty() ? QString() : QLatin1Char(' ') + next);
+        what = QCoreApplication::translate("ErrorText", "%1.").arg(what);
+    return next.isEmpty() ? what : QCoreApplication::translate("ErrorText", "%1 %2", "two sentences").arg(what, next);
 }
 
 } // namespace ui::shell

@@ -77,7 +77,11 @@ private slots:
                    textsOf(u"models/session/visibility_tracker.cpp"_s, "VisibilityTracker", u"^$"_s) +
                    textsOf(u"models/workbench/services_local.cpp"_s, "models::workbench::Services", u"^$"_s) +
                    QStringList{
-                       places, eventText("%1 topics created").arg(models::format::count(1234)),
+                       QCoreApplication::translate("HealthEvidence", "%1 of its %2 voters do not answer").arg(2).arg(3),
+                       QCoreApplication::translate("models::Reason", "ended by signal %1 (%2)")
+                           .arg(u"9"_s, u"Killed"_s),
+                       places,
+                       eventText("%1 topics created").arg(models::format::count(1234)),
                        eventText("%1  \u2192  %2").arg(places, eventText("brokers %1 and %2").arg(u"1, 2"_s, u"3"_s)),
                        eventText("%1, %2, %3")
                            .arg(u"orders"_s, eventText("%n partition(s)", 6), eventText("%n replica(s)", 1)),
