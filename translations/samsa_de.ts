@@ -17149,7 +17149,7 @@
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
   <message><source>command line</source><comment>where a change was made</comment>
-    <translation>Kommandozeile</translation></message>
+    <translation>Befehlszeile</translation></message>
   <message><source>made from: %1</source>
     <translation>ausgeführt über: %1</translation></message>
   <message><source>removed</source>
