@@ -69,8 +69,9 @@ StoredWording makeEventWording() {
                                       {"group visible again"}});
     wording.add("HealthEvidence",
                 {{"%1 of its %2 voters do not answer", "ii"}, {"the brokers cannot reach an active controller"}});
-    // These say how a node's process ended.
-    wording.add("models::Reason", {{"ended"},
+    // These say why the cluster was lost, and how a node's process ended.
+    wording.add("models::Reason", {{"the broker at %1 is not responding", "n"},
+                                   {"ended"},
                                    {"ended by signal %1 (%2)", "in"},
                                    {"ended with exit code %1", "i"},
                                    {"did not start in time and was killed"},

@@ -77,6 +77,8 @@ private slots:
                    textsOf(u"models/session/visibility_tracker.cpp"_s, "VisibilityTracker", u"^$"_s) +
                    textsOf(u"models/workbench/services_local.cpp"_s, "models::workbench::Services", u"^$"_s) +
                    QStringList{
+                       QCoreApplication::translate("models::Reason", "the broker at %1 is not responding")
+                           .arg(u"kafka:9092"_s),
                        QCoreApplication::translate("HealthEvidence", "%1 of its %2 voters do not answer").arg(2).arg(3),
                        QCoreApplication::translate("models::Reason", "ended by signal %1 (%2)")
                            .arg(u"9"_s, u"Killed"_s),
