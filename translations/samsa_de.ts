@@ -4222,7 +4222,7 @@
     <translation>%1. Der Cluster behält seine Daten</translation></message>
   <message><source>%1: corrected a flipped bit in the leader epoch of the record batch at offset %2</source>
     <translation>%1: Ein gekipptes Bit in der Leader-Epoche des Record-Batches an Offset %2 wurde korrigiert</translation></message>
-  <message><source>%1: leader %2 lacks the committed records from offset %3 to %4. This broker keeps them and no longer follows. To go on, stop it, move the partition's directory elsewhere and start it again.</source>
+  <message><source>%1: leader %2 lacks the committed records from offset %3 to %4. This broker keeps them and no longer follows. To resume, stop it, move the partition's directory elsewhere and start it again.</source>
     <translation>%1: Leader %2 fehlen die committeten Records von Offset %3 bis %4. Dieser Broker behält sie und folgt nicht mehr. Um fortzufahren, stoppen Sie ihn, verschieben Sie das Verzeichnis der Partition und starten Sie ihn wieder.</translation></message>
   <message><source>%1: rebuilding its damaged index</source>
     <translation>%1: Der beschädigte Index wird neu aufgebaut</translation></message>

@@ -4222,7 +4222,7 @@
     <translation>%1。集群的数据保持不变</translation></message>
   <message><source>%1: corrected a flipped bit in the leader epoch of the record batch at offset %2</source>
     <translation>%1：已纠正偏移量 %2 处记录批次的 Leader 纪元中的一个翻转位</translation></message>
-  <message><source>%1: leader %2 lacks the committed records from offset %3 to %4. This broker keeps them and no longer follows. To go on, stop it, move the partition's directory elsewhere and start it again.</source>
+  <message><source>%1: leader %2 lacks the committed records from offset %3 to %4. This broker keeps them and no longer follows. To resume, stop it, move the partition's directory elsewhere and start it again.</source>
     <translation>%1：Leader %2 缺少偏移量 %3 到 %4 的已提交记录。此 Broker 保留这些记录，并不再跟随。要继续，请停止此 Broker，将分区目录移到别处，然后重新启动。</translation></message>
   <message><source>%1: rebuilding its damaged index</source>
     <translation>%1：正在重建损坏的索引</translation></message>

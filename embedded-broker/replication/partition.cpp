@@ -472,7 +472,7 @@ bool Partition::refusesTruncation(Offset offset, Offset leaderCommitted) {
     }
     log::notice(kLog,
                 "{}-{}: leader {} lacks the committed records from offset {} to {}. This broker keeps them and no "
-                "longer follows. To go on, stop it, move the partition's directory elsewhere and start it again.",
+                "longer follows. To resume, stop it, move the partition's directory elsewhere and start it again.",
                 m_tp.topic, m_tp.partition, facts().leader, offset, m_highWatermark);
     return m_refusedTruncation = true;
 }

@@ -107,7 +107,7 @@ std::span<const EngineTemplate> noticeTemplates() {
          {QT_TRANSLATE_NOOP(
              "Engine",
              "%1: leader %2 lacks the committed records from offset %3 to %4. This broker keeps them and no longer "
-             "follows. To go on, stop it, move the partition's directory elsewhere and start it again.")},
+             "follows. To resume, stop it, move the partition's directory elsewhere and start it again.")},
          {Word, Number, Number, Number}},
         {Notice, {"%1"}, {Reason}},
 
