@@ -7,6 +7,7 @@
 #include <QFile>
 #include <QTest>
 #include <QtEndian>
+#include <algorithm>
 #include <csignal>
 #include <sstream>
 
@@ -21,8 +22,13 @@ std::string numbered(int from, int to) {
     return lines;
 }
 
+/// The producer is idempotent because the tests compare the exact order. Without that, a batch that the leader refuses
+/// while too few replicas are in sync is retried after the next batch was accepted. The timeout allows for a paused
+/// broker, on which librdkafka waits ten seconds for each connection.
 ProcessCluster::Output produce(const ProcessCluster& cluster, const std::string& topic, const std::string& lines) {
-    return ProcessCluster::run({"kcat", "-P", "-b", cluster.bootstrap(), "-t", topic, "-K:", "-X", "acks=all", "-X", "message.timeout.ms=20000"}, lines);
+    return ProcessCluster::run({"kcat", "-P", "-b", cluster.bootstrap(), "-t", topic, "-K:", "-X", "acks=all", "-X",
+                                "enable.idempotence=true", "-X", "message.timeout.ms=25000"},
+                               lines);
 }
 
 /// The first line that differs, with the one expected; empty = they are the same.
@@ -45,6 +51,22 @@ std::string consume(const ProcessCluster& cluster, const std::string& topic, con
     if (output.exitCode != 0 || output.out.empty())
         qWarning("kcat -C: exit %d, %s", output.exitCode, output.err.c_str());
     return output.out;
+}
+
+/// Compares a topic with `expected`, and returns nothing if they are equal. A new leader reports an earlier end until
+/// its followers have fetched, so a topic that is only too short is read again. The counts tell a loss from a
+/// reordering.
+std::string differenceAfterFailover(const ProcessCluster& cluster, const std::string& topic,
+                                    const std::string& expected) {
+    QElapsedTimer waited;
+    waited.start();
+    std::string lines = consume(cluster, topic);
+    while (lines != expected && expected.starts_with(lines) && waited.elapsed() < 30'000)
+        lines = consume(cluster, topic);
+    if (lines == expected)
+        return {};
+    return difference(lines, expected) + "; read " + std::to_string(std::ranges::count(lines, '\n')) + " of " +
+           std::to_string(std::ranges::count(expected, '\n')) + " lines";
 }
 
 } // namespace
@@ -100,15 +122,8 @@ private slots:
             QVERIFY_RUN(produce(cluster, "orders", numbered(node * 100, node * 100 + 100)));
             QVERIFY2(cluster.startNode(node), cluster.log(node).substr(cluster.log(node).size() - std::min<std::size_t>(cluster.log(node).size(), 1500)).c_str());
         }
-        // A leader that has just taken over learns with the next fetches how far everybody has got: until then kcat
-        // sees an earlier end.
-        std::string differs;
-        QElapsedTimer waited;
-        waited.start();
-        do
-            differs = difference(consume(cluster, "orders"), numbered(0, 400));
-        while (differs.find("nothing instead of") != std::string::npos && waited.elapsed() < 30'000);
-        QVERIFY2(differs.empty(), differs.c_str());
+        const std::string differs = differenceAfterFailover(cluster, "orders", numbered(0, 400));
+        QVERIFY2(differs.empty(), (differs + "\n" + cluster.logs()).c_str());
     }
 
     void aPausedBrokerHoldsNobodyUp() {
@@ -121,15 +136,8 @@ private slots:
             cluster.signalNode(node, SIGCONT);
             QVERIFY_RUN(produced);
         }
-        // A leader that has just taken over learns with the next fetches how far everybody has got: until then kcat
-        // sees an earlier end.
-        std::string differs;
-        QElapsedTimer waited;
-        waited.start();
-        do
-            differs = difference(consume(cluster, "orders"), numbered(0, 400));
-        while (differs.find("nothing instead of") != std::string::npos && waited.elapsed() < 30'000);
-        QVERIFY2(differs.empty(), differs.c_str());
+        const std::string differs = differenceAfterFailover(cluster, "orders", numbered(0, 400));
+        QVERIFY2(differs.empty(), (differs + "\n" + cluster.logs()).c_str());
     }
 
     void allKilledAtOnceComeBackWithEverything() {
