@@ -161,8 +161,8 @@ SegmentsPage::SegmentsPage(shell::PageContext& context, LabTools tools, QWidget*
     m_segmentsCard->body()->addWidget(m_segments, 1);
     m_batchesCard = makePanel(tr("Batches"), content());
     m_batchesCard->head()->addWidget(smallButton(m_more, theme::ButtonKind::Quiet, m_batchesCard));
-    m_batches = new widgets::PlainTableView(tr("Batches"), m_batchRows, {{u"first"_s, 120}, {u"time"_s, 150}},
-                                            u"kind"_s, m_batchesCard);
+    m_batches = new widgets::PlainTableView(
+        tr("Batches"), m_batchRows, {{u"first"_s, 120}, {u"kind"_s, 210}, {u"time"_s, 150}}, u"kind"_s, m_batchesCard);
     m_batchesCard->body()->addWidget(m_batches, 1);
     auto* page = widgets::pageLayout(content());
     page->addLayout(bar);

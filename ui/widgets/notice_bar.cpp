@@ -14,6 +14,18 @@
 #include <QTimer>
 
 namespace ui::widgets {
+namespace {
+
+/// Breaks the label into as few lines as its text needs at `width`. Beyond the limit, the tooltip has the rest.
+void wrap(PlainLabel& label, int width) {
+    constexpr int kLinesMax = 4;
+    const int needed = label.lines(0)->heightForWidth(width);
+    int lines = 2;
+    while (label.lines(lines)->sizeHint().height() < needed && lines < kLinesMax)
+        ++lines;
+}
+
+} // namespace
 
 NoticeBar::NoticeBar(QWidget* over) : QWidget(over) {
     auto* layout = new QHBoxLayout(this);
@@ -70,7 +82,12 @@ void NoticeBar::setEndMargin(int margin) {
 }
 
 void NoticeBar::place() {
-    const int width = std::min(std::max(300, sizeHint().width()), parentWidget()->width() - 32);
+    m_text->lines(0)->setWordWrap(false);
+    const int wanted = sizeHint().width();
+    const int width = std::min(std::max(300, wanted), parentWidget()->width() - 32);
+    // A failure ends with what to do about it, so it may cover the page rather than be cut.
+    if (m_tone == theme::Tone::Bad && wanted > width)
+        wrap(*m_text, m_text->sizeHint().width() - (wanted - width));
     const int height = sizeHint().height();
     // In the strip of the status line and the page's margin: what is said must not stand on what can be done.
     // At its end, where the status line has least to say.

@@ -6,6 +6,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/label.h"
 #include "ui/widgets/notice_bar.h"
 
 #include <QAbstractButton>
@@ -168,6 +169,31 @@ private slots:
         const QPoint page = m_window->page()->mapTo(m_window.get(), QPoint(0, 0));
         const int contentEnd = page.y() + m_window->page()->height() - ui::theme::kPad;
         QVERIFY2(corner.y() >= contentEnd, qPrintable(QStringLiteral("%1 < %2").arg(corner.y()).arg(contentEnd)));
+    }
+
+    void aLongFailureWrapsInItsNotice() {
+        m_window->go(at("topics"));
+        const auto* notice = m_window->findChild<ui::widgets::NoticeBar*>();
+        const auto* label = notice->findChild<ui::widgets::PlainLabel*>();
+        const auto heightFor = [&](const QString& text, ui::theme::Tone tone) {
+            m_window->notify({text, tone});
+            QCoreApplication::processEvents();
+            return notice->height();
+        };
+        const int oneLine = heightFor(QStringLiteral("It failed."), ui::theme::Tone::Bad);
+        QString text;
+        while (ui::widgets::PlainLabel(text).sizeHint().width() < m_window->width())
+            text += QStringLiteral("Choose another port. ");
+
+        QVERIFY(heightFor(text, ui::theme::Tone::Bad) > oneLine);
+        ui::widgets::PlainLabel whole(text);
+        whole.setWordWrap(true);
+        QVERIFY(label->height() >= whole.heightForWidth(label->width()));
+        QVERIFY(notice->parentWidget()->rect().contains(notice->geometry()));
+
+        QVERIFY(heightFor(text.repeated(100), ui::theme::Tone::Bad) < 3 * oneLine);
+        QCOMPARE(heightFor(text, ui::theme::Tone::Good), oneLine);
+        QCOMPARE(heightFor(QStringLiteral("It failed."), ui::theme::Tone::Bad), oneLine);
     }
 
     void anUndoStandsOnPagesOfItsClusterOnly() {
