@@ -10155,7 +10155,7 @@
   <message><source>reading at most %1</source>
     <translation>liest höchstens %1</translation></message>
   <message><source>since %1</source>
-    <translation>ab %1</translation></message>
+    <translation>Beginn %1</translation></message>
   <message><source>starting at %1</source>
     <translation>ab %1</translation></message>
   <message><source>the beginning</source>
@@ -10652,6 +10652,8 @@
     <translation>IDs werden unverändert gesendet, daher können die Consumer des Ziels diese Nachrichten nicht dekodieren.</translation></message>
   <message><source>IDs are sent unchanged, so its consumers will misread these messages.</source>
     <translation>IDs werden unverändert gesendet, daher werden die Consumer des Ziels diese Nachrichten falsch lesen.</translation></message>
+  <message><source>Idempotence was turned off or refused by the target, so a retry may have repeated messages or changed their order.</source>
+    <translation>Die Idempotenz war ausgeschaltet oder wurde vom Ziel abgelehnt. Ein erneuter Versuch kann daher Nachrichten verdoppelt oder ihre Reihenfolge geändert haben.</translation></message>
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>Lässt sich eine Nachricht nicht maskieren, stoppt die Kopie, bevor sie gesendet wird.</translation></message>
   <message><source>Import</source>
@@ -10834,6 +10836,8 @@
     <translation>Quelle und Ziel sind dasselbe Topic: Seine Nachrichten werden verdoppelt.</translation></message>
   <message><source>That partitioner puts this key in partition %1.</source>
     <translation>Dieser Partitioner legt diesen Key in Partition %1.</translation></message>
+  <message><source>The client settings have enable.idempotence=false, so a retry may repeat messages or change their order, even without a crash.</source>
+    <translation>Die Client-Einstellungen enthalten enable.idempotence=false. Ein erneuter Versuch kann daher auch ohne Absturz Nachrichten verdoppeln oder ihre Reihenfolge ändern.</translation></message>
   <message><source>The console consumer prints both a tombstone and the text “null” as null. These messages are sent as tombstones.</source>
     <translation>Der Console Consumer gibt sowohl einen Tombstone als auch den Text „null“ als null aus. Diese Nachrichten werden als Tombstones gesendet.</translation></message>
   <message><source>The consumer group %1, which failed on these messages, has no members: nobody will read them until it runs again.</source>

@@ -10652,6 +10652,8 @@
     <translation>ID 按原样发送，因此目标的消费者无法解码这些消息。</translation></message>
   <message><source>IDs are sent unchanged, so its consumers will misread these messages.</source>
     <translation>ID 按原样发送，因此目标的消费者会误读这些消息。</translation></message>
+  <message><source>Idempotence was turned off or refused by the target, so a retry may have repeated messages or changed their order.</source>
+    <translation>幂等性已关闭或被目标拒绝，因此重试可能已造成消息重复或顺序改变。</translation></message>
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>如果某条消息无法脱敏，复制会在发送该消息之前停止。</translation></message>
   <message><source>Import</source>
@@ -10834,6 +10836,8 @@
     <translation>源和目标是同一个主题：其消息将被重复写入。</translation></message>
   <message><source>That partitioner puts this key in partition %1.</source>
     <translation>该分区器会将此键放入分区 %1。</translation></message>
+  <message><source>The client settings have enable.idempotence=false, so a retry may repeat messages or change their order, even without a crash.</source>
+    <translation>客户端配置中有 enable.idempotence=false，因此即使没有崩溃，重试也可能造成消息重复或顺序改变。</translation></message>
   <message><source>The console consumer prints both a tombstone and the text “null” as null. These messages are sent as tombstones.</source>
     <translation>控制台消费者将墓碑消息和文本“null”都输出为 null。这些消息将作为墓碑消息发送。</translation></message>
   <message><source>The consumer group %1, which failed on these messages, has no members: nobody will read them until it runs again.</source>

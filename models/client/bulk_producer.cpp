@@ -14,6 +14,7 @@ struct BulkProducer::Private {
     QHash<QString, rd_kafka_topic_t*> others; ///< by name
     QString topicName;
     bool transactional = false;
+    bool idempotent = false;
     std::mutex mutex; ///< guards failure: reports are served on whoever polls
     std::optional<Error> failure;
 
@@ -88,6 +89,7 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan&, co
     }
     d->handle = *handle;
     d->transactional = transactional;
+    d->idempotent = transactional || (options.idempotent && allowsIdempotence(config));
     d->topicName = options.topic;
     d->topic = rd_kafka_topic_new(d->handle, options.topic.toUtf8().constData(), nullptr);
     const bool named = d->topic != nullptr;
@@ -116,8 +118,16 @@ BulkProducer::~BulkProducer() {
     });
 }
 
+bool BulkProducer::allowsIdempotence(const ClientConfig& config) {
+    return native::producerSettings(config, true).value(QStringLiteral("enable.idempotence")) == u"true";
+}
+
 bool BulkProducer::transactional() const {
     return d->transactional;
+}
+
+bool BulkProducer::idempotent() const {
+    return d->idempotent;
 }
 
 Result<void> BulkProducer::initTransactions(std::chrono::milliseconds timeout) {

@@ -171,9 +171,9 @@ QMap<QString, QString> producerSettings(const ClientConfig& config, bool idempot
         {QStringLiteral("acks"), QStringLiteral("all")},
         {QStringLiteral("log_level"), QStringLiteral("2")},
     };
+    // This limits how far a retry falls behind. The batch that librdkafka has already queued still overtakes it.
     if (!allowed)
-        settings.insert(QStringLiteral("max.in.flight.requests.per.connection"),
-                        QStringLiteral("1")); // else a retry changes the order
+        settings.insert(QStringLiteral("max.in.flight.requests.per.connection"), QStringLiteral("1"));
     if (!config.properties.contains(QStringLiteral("partitioner")))
         settings.insert(QStringLiteral("partitioner"), QStringLiteral("murmur2_random"));
     return settings;

@@ -1,6 +1,7 @@
 // What the target will refuse or alter, judged from what both clusters said.
 
 #include "models/base/format.h"
+#include "models/client/bulk_producer.h"
 #include "models/replay/facts.h"
 #include "models/replay/replay_position.h"
 #include "models/replay/text.h"
@@ -143,6 +144,9 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
         add(Level::Warning, Text::tr("The target does not support transactions: after a crash up to %1 messages may "
                                      "arrive twice. None are lost.")
                                 .arg(format::count(kPlainChunkMessages)));
+    if (!transactional && !client::BulkProducer::allowsIdempotence(order.target))
+        add(Level::Warning, Text::tr("The client settings have enable.idempotence=false, so a retry may repeat "
+                                     "messages or change their order, even without a crash."));
     return all;
 }
 

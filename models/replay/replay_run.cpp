@@ -310,6 +310,8 @@ private:
         if (messages > 0 || m_inTransaction) {
             m_tally.sent += messages;
             m_tally.bytes += bytes;
+            if (!m_producer->idempotent())
+                noteUnseenRetries(messages);
             TRY(commit(messages));
         } else {
             m_committed.positions = m_positions;
@@ -317,6 +319,15 @@ private:
         if (jump)
             return restartReader();
         return {};
+    }
+
+    /// The count is stored with the position, so a later run of this replay reports it too.
+    void noteUnseenRetries(qint64 messages) {
+        m_tally.repeatedMax += messages;
+        const QString note = Text::tr("Idempotence was turned off or refused by the target, so a retry may have "
+                                      "repeated messages or changed their order.");
+        if (!m_notes.contains(note))
+            m_notes.append(note);
     }
 
     /// Stores the position, and the rate limit if the user has changed it.

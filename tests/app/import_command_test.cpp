@@ -91,6 +91,41 @@ private slots:
                  said);
     }
 
+    /// The broker stores the first batch but loses its response, so the producer sends it again.
+    void aRetryWithoutIdempotenceIsNotReportedAsOnce_data() {
+        QTest::addColumn<bool>("idempotent");
+        QTest::newRow("idempotent") << true;
+        QTest::newRow("not idempotent") << false;
+    }
+    void aRetryWithoutIdempotenceIsNotReportedAsOnce() {
+        QFETCH(bool, idempotent);
+        ClusterHome home;
+        qunsetenv("SAMSA_BROKER");
+        const auto command = [](const QString& line, const QByteArray& input = {}) {
+            return run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' '), input);
+        };
+        const auto port = ClusterHome::freePorts();
+        QCOMPARE(command(u"cluster up dev --brokers 1 --port %1"_s.arg(port)).code, 0);
+        QCOMPARE(command(u"topic create orders --partitions 1 -y -c dev"_s).code, 0);
+        QCOMPARE(command(u"cluster fault dev lose-response Produce --client shop --nth 1"_s).code, 0);
+        QFile settings(home.path() + u"/shop.properties"_s);
+        QVERIFY(settings.open(QIODevice::WriteOnly));
+        settings.write("client.id=shop\n"); // Faults spare Samsa's own client ID.
+        settings.write(idempotent ? "" : "enable.idempotence=false\n");
+        settings.close();
+
+        const auto sent = command(u"import - --lines -t orders --without-transactions -y -b 127.0.0.1:%1 -F %2"_s.arg(
+                                      QString::number(port), settings.fileName()),
+                                  "one\ntwo\nthree\n");
+        QVERIFY2(sent.code == 0, sent.err);
+        const int stored = command(u"search -q --count -t orders --where value -c dev"_s).out.trimmed().toInt();
+        QVERIFY2(idempotent ? stored == 3 : stored > 3, QByteArray::number(stored));
+        QCOMPARE(sent.err.contains("none was sent twice"), idempotent);
+        QCOMPARE(sent.err.contains("up to 3 may have arrived twice"), !idempotent);
+        QCOMPARE(sent.err.contains("Warning: The client settings have enable.idempotence=false"), !idempotent);
+        QCOMPARE(sent.err.contains("may have repeated messages or changed their order"), !idempotent);
+    }
+
     void importsOnARealCluster() {
         ClusterHome home;
         qunsetenv("SAMSA_BROKER");

@@ -259,6 +259,29 @@ private slots:
         QVERIFY2(said.startsWith(u"partition "_qs), qPrintable(said));
     }
 
+    void aCopyThatWasRefusedIdempotenceSaysWhatMayRepeat() {
+        QVERIFY(sent("abc").startsWith(u"partition "_s));
+        rd_kafka_mock_topic_create(m_cluster, "plain", 1, 1);
+        ReplayMessages change;
+        change.order.source = change.order.target = m_handle->config();
+        change.order.sourceTopic = u"orders"_s;
+        change.order.targetTopic = u"plain"_s;
+        change.order.withoutTransactions = true;
+        change.progress = std::make_shared<replay::ReplayContext>(m_rig->database);
+        const auto plan = m_rig->plan(change).value();
+        const std::vector<rd_kafka_resp_err_t> errors(50, RD_KAFKA_RESP_ERR_CLUSTER_AUTHORIZATION_FAILED);
+        rd_kafka_mock_push_request_errors_array(m_cluster, kInitProducerId, errors.size(), errors.data());
+        const auto applied = m_rig->apply(plan);
+        rd_kafka_mock_clear_request_errors(m_cluster, kInitProducerId);
+        QVERIFY2(applied, qPrintable(applied ? QString() : applied.error().toString()));
+
+        const auto report = change.progress->report.value();
+        QVERIFY(report.tally.sent > 0);
+        QCOMPARE(report.tally.repeatedMax, report.tally.sent);
+        QCOMPARE(report.notes.filter(u"changed their order"_s).size(), 1);
+        QCOMPARE(change.progress->store.find(report.replayId).value()->tally.repeatedMax, report.tally.sent);
+    }
+
     void aRegistryThatComesLaterIsKnown() {
         session::SessionConfig settings;
         settings.key = settings.name = u"mock"_qs;
