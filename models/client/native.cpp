@@ -164,8 +164,8 @@ Error takeStartError(const QString& what, rd_kafka_error_t* error) {
 }
 
 QMap<QString, QString> producerSettings(const ClientConfig& config, bool idempotent) {
-    const bool allowed =
-        idempotent && config.properties.value(QStringLiteral("enable.idempotence")) != QLatin1String("false");
+    const QString wanted = config.properties.value(QStringLiteral("enable.idempotence")).trimmed().toLower();
+    const bool allowed = idempotent && wanted != u"false" && wanted != u"f" && wanted != u"0"; // as librdkafka reads it
     QMap<QString, QString> settings{
         {QStringLiteral("enable.idempotence"), allowed ? QStringLiteral("true") : QStringLiteral("false")},
         {QStringLiteral("acks"), QStringLiteral("all")},
@@ -206,8 +206,9 @@ Error withRouteReason(rd_kafka_t* handle, Error error) {
 }
 
 Error sendError(rd_kafka_t* handle, const rd_kafka_message_t& message) {
-    return withFatalReason(handle, makeError(Attempt::tr("send to %1").arg(text(rd_kafka_topic_name(message.rkt))),
-                                             message.err, rd_kafka_message_errstr(&message)));
+    // Do not ask rd_kafka_message_errstr() for the reason: for a produced message, it returns the unterminated value.
+    return withFatalReason(
+        handle, makeError(Attempt::tr("send to %1").arg(text(rd_kafka_topic_name(message.rkt))), message.err, nullptr));
 }
 
 PropertyValidity judge(const QString& name, const QString& value) {
