@@ -1674,6 +1674,8 @@
     <translation>%1; angekommen: %2</translation></message>
   <message><source>%1; %2 arrived, and up to %3 more may have</source>
     <translation>%1; angekommen: %2, möglicherweise bis zu %3 weitere</translation></message>
+  <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
+    <translation>%1; ohne Idempotenz kann ein erneuter Versuch einige verdoppelt oder umsortiert haben</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 kann nicht mit den Optionen eines Schemas kombiniert werden</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
@@ -10586,6 +10588,10 @@
     <translation>%1. Um jede Zeile unverändert zu senden, verwenden Sie --lines (im Fenster: Lesen als)</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1: %2.</translation></message>
+  <message><source>%1; up to %2 may have arrived twice</source>
+    <translation>%1; bis zu %2 können doppelt angekommen sein</translation></message>
+  <message><source>%1; without idempotence, a retry may have stored it twice</source>
+    <translation>%1; ohne Idempotenz kann ein erneuter Versuch die Nachricht doppelt gespeichert haben</translation></message>
   <message><source>1 message</source>
     <translation>1 Nachricht</translation></message>
   <message><source>1 partition</source>
@@ -10652,8 +10658,8 @@
     <translation>IDs werden unverändert gesendet, daher können die Consumer des Ziels diese Nachrichten nicht dekodieren.</translation></message>
   <message><source>IDs are sent unchanged, so its consumers will misread these messages.</source>
     <translation>IDs werden unverändert gesendet, daher werden die Consumer des Ziels diese Nachrichten falsch lesen.</translation></message>
-  <message><source>Idempotence was turned off or refused by the target, so a retry may have repeated messages or changed their order.</source>
-    <translation>Die Idempotenz war ausgeschaltet oder wurde vom Ziel abgelehnt. Ein erneuter Versuch kann daher Nachrichten verdoppelt oder ihre Reihenfolge geändert haben.</translation></message>
+  <message><source>Idempotence was turned off or refused by the target, so a retry may have repeated messages.</source>
+    <translation>Die Idempotenz war ausgeschaltet oder wurde vom Ziel abgelehnt. Ein erneuter Versuch kann daher Nachrichten verdoppelt haben.</translation></message>
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>Lässt sich eine Nachricht nicht maskieren, stoppt die Kopie, bevor sie gesendet wird.</translation></message>
   <message><source>Import</source>
@@ -10828,6 +10834,8 @@
     <translation>Einige Keys oder Werte (%1) beginnen wie eine Schema-ID, die die Registry der Quelle nicht kennt. Sie werden unverändert kopiert.</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>Einige Nachrichten enthalten U+FFFD. Wenn die Ausgabe von kcat durch jq oder einen Editor lief, gingen dort Binärdaten verloren.</translation></message>
+  <message><source>Some messages may be out of order, because the replay was interrupted or ran without idempotence.</source>
+    <translation>Einige Nachrichten können in anderer Reihenfolge stehen, weil das Replay unterbrochen wurde oder ohne Idempotenz lief.</translation></message>
   <message><source>Some messages may have arrived.</source>
     <translation>Einige Nachrichten können angekommen sein.</translation></message>
   <message><source>Some rows have fewer cells than the header. The missing cells are taken as empty.</source>
@@ -10944,6 +10952,8 @@
     <translation>Dies ist weder ein Offset noch eine Zeit. %1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>Diese Nachricht wurde von der Maskierung zurückgehalten, daher enthält die Datei ihren Inhalt nicht.</translation></message>
+  <message><source>This replay began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
+    <translation>Dieses Replay hat ohne Transaktionen begonnen und wird so fortgesetzt: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
     <translation>Zeitstempel bleiben nicht erhalten: %1 schreibt eigene (message.timestamp.type=LogAppendTime).</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>

@@ -1674,6 +1674,8 @@
     <translation>%1；%2 已送达</translation></message>
   <message><source>%1; %2 arrived, and up to %3 more may have</source>
     <translation>%1；%2 已送达，另有最多 %3 可能已送达</translation></message>
+  <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
+    <translation>%1；未使用幂等性，重试可能已造成部分消息重复或顺序改变</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 不能与 Schema 的选项同时使用</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
@@ -10586,6 +10588,10 @@
     <translation>%1。要原样发送每一行，请使用 --lines（窗口中为“读取方式”）</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1：%2。</translation></message>
+  <message><source>%1; up to %2 may have arrived twice</source>
+    <translation>%1；最多可能有 %2 条重复到达</translation></message>
+  <message><source>%1; without idempotence, a retry may have stored it twice</source>
+    <translation>%1；未使用幂等性，重试可能已将该消息存储两次</translation></message>
   <message><source>1 message</source>
     <translation>1 条消息</translation></message>
   <message><source>1 partition</source>
@@ -10652,8 +10658,8 @@
     <translation>ID 按原样发送，因此目标的消费者无法解码这些消息。</translation></message>
   <message><source>IDs are sent unchanged, so its consumers will misread these messages.</source>
     <translation>ID 按原样发送，因此目标的消费者会误读这些消息。</translation></message>
-  <message><source>Idempotence was turned off or refused by the target, so a retry may have repeated messages or changed their order.</source>
-    <translation>幂等性已关闭或被目标拒绝，因此重试可能已造成消息重复或顺序改变。</translation></message>
+  <message><source>Idempotence was turned off or refused by the target, so a retry may have repeated messages.</source>
+    <translation>幂等性已关闭或被目标拒绝，因此重试可能已造成消息重复。</translation></message>
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>如果某条消息无法脱敏，复制会在发送该消息之前停止。</translation></message>
   <message><source>Import</source>
@@ -10828,6 +10834,8 @@
     <translation>部分键或值（%1）的开头像是源端 Registry 不认识的 Schema ID。它们将按原样复制。</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>部分消息包含 U+FFFD。如果 kcat 的输出经过了 jq 或编辑器，二进制数据已在那时丢失。</translation></message>
+  <message><source>Some messages may be out of order, because the replay was interrupted or ran without idempotence.</source>
+    <translation>由于重放曾被中断或未使用幂等性，部分消息的顺序可能已改变。</translation></message>
   <message><source>Some messages may have arrived.</source>
     <translation>部分消息可能已送达。</translation></message>
   <message><source>Some rows have fewer cells than the header. The missing cells are taken as empty.</source>
@@ -10944,6 +10952,8 @@
     <translation>这既不是偏移量也不是时间。%1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>此消息因脱敏而被隐去，文件中没有其内容。</translation></message>
+  <message><source>This replay began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
+    <translation>此重放开始时未使用事务，并将按此方式继续：崩溃后最多可能有 %1 条消息重复到达，但不会丢失。</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
     <translation>时间戳不会保留：%1 会写入自己的时间戳（message.timestamp.type=LogAppendTime）。</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>

@@ -59,7 +59,7 @@ void addSendingOptions(CLI::App& cli, replay::Request& request) {
     cli.add_flag("--without-transactions", request.withoutTransactions,
                  "do not use transactions: consumers see messages sooner, but a crash may repeat some");
     cli.add_option("--id", request.id,
-                   "a name for this run; running it again under the same name never sends anything twice");
+                   "a name for this run; running it again under the same name continues it, and never starts over");
     cli.add_flag("--plan,--dry-run", request.planOnly,
                  "print the plan, with a preview of the first messages, without sending anything");
     cli.add_flag("-y,--yes", request.yes, "do not ask for confirmation");

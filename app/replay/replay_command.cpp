@@ -233,11 +233,15 @@ public:
             return pipeline.plan(change);
         }());
         if (std::ranges::all_of(m_context->parts, &models::replay::Prepared::done)) {
-            qint64 sent = 0;
-            for (const auto& part : std::as_const(m_context->parts))
+            qint64 sent = 0, repeatedMax = 0;
+            for (const auto& part : std::as_const(m_context->parts)) {
                 sent += part.earlier->tally.sent;
+                repeatedMax += part.earlier->tally.repeatedMax;
+            }
             printLines(u"%1 is done: %2 %3 arrived, and nothing is sent again"_qs.arg(
                 order.id, format::count(sent), sent == 1 ? u"message"_qs : u"messages"_qs));
+            if (repeatedMax > 0)
+                printLines(u"up to %1 may have arrived twice"_qs.arg(format::count(repeatedMax)));
             return kOk;
         }
         printPlan(plan);

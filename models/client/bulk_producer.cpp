@@ -2,6 +2,7 @@
 
 #include "models/base/reason.h"
 #include "models/client/native.h"
+#include "models/client/producer.h"
 
 #include <algorithm>
 #include <mutex>
@@ -116,10 +117,6 @@ BulkProducer::~BulkProducer() {
             if (other != nullptr)
                 rd_kafka_topic_destroy(other);
     });
-}
-
-bool BulkProducer::allowsIdempotence(const ClientConfig& config) {
-    return native::producerSettings(config, true).value(QStringLiteral("enable.idempotence")) == u"true";
 }
 
 bool BulkProducer::transactional() const {

@@ -27,9 +27,6 @@ public:
     BulkProducer(const BulkProducer&) = delete;
     BulkProducer& operator=(const BulkProducer&) = delete;
 
-    /// Whether the user's settings leave idempotence on. The cluster may still refuse it.
-    static bool allowsIdempotence(const ClientConfig& config);
-
     [[nodiscard]] bool transactional() const;
     /// If not, the client library's retries may repeat or reorder messages, and it does not report when they do.
     [[nodiscard]] bool idempotent() const;

@@ -31,6 +31,10 @@ struct Producer::Private {
     std::thread poller;
 };
 
+bool allowsIdempotence(const ClientConfig& config) {
+    return native::producerSettings(config, true).value(QStringLiteral("enable.idempotence")) == u"true";
+}
+
 bool mayNotBeIdempotent(const Error& error) {
     return error.kafkaCode == RD_KAFKA_RESP_ERR_CLUSTER_AUTHORIZATION_FAILED ||
            error.kafkaCode == RD_KAFKA_RESP_ERR_UNSUPPORTED_VERSION ||

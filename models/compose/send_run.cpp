@@ -164,9 +164,11 @@ Result<QString> runSend(const SendMessages& change, qint64 messageBytesMax, cons
         return sendSingle(change, approved, context);
     control.setRate(draft.rate);
     qint64 uncertain = 0;
+    bool wasIdempotent = true;
     const auto send = [&](bool idempotent) -> Result<void> {
         const auto producer = TRY(client::BulkProducer::open(approved, context.cluster().config,
                                                              {draft.topic, {}, messageBytesMax, idempotent}));
+        wasIdempotent = producer->idempotent();
         PortionSender sender(change, *producer);
         auto done = sender.run();
         uncertain = sender.uncertain();
@@ -177,8 +179,13 @@ Result<QString> runSend(const SendMessages& change, qint64 messageBytesMax, cons
         done = send(false);
     const qint64 sent = control.progress().tally.sent;
     const QString share = Text::tr("%1 of %2").arg(format::count(sent), topics::messagesText(draft.count));
-    if (done)
-        return sent == draft.count ? topics::messagesText(sent) : Text::tr("stopped after %1 had arrived").arg(share);
+    if (done) {
+        const QString outcome =
+            sent == draft.count ? topics::messagesText(sent) : Text::tr("stopped after %1 had arrived").arg(share);
+        return wasIdempotent || sent == 0
+                   ? outcome
+                   : Text::tr("%1; without idempotence, a retry may have repeated or reordered some").arg(outcome);
+    }
     Error error = done.error();
     error.why =
         uncertain > 0

@@ -1,7 +1,7 @@
 // What the target will refuse or alter, judged from what both clusters said.
 
 #include "models/base/format.h"
-#include "models/client/bulk_producer.h"
+#include "models/client/producer.h"
 #include "models/replay/facts.h"
 #include "models/replay/replay_position.h"
 #include "models/replay/text.h"
@@ -140,11 +140,15 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
             Text::tr(
                 "Without transactions, as requested: after a crash up to %1 messages may arrive twice. None are lost.")
                 .arg(format::count(kPlainChunkMessages)));
+    else if (target.transactions.value_or(true))
+        add(Level::Warning, Text::tr("This replay began without transactions and continues that way: after a crash up "
+                                     "to %1 messages may arrive twice. None are lost.")
+                                .arg(format::count(kPlainChunkMessages)));
     else
         add(Level::Warning, Text::tr("The target does not support transactions: after a crash up to %1 messages may "
                                      "arrive twice. None are lost.")
                                 .arg(format::count(kPlainChunkMessages)));
-    if (!transactional && !client::BulkProducer::allowsIdempotence(order.target))
+    if (!transactional && !client::allowsIdempotence(order.target))
         add(Level::Warning, Text::tr("The client settings have enable.idempotence=false, so a retry may repeat "
                                      "messages or change their order, even without a crash."));
     return all;

@@ -198,15 +198,20 @@ Result<QString> ProduceMessage::apply(const client::ApprovedPlan& approved, oper
         const auto producer = TRY(client::Producer::open(approved, context.cluster().config, idempotent));
         return producer->send({topic, partition, key, value, headers, timestampMs}).result();
     };
-    auto arrived = send(true);
-    if (!arrived && client::mayNotBeIdempotent(arrived.error()))
+    bool idempotent = client::allowsIdempotence(context.cluster().config);
+    auto arrived = send(idempotent);
+    if (!arrived && idempotent && client::mayNotBeIdempotent(arrived.error())) {
+        idempotent = false;
         arrived = send(false);
+    }
     if (!arrived)
         return std::unexpected(arrived.error());
     if (delivery)
         *delivery = *arrived;
-    return Text::tr("partition %1, offset %2").arg(arrived->partition).arg(arrived->offset) + u'\n' +
-           messageLink(context.cluster(), topic, arrived->partition, arrived->offset);
+    QString place = Text::tr("partition %1, offset %2").arg(arrived->partition).arg(arrived->offset);
+    if (!idempotent)
+        place = Text::tr("%1; without idempotence, a retry may have stored it twice").arg(place);
+    return place + u'\n' + messageLink(context.cluster(), topic, arrived->partition, arrived->offset);
 }
 
 Result<operations::Verified> ProduceMessage::verify(const operations::Plan&, operations::Context&) const {

@@ -91,9 +91,13 @@ Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, oper
     }
     progress->report = TRY(run(approved, progress->parts, progress->store, progress->control));
     const auto& tally = progress->report->tally;
-    if (!progress->report->finished)
-        return Text::tr("stopped after %1; it can be continued").arg(topics::messagesText(tally.sent));
-    return Text::tr("%1 arrived, %2").arg(topics::messagesText(tally.sent), format::bytes(tally.bytes));
+    const QString sent = topics::messagesText(tally.sent);
+    const QString outcome = progress->report->finished
+                                ? Text::tr("%1 arrived, %2").arg(sent, format::bytes(tally.bytes))
+                                : Text::tr("stopped after %1; it can be continued").arg(sent);
+    return tally.repeatedMax == 0
+               ? outcome
+               : Text::tr("%1; up to %2 may have arrived twice").arg(outcome, format::count(tally.repeatedMax));
 }
 
 Result<operations::Verified> ReplayMessages::verify(const operations::Plan&, operations::Context&) const {

@@ -4,6 +4,7 @@
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_run.h"
 #include "models/replay/target_topic.h"
+#include "models/replay/text.h"
 
 #include <QElapsedTimer>
 
@@ -94,6 +95,9 @@ Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, 
     // Until now a finished topic counted as stopped, so that the same request would not send it again.
     if (total.finished && !parts.first().order.decided.group.isEmpty())
         TRY(store.setDone(ids));
+    if (!total.transactional && total.tally.repeatedMax > 0)
+        total.notes.append(Text::tr(
+            "Some messages may be out of order, because the replay was interrupted or ran without idempotence."));
     total.notes.removeDuplicates();
     total.elapsedMs = elapsed.elapsed();
     return total;

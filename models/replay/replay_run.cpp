@@ -323,9 +323,10 @@ private:
 
     /// The count is stored with the position, so a later run of this replay reports it too.
     void noteUnseenRetries(qint64 messages) {
-        m_tally.repeatedMax += messages;
-        const QString note = Text::tr("Idempotence was turned off or refused by the target, so a retry may have "
-                                      "repeated messages or changed their order.");
+        // A crash may have counted these messages already.
+        m_tally.repeatedMax += std::clamp<qint64>(m_order.offsetCount() - m_tally.repeatedMax, 0, messages);
+        const QString note =
+            Text::tr("Idempotence was turned off or refused by the target, so a retry may have repeated messages.");
         if (!m_notes.contains(note))
             m_notes.append(note);
     }

@@ -15,6 +15,10 @@ using tests::samsa;
 
 class ImportCommandTest : public QObject {
     Q_OBJECT
+    static auto command(const QString& line, const QByteArray& input = {}) {
+        return run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' '), input);
+    }
+
 private slots:
     void sendsAndImportsWithTheTopicsSchema() {
         ClusterHome home;
@@ -101,9 +105,6 @@ private slots:
         QFETCH(bool, idempotent);
         ClusterHome home;
         qunsetenv("SAMSA_BROKER");
-        const auto command = [](const QString& line, const QByteArray& input = {}) {
-            return run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' '), input);
-        };
         const auto port = ClusterHome::freePorts();
         QCOMPARE(command(u"cluster up dev --brokers 1 --port %1"_s.arg(port)).code, 0);
         QCOMPARE(command(u"topic create orders --partitions 1 -y -c dev"_s).code, 0);
@@ -111,19 +112,45 @@ private slots:
         QFile settings(home.path() + u"/shop.properties"_s);
         QVERIFY(settings.open(QIODevice::WriteOnly));
         settings.write("client.id=shop\n"); // Faults spare Samsa's own client ID.
-        settings.write(idempotent ? "" : "enable.idempotence=false\n");
+        settings.write(idempotent ? "" : "enable.idempotence=False\n");
         settings.close();
 
-        const auto sent = command(u"import - --lines -t orders --without-transactions -y -b 127.0.0.1:%1 -F %2"_s.arg(
-                                      QString::number(port), settings.fileName()),
-                                  "one\ntwo\nthree\n");
+        const QString target = u"-b 127.0.0.1:%1 -F %2"_s.arg(QString::number(port), settings.fileName());
+        const QString import = u"import - --lines -t orders --without-transactions --id once -y "_s + target;
+        const QByteArray lines = "one\ntwo\nthree\n";
+        const auto sent = command(import, lines);
         QVERIFY2(sent.code == 0, sent.err);
         const int stored = command(u"search -q --count -t orders --where value -c dev"_s).out.trimmed().toInt();
         QVERIFY2(idempotent ? stored == 3 : stored > 3, QByteArray::number(stored));
         QCOMPARE(sent.err.contains("none was sent twice"), idempotent);
         QCOMPARE(sent.err.contains("up to 3 may have arrived twice"), !idempotent);
         QCOMPARE(sent.err.contains("Warning: The client settings have enable.idempotence=false"), !idempotent);
-        QCOMPARE(sent.err.contains("may have repeated messages or changed their order"), !idempotent);
+        QCOMPARE(sent.err.contains("may be out of order"), !idempotent);
+        QCOMPARE(command(u"audit list --json -c dev"_s).out.contains("may have arrived twice"), !idempotent);
+        QCOMPARE(command(import, lines).err.contains("may have arrived twice"), !idempotent);
+
+        for (const int count : {1, 2}) {
+            const auto composed = command(u"send one -t orders -y --generate %1 "_s.arg(count) + target);
+            QVERIFY2(composed.code == 0, composed.err);
+            QCOMPARE((composed.out + composed.err).contains("without idempotence"), !idempotent);
+        }
+    }
+
+    void aRefusedMessageIsReportedByItsReasonNotItsValue() {
+        ClusterHome home;
+        qunsetenv("SAMSA_BROKER");
+        QCOMPARE(command(u"cluster up dev --brokers 1 --port %1"_s.arg(ClusterHome::freePorts())).code, 0);
+        QCOMPARE(command(u"topic create orders --partitions 1 -y -c dev"_s).code, 0);
+        QCOMPARE(command(u"topic set orders message.timestamp.before.max.ms=1000 -y -c dev"_s).code, 0);
+        for (const int count : {1, 2}) { // One message and several take different producers.
+            const auto refused =
+                command(u"send planted -t orders --timestamp 2020-01-01T00:00 -y -c dev --generate %1"_s.arg(count));
+            QVERIFY(refused.code != 0);
+            const QByteArray failure = refused.err.trimmed().split('\n').last();
+            QVERIFY2(failure.contains("Broker: ") && !failure.contains("planted"), refused.err);
+        }
+        const QByteArray audited = command(u"audit list --json -c dev"_s).out;
+        QVERIFY2(audited.contains("Invalid timestamp") && !audited.contains("planted"), audited);
     }
 
     void importsOnARealCluster() {

@@ -114,7 +114,7 @@ int PlainLabel::heightAt(int width) const {
 
 PlainLabel* PlainLabel::lines(int most) {
     m_linesMax = most;
-    m_shrinkable = true;
+    m_shrinkable = most > 0;
     setWordWrap(true);
     updateGeometry();
     return this;

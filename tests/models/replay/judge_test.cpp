@@ -130,6 +130,14 @@ private slots:
         QVERIFY(!says(findings, Level::Note, "arrives once"));
     }
 
+    void onlyATargetWithoutTransactionsIsSaidToLackThem() {
+        auto facts = target();
+        facts.transactions = true;
+        QVERIFY(says(judge(order(), source(), facts, false, kNow), Level::Warning, "began without transactions"));
+        facts.transactions = false;
+        QVERIFY(says(judge(order(), source(), facts, false, kNow), Level::Warning, "does not support transactions"));
+    }
+
     void rangesAreJoined() {
         const QList<Range> wanted{{0, 1, 8}, {1, 0, 2}};
         QCOMPARE(joined({{1, 0, 2}, {0, 5, 8}, {0, 1, 5}, {0, 3, 4}, {2, 7, 7}}), wanted);

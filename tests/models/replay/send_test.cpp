@@ -278,7 +278,7 @@ private slots:
         const auto report = change.progress->report.value();
         QVERIFY(report.tally.sent > 0);
         QCOMPARE(report.tally.repeatedMax, report.tally.sent);
-        QCOMPARE(report.notes.filter(u"changed their order"_s).size(), 1);
+        QCOMPARE(report.notes.filter(u"refused by the target"_s).size(), 1);
         QCOMPARE(change.progress->store.find(report.replayId).value()->tally.repeatedMax, report.tally.sent);
     }
 
