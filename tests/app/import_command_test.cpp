@@ -145,9 +145,11 @@ private slots:
         for (const int count : {1, 2}) { // One message and several take different producers.
             const auto refused =
                 command(u"send planted -t orders --timestamp 2020-01-01T00:00 -y -c dev --generate %1"_s.arg(count));
-            QVERIFY(refused.code != 0);
             const QByteArray failure = refused.err.trimmed().split('\n').last();
-            QVERIFY2(failure.contains("Broker: ") && !failure.contains("planted"), refused.err);
+            // librdkafka reports INVALID_RECORD instead if several records of one batch are refused.
+            const bool isOneBatch = count > 1 && failure.contains("failed to validate record");
+            QVERIFY2((isOneBatch || failure.contains("Invalid timestamp")) && !failure.contains("planted"), refused.err);
+            QCOMPARE(refused.code, isOneBatch ? 2 : 1);
         }
         const QByteArray audited = command(u"audit list --json -c dev"_s).out;
         QVERIFY2(audited.contains("Invalid timestamp") && !audited.contains("planted"), audited);

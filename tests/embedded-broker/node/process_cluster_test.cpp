@@ -23,11 +23,10 @@ std::string numbered(int from, int to) {
 }
 
 /// The producer is idempotent because the tests compare the exact order. Without that, a batch that the leader refuses
-/// while too few replicas are in sync is retried after the next batch was accepted. The timeout allows for a paused
-/// broker, on which librdkafka waits ten seconds for each connection.
+/// while too few replicas are in sync is retried after the next batch was accepted.
 ProcessCluster::Output produce(const ProcessCluster& cluster, const std::string& topic, const std::string& lines) {
     return ProcessCluster::run({"kcat", "-P", "-b", cluster.bootstrap(), "-t", topic, "-K:", "-X", "acks=all", "-X",
-                                "enable.idempotence=true", "-X", "message.timeout.ms=25000"},
+                                "enable.idempotence=true", "-X", "message.timeout.ms=20000"},
                                lines);
 }
 

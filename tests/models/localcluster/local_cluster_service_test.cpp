@@ -7,6 +7,7 @@
 #include "tests/support/cluster_home.h"
 #include "tests/support/loopback.h"
 #include "tests/support/test_registry.h"
+#include "tests/support/wide_reasons.h"
 
 #include <QDir>
 #include <QFile>
@@ -379,4 +380,3 @@ private slots:
 
 SAMSA_TEST(LocalClusterServiceTest)
 #include "local_cluster_service_test.moc"
-#include "tests/support/wide_reasons.h"
