@@ -10971,9 +10971,9 @@
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>Unbekannte Kodierung „%1“ für „%2“. Verwenden Sie base64, oder lassen Sie sie weg.</translation></message>
   <message><source>Up to %1 of these messages had already been sent back by %2 (replay %3): they will be duplicated.</source>
-    <translation>Bis zu %1 dieser Nachrichten hat %2 bereits zurückgesendet (Replay %3): Sie werden dupliziert.</translation></message>
+    <translation>Bis zu %1 dieser Nachrichten wurden bis %2 bereits zurückgesendet (Replay %3): Sie werden dupliziert.</translation></message>
   <message><source>Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.</source>
-    <translation>Bis zu %1 dieser Nachrichten hat %3 bereits an %2 gesendet (Replay %4): Sie werden dupliziert.</translation></message>
+    <translation>Bis zu %1 dieser Nachrichten wurden bis %3 bereits an %2 gesendet (Replay %4): Sie werden dupliziert.</translation></message>
   <message><source>Values without a schema ID, such as plain text or JSON, would be sent as they are, and its consumers may fail on them.</source>
     <translation>Werte ohne Schema-ID, etwa reiner Text oder JSON, würden unverändert gesendet, und die Consumer können daran scheitern.</translation></message>
   <message><source>With one partition, the partitioner makes no difference.</source>

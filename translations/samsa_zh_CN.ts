@@ -10971,9 +10971,9 @@
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>“%2”的编码“%1”未知。请使用 base64，或省略此项。</translation></message>
   <message><source>Up to %1 of these messages had already been sent back by %2 (replay %3): they will be duplicated.</source>
-    <translation>这些消息中最多有 %1 条已由 %2 发回（重放 %3）：它们将重复。</translation></message>
+    <translation>这些消息中最多有 %1 条已在 %2 之前发回（重放 %3）：它们将重复。</translation></message>
   <message><source>Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.</source>
-    <translation>这些消息中最多有 %1 条已由 %3 发送到 %2（重放 %4）：它们将重复。</translation></message>
+    <translation>这些消息中最多有 %1 条已在 %3 之前发送到 %2（重放 %4）：它们将重复。</translation></message>
   <message><source>Values without a schema ID, such as plain text or JSON, would be sent as they are, and its consumers may fail on them.</source>
     <translation>没有 Schema ID 的值（如纯文本或 JSON）将按原样发送，消费者可能因此出错。</translation></message>
   <message><source>With one partition, the partitioner makes no difference.</source>
