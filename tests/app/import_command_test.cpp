@@ -148,7 +148,8 @@ private slots:
             const QByteArray failure = refused.err.trimmed().split('\n').last();
             // librdkafka reports INVALID_RECORD instead if several records of one batch are refused.
             const bool isOneBatch = count > 1 && failure.contains("failed to validate record");
-            QVERIFY2((isOneBatch || failure.contains("Invalid timestamp")) && !failure.contains("planted"), refused.err);
+            QVERIFY2((isOneBatch || failure.contains("Invalid timestamp")) && !failure.contains("planted"),
+                     refused.err);
             QCOMPARE(refused.code, isOneBatch ? 2 : 1);
         }
         const QByteArray audited = command(u"audit list --json -c dev"_s).out;

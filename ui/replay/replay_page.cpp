@@ -359,7 +359,10 @@ void ReplayPage::end() {
     m_countsAll = false;
     const bool failed = !*task->outcome && task->outcome->error().code != models::ErrorCode::Cancelled;
     m_plainOffered = !*task->outcome && task->context->control.progress().noTransactions;
-    m_result->setInk(failed ? theme::Ink::Bad : task->isFinished() ? theme::Ink::Good : theme::Ink::Secondary);
+    m_result->setInk(failed                    ? theme::Ink::Bad
+                     : task->mayHaveRepeated() ? theme::Ink::Warn
+                     : task->isFinished()      ? theme::Ink::Good
+                                               : theme::Ink::Secondary);
     m_result->setText(m_taskEdits == m_edits ? task->text() : QString());
     if (task->isFinished() && m_taskEdits == m_edits) {
         const bool wasTrial = task->plan.change.as<ReplayMessages>()->order.options.limit > 0;

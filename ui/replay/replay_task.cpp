@@ -74,7 +74,9 @@ shell::TaskProgress statusOf(const ReplayTask& task) {
             .finished = true,
             .outcome = {
                 TaskText::tr("%1: %2").arg(task.isFinished() ? task.plan.doneText : task.plan.title, outcome->verified),
-                task.isFinished() ? theme::Tone::Good : theme::Tone::Neutral}};
+                task.mayHaveRepeated() ? theme::Tone::Warn
+                : task.isFinished()    ? theme::Tone::Good
+                                       : theme::Tone::Neutral}};
 }
 
 } // namespace

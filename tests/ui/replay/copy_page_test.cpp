@@ -424,6 +424,24 @@ private slots:
         VERIFY_ON(at, at->start() && at->ends());
         VERIFY_ON(at, at->said().contains(u"none was sent twice") && at->said().contains(u"5 message(s) arrived"));
         QVERIFY(!at->action("plain")->isVisible());
+        QCOMPARE(at->context.tasks.last().progress().outcome.tone, ui::theme::Tone::Good);
+
+        // Without idempotence, duplicates cannot be ruled out, so the outcome is a warning.
+        auto& session = *m_sites[u"lonely"_s]->session;
+        auto config = session.config().client;
+        config.set(u"enable.idempotence"_s, u"false"_s);
+        session.setClientConfig(config);
+        connectSite(u"lonely"_s);
+        const QString two = m_selections.put({u"imported"_s, u"2 selected messages"_s, {{0, 1, 3}}, 2});
+        at = open({u"lonely"_s,
+                   u"copy"_s,
+                   u"copy"_s,
+                   {{u"source"_s, u"here"_s}, {u"topic"_s, u"imported"_s}, {u"selection"_s, two}}});
+        VERIFY_ON(at, at->getsPlan());
+        at->action("plain")->trigger();
+        VERIFY_ON(at, at->comesToSay(u"enable.idempotence=false"_s));
+        VERIFY_ON(at, at->start() && at->ends() && at->said().contains(u"Up to 2 may have arrived twice"));
+        QCOMPARE(at->context.tasks.last().progress().outcome.tone, ui::theme::Tone::Warn);
     }
 
     void aSelectionThatIsGoneSendsNothing() {
