@@ -30,9 +30,10 @@ const common::Properties kNear{
     {"socket.timeout.ms", "5000"},
     {"enable.sparse.connections", "false"}, // to all brokers at once: it takes a second to find another one
     {"log_level", "3"}};
-/// In order, but not idempotent: the same record twice says nothing else, and an id for the producer costs half a
-/// second at the start.
+/// An attempt that arrives late must not undo a later change. The brokers drop it as a duplicate if it was repeated,
+/// and refuse it if it timed out, because librdkafka then raises the producer's epoch.
 const common::Properties kProducer{{"acks", "all"},
+                                   {"enable.idempotence", "true"},
                                    {"max.in.flight.requests.per.connection", "1"},
                                    {"linger.ms", "0"},
                                    {"message.timeout.ms", std::to_string(kAppendTimeoutMs)},
@@ -194,20 +195,34 @@ bool isUnknownTopic(rd_kafka_resp_err_t error) {
 
 } // namespace
 
-broker::Result<SchemaStore::Opened> SchemasTopic::open(int replicas, std::chrono::seconds patience) {
+broker::Result<void> SchemasTopic::replaceProducer() {
     auto conf = TRY(common::makeConf({&kNear, &kProducer, &m_client}));
     rd_kafka_conf_set_dr_msg_cb(conf.get(), delivered);
     auto client = TRY(common::makeClient(RD_KAFKA_PRODUCER, std::move(conf)));
     m_producer = std::move(client);
+    m_topicId.clear();
+    return {};
+}
+
+broker::Result<SchemaStore::Opened> SchemasTopic::open(int replicas, std::chrono::seconds patience) {
+    // The producer is kept as long as it works, because a new one would not fence its late writes.
+    if (!m_producer || rd_kafka_fatal_error(m_producer.get(), nullptr, 0) != RD_KAFKA_RESP_ERR_NO_ERROR)
+        TRY(replaceProducer());
     const auto begun = Clock::now();
     bool created = false;
     for (;;) {
         auto [error, why] = createTopic(m_producer.get(), replicas);
         created = created || error == RD_KAFKA_RESP_ERR_NO_ERROR;
         if (error == RD_KAFKA_RESP_ERR_NO_ERROR || error == RD_KAFKA_RESP_ERR_TOPIC_ALREADY_EXISTS) {
-            const Topic topic(rd_kafka_topic_new(m_producer.get(), kName, nullptr));
+            Topic topic(rd_kafka_topic_new(m_producer.get(), kName, nullptr));
             findLeader(m_producer.get(), topic.get());
             if (const auto id = describeTopicId(m_producer.get(), 5'000); id && !id->empty()) {
+                if (!m_topicId.empty() && *id != m_topicId) { // The producer's sequence belongs to the deleted topic.
+                    topic.reset();
+                    TRY(replaceProducer());
+                    continue;
+                }
+                m_topicId = *id;
                 if (!created && !setCompacted(m_producer.get()))
                     broker::log::warning("registry", "cannot set cleanup.policy=compact on {}: check that it has it",
                                          kName);

@@ -45,8 +45,11 @@ public:
     broker::Result<std::int64_t> read(const std::function<void(const Entry&)>& take) override;
 
 private:
+    broker::Result<void> replaceProducer();
+
     const common::Properties m_client;
     common::Handle m_producer;
+    std::string m_topicId; ///< of the topic that m_producer writes to; empty until it has been opened
 };
 
 } // namespace app::registry
