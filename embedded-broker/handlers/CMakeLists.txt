@@ -1,7 +1,7 @@
 # broker_handlers: see README.md beside this file.
 samsa_library(broker_handlers
   SOURCES
-    handler.cpp register.cpp request_order.cpp dispatch.cpp session.cpp image_waiters.cpp topic_answers.cpp
+    handler.cpp register.cpp request_limits.cpp request_order.cpp dispatch.cpp session.cpp image_waiters.cpp topic_answers.cpp
     group_error_codes.cpp group_handlers.cpp find_coordinator.cpp join_group.cpp sync_group.cpp heartbeat.cpp leave_group.cpp
     offset_commit.cpp offset_fetch.cpp offset_delete.cpp describe_groups.cpp list_groups.cpp delete_groups.cpp
     consumer_group_describe.cpp consumer_group_heartbeat.cpp

@@ -2,7 +2,6 @@
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/injected_errors.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/handlers/topic_answers.h"
 #include "embedded-broker/handlers/transaction_error_codes.h"
 #include "embedded-broker/handlers/transaction_handlers.h"
@@ -145,11 +144,6 @@ void fromBroker(BrokerContext& broker, const Request<protocol::AddPartitionsToTx
 }
 
 void handle(BrokerContext& broker, Request<protocol::AddPartitionsToTxnRequest> request) {
-    std::uint64_t copied = copiedNameBytes(request->v3AndBelowTopics);
-    for (const auto& transaction : request->transactions)
-        copied += copiedNameBytes(transaction.topics);
-    if (refusedAsTooLarge(request, copied))
-        return;
     if (request.version() < kBrokersFrom)
         return fromClient(broker, request);
     fromBroker(broker, request);

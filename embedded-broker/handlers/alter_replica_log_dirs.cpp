@@ -2,7 +2,6 @@
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/protocol/messages/alter_replica_log_dirs_request.h"
 #include "embedded-broker/protocol/messages/alter_replica_log_dirs_response.h"
 #include "embedded-broker/storage/checkpoint_files.h"
@@ -26,11 +25,6 @@ KafkaError moveReplica(const BrokerContext& broker, const TopicPartition& tp, co
 }
 
 void handle(BrokerContext& broker, const Request<protocol::AlterReplicaLogDirsRequest>& request) {
-    std::uint64_t copied = 0;
-    for (const auto& directory : request->dirs)
-        copied += copiedNameBytes(directory.topics, directory.path.size());
-    if (refusedAsTooLarge(request, copied))
-        return;
     const bool allowed = Access(broker, request.origin()).cluster(Operation::Alter);
     std::map<TopicPartition, std::string> targets; // the last one named counts
     for (const auto& directory : request->dirs)

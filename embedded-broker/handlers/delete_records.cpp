@@ -2,7 +2,6 @@
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/protocol/messages/delete_records_request.h"
 #include "embedded-broker/protocol/messages/delete_records_response.h"
 
@@ -22,8 +21,6 @@ struct PendingDeletions {
 };
 
 void handle(BrokerContext& broker, Request<protocol::DeleteRecordsRequest> request) {
-    if (refusedAsTooLarge(request, copiedNameBytes(request->topics)))
-        return;
     auto waiting = std::make_shared<PendingDeletions>(PendingDeletions{request, {}, 1});
     auto& topics = waiting->response.topics;
     const Access access(broker, request.origin());

@@ -2,7 +2,6 @@
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/protocol/messages/describe_log_dirs_request.h"
 #include "embedded-broker/protocol/messages/describe_log_dirs_response.h"
 
@@ -23,8 +22,6 @@ Offset futureLag(const storage::Log& log, std::uint64_t copiedBytes) {
 }
 
 void handle(BrokerContext& broker, Request<protocol::DescribeLogDirsRequest> request) {
-    if (refusedAsTooLarge(request, request->topics ? copiedNameBytes(*request->topics) : 0))
-        return;
     protocol::DescribeLogDirsResponse response;
     if (!Access(broker, request.origin()).cluster(Operation::Describe)) {
         response.errorCode = protocol::code(protocol::KafkaError::ClusterAuthorizationFailed);

@@ -10,8 +10,6 @@ namespace broker::handlers {
 namespace {
 
 void handle(BrokerContext& broker, Request<protocol::DescribeProducersRequest> request) {
-    if (refusedAsTooLarge(request, copiedNameBytes(request->topics)))
-        return;
     protocol::DescribeProducersResponse response;
     const Access access(broker, request.origin());
     RepeatLimit<const void*> repeats;

@@ -1,6 +1,7 @@
 #include "embedded-broker/handlers/dispatch.h"
 
 #include "embedded-broker/handlers/api_versions.h"
+#include "embedded-broker/handlers/request_limits.h"
 
 #include <fmt/format.h>
 
@@ -29,7 +30,7 @@ void dispatchAs(BrokerContext& broker, Role role, RequestContext request) {
 
 void dispatch(BrokerContext& broker, const std::shared_ptr<const Origin>& origin, Slice frame, std::unique_ptr<ReplyPath> path) {
     protocol::Reader reader(frame);
-    auto header = protocol::decodeRequestHead(reader);
+    auto header = admitRequest(broker, reader);
     if (!header)
         return path->refuse(header.error().message);
     RequestContext request(std::move(*header), origin, std::move(frame), reader.position(), broker.scheduler.now(), std::move(path));

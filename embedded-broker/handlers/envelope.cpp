@@ -3,6 +3,7 @@
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/dispatch.h"
 #include "embedded-broker/handlers/register.h"
+#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/metadata/quorum_controller.h"
 #include "embedded-broker/protocol/kafka_error.h"
 #include "embedded-broker/protocol/messages/default_principal_data.h"
@@ -68,7 +69,7 @@ void handleEnvelope(BrokerContext& broker, Request<protocol::EnvelopeRequest> re
         return answer(request, KafkaError::NotController);
     const Slice inner = request->requestData;
     protocol::Reader reader(inner);
-    auto head = protocol::decodeRequestHead(reader);
+    auto head = admitRequest(broker, reader);
     if (!head)
         return answer(request, KafkaError::InvalidRequest);
     const auto* entry = broker.table.find(Role::Broker, head->apiKey);

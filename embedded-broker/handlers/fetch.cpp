@@ -7,7 +7,6 @@
 #include "embedded-broker/handlers/replica_selector.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/protocol/messages/fetch_request.h"
 #include "embedded-broker/protocol/messages/fetch_response.h"
 
@@ -265,8 +264,6 @@ void injectFetchErrors(const RequestContext& request, ServerFetchSession& sessio
 }
 
 void handle(BrokerContext& broker, Request<protocol::FetchRequest> request) {
-    if (refusedAsTooLarge(request, copiedNameBytes(request->topics) + copiedNameBytes(request->forgottenTopicsData)))
-        return;
     const std::int16_t version = request.version();
     const bool ids = version >= kFetchByIdFrom;
     const NodeId asked = version >= 15 ? request->replicaState.replicaId : request->replicaId;

@@ -5,7 +5,6 @@
 #include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/protocol/messages/list_offsets_request.h"
 #include "embedded-broker/protocol/messages/list_offsets_response.h"
 #include "embedded-broker/storage/timestamp_search.h"
@@ -157,8 +156,6 @@ void goOn(BrokerContext& broker, std::shared_ptr<PendingLookups> waiting, std::s
 }
 
 void handle(BrokerContext& broker, Request<protocol::ListOffsetsRequest> request) {
-    if (refusedAsTooLarge(request, copiedNameBytes(request->topics)))
-        return;
     const auto waiting = std::make_shared<PendingLookups>(request);
     auto& response = waiting->response;
     const Access access(broker, request.origin());

@@ -6,7 +6,6 @@
 #include "embedded-broker/handlers/group_handlers.h"
 #include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/protocol/messages/offset_commit_request.h"
 #include "embedded-broker/protocol/messages/offset_commit_response.h"
@@ -30,8 +29,6 @@ void refuseAll(const Request<protocol::OffsetCommitRequest>& request, protocol::
 }
 
 void handle(BrokerContext& broker, Request<protocol::OffsetCommitRequest> request) {
-    if (refusedAsTooLarge(request, copiedNameBytes(request->topics, request->groupId.size())))
-        return;
     const Access access(broker, request.origin());
     if (!access.group(Operation::Read, request->groupId))
         return refuseAll(request, protocol::KafkaError::GroupAuthorizationFailed);

@@ -4,7 +4,6 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/group_handlers.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/protocol/messages/offset_delete_request.h"
 #include "embedded-broker/protocol/messages/offset_delete_response.h"
@@ -13,8 +12,6 @@ namespace broker::handlers {
 namespace {
 
 void handle(BrokerContext& broker, Request<protocol::OffsetDeleteRequest> request) {
-    if (refusedAsTooLarge(request, copiedNameBytes(request->topics, request->groupId.size())))
-        return;
     const Access access(broker, request.origin());
     if (!access.group(Operation::Delete, request->groupId)) {
         protocol::OffsetDeleteResponse response;

@@ -198,11 +198,6 @@ void answer(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& 
 
 /// Who commits and then asks, without waiting for the first answer, is told what it committed.
 void handle(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& request) {
-    std::uint64_t copied = request->topics ? copiedNameBytes(*request->topics) : 0;
-    for (const auto& group : request->groups)
-        copied += group.topics ? copiedNameBytes(*group.topics) : 0;
-    if (refusedAsTooLarge(request, copied))
-        return;
     if (broker.order.empty())
         return answer(broker, request);
     std::vector<RequestOrder::Place> places;

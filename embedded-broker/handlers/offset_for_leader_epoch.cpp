@@ -2,7 +2,6 @@
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/protocol/messages/offset_for_leader_epoch_request.h"
 #include "embedded-broker/protocol/messages/offset_for_leader_epoch_response.h"
 
@@ -10,8 +9,6 @@ namespace broker::handlers {
 namespace {
 
 void handle(BrokerContext& broker, Request<protocol::OffsetForLeaderEpochRequest> request) {
-    if (refusedAsTooLarge(request, copiedNameBytes(request->topics)))
-        return;
     protocol::OffsetForLeaderEpochResponse response;
     const Access access(broker, request.origin());
     const bool all = access.cluster(Operation::ClusterAction);

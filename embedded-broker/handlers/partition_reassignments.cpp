@@ -2,7 +2,6 @@
 
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/register.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/metadata/quorum_controller.h"
 #include "embedded-broker/protocol/messages/alter_partition_reassignments_request.h"
 #include "embedded-broker/protocol/messages/alter_partition_reassignments_response.h"
@@ -61,8 +60,6 @@ void askAboutReassignments(BrokerContext& broker, const Request<Message>& reques
 
 void handleAlterReassignments(BrokerContext& broker,
                               const Request<protocol::AlterPartitionReassignmentsRequest>& request) {
-    if (refusedAsTooLarge(request, copiedNameBytes(request->topics)))
-        return;
     askAboutReassignments(broker, request, Operation::Alter, &metadata::QuorumController::alterPartitionReassignments);
 }
 

@@ -4,6 +4,7 @@
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/handlers/client_faults.h"
 #include "embedded-broker/handlers/dispatch.h"
+#include "embedded-broker/handlers/request_limits.h"
 
 #include <algorithm>
 #include <deque>
@@ -206,7 +207,7 @@ private:
         m_unansweredBytes += frame.size();
         auto path = std::make_unique<Path>(weak_from_this(), ticket);
         protocol::Reader reader(frame);
-        auto header = protocol::decodeRequestHead(reader);
+        auto header = admitRequest(m_sessions->m_broker, reader);
         if (!header)
             return path->refuse(header.error().message);
         RequestContext request(std::move(*header), m_origin, std::move(frame), reader.position(), m_lastUsed, std::move(path));

@@ -133,13 +133,6 @@ struct ShareOffsetsLookup : std::enable_shared_from_this<ShareOffsetsLookup> {
 
 void handleDescribeShareOffsets(BrokerContext& broker,
                                 const Request<protocol::DescribeShareGroupOffsetsRequest>& request) {
-    constexpr std::size_t kBytesPerLookup = 256;
-    std::uint64_t bytes = 0;
-    for (const auto& asked : request->groups)
-        for (std::size_t i = 0; asked.topics && i < asked.topics->size(); ++i)
-            bytes += (*asked.topics)[i].partitions.size() * (asked.groupId.size() + kBytesPerLookup);
-    if (refusedAsTooLarge(request, bytes))
-        return;
     const Access access(broker, request.origin());
     const auto lookup = std::make_shared<ShareOffsetsLookup>(broker, request);
     lookup->response.groups.resize(request->groups.size());

@@ -16,9 +16,6 @@ void handleShareState(BrokerContext& broker, const Request<Message>& request) {
     std::uint64_t count = 0;
     for (const auto& topic : request->topics)
         count += topic.partitions.size();
-    // Each partition costs a copy of the group ID and an entry in the response.
-    if (refusedAsTooLarge(request, count * (request->groupId.size() + 256)))
-        return;
     const bool allowed = mayUseShareCoordinator(broker, request.origin());
     const bool hasEmptyTopic =
         kKind != share::StateCall::Kind::Initialize &&

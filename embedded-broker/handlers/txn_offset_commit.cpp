@@ -6,7 +6,6 @@
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/handlers/transaction_check.h"
 #include "embedded-broker/handlers/transaction_handlers.h"
 #include "embedded-broker/metadata/metadata_image.h"
@@ -127,8 +126,6 @@ void commitVerified(BrokerContext& broker, const Request<TxnOffsetCommitRequest>
 }
 
 void handle(BrokerContext& broker, Request<TxnOffsetCommitRequest> request) {
-    if (refusedAsTooLarge(request, copiedNameBytes(request->topics, request->groupId.size())))
-        return;
     const Access access(broker, request.origin());
     const std::size_t count = countOf(*request);
     if (!access.may(Operation::Write, security::ResourceType::TransactionalId, request->transactionalId))

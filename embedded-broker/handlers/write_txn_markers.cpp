@@ -5,7 +5,6 @@
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/group_error_codes.h"
 #include "embedded-broker/handlers/replication_answers.h"
-#include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/handlers/transaction_handlers.h"
 #include "embedded-broker/protocol/record_batch.h"
 
@@ -102,11 +101,6 @@ void writeOne(BrokerContext& broker, const Marker& marker, std::size_t number,
 }
 
 void handle(BrokerContext& broker, Request<protocol::WriteTxnMarkersRequest> request) {
-    std::uint64_t copied = 0;
-    for (const auto& marker : request->markers)
-        copied += copiedNameBytes(marker.topics);
-    if (refusedAsTooLarge(request, copied))
-        return;
     const Access access(broker, request.origin());
     if (!access.cluster(Operation::ClusterAction) && !access.cluster(Operation::Alter)) {
         MarkersResponse response;

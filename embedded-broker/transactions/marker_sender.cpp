@@ -14,6 +14,8 @@ constexpr Duration kBackoffMin = milliseconds(20);
 constexpr Duration kBackoffMax = seconds(1);
 /// A partition that takes long must not keep others of the same broker waiting.
 constexpr int kInFlightMax = 5;
+/// A backlog goes in several requests, because a broker refuses one that lists too much (handlers/request_limits.h).
+constexpr std::size_t kItemsARequest = 5000;
 
 enum class Outcome { Written, Again, Fenced };
 
@@ -118,6 +120,11 @@ void MarkerSender::pump(NodeId node) {
     if (destination.queue.empty() || destination.inFlight >= kInFlightMax)
         return;
     auto items = std::exchange(destination.queue, {});
+    if (items.size() > kItemsARequest) {
+        destination.queue.assign(items.begin() + kItemsARequest, items.end());
+        items.resize(kItemsARequest);
+        pumpSoon();
+    }
     std::ranges::stable_sort(items, {}, &Item::job);
     protocol::WriteTxnMarkersRequest request;
     std::uint64_t last = 0;

@@ -8,8 +8,6 @@
 #include "embedded-broker/protocol/messages/describe_groups_response.h"
 #include "embedded-broker/protocol/messages/list_config_resources_request.h"
 #include "embedded-broker/protocol/messages/list_config_resources_response.h"
-#include "embedded-broker/protocol/messages/list_offsets_request.h"
-#include "embedded-broker/protocol/messages/list_offsets_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
 #include "embedded-broker/protocol/messages/offset_commit_request.h"
@@ -115,18 +113,6 @@ private slots:
         partitions.topics->back().partitionIndexes.assign(kMentions, 0);
         const auto fetched = rig.call<protocol::OffsetFetchResponse>(partitions, 7);
         QCOMPARE(countWith(fetched.topics.at(0).partitions, KafkaError::None), kAnswered);
-    }
-
-    void aLongNameIsNotCopiedForThousandsOfPartitions() {
-        LimitsRig rig;
-        const std::string name(30'000, 'n');
-        protocol::ListOffsetsRequest list;
-        list.topics.emplace_back().name = name;
-        list.topics.back().partitions.resize(3);
-        QVERIFY(rig.ask<protocol::ListOffsetsResponse>(list, 7).answered());
-        list.topics.back().partitions.resize(3000);
-        QVERIFY(*rig.ask<protocol::ListOffsetsResponse>(list, 7).refused);
-        QVERIFY(*rig.ask<protocol::OffsetCommitResponse>(LimitsRig::commitOf(name, 3000), 8).refused);
     }
 
     void aCommitRecordsTheTopicId() {

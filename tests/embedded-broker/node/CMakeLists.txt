@@ -1,5 +1,8 @@
 samsa_test(broker_node_test LABEL unit SOURCES broker_config_test.cpp controller_channel_test.cpp format_test.cpp peer_channel_test.cpp LIBS broker_node broker_net)
 
+# A program of its own, because it replaces operator new.
+samsa_test(broker_request_cost_test LABEL unit TIMEOUT 300 SOURCES request_cost_test.cpp schema_requests.cpp LIBS broker_node)
+
 # Real processes and kcat.
 samsa_test(broker_process_test LABEL cluster TIMEOUT 300 SOURCES process_cluster_test.cpp ../../support/process_cluster.cpp LIBS Qt6::Core)
 target_compile_definitions(broker_process_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")

@@ -162,6 +162,19 @@ struct Bench {
 class TransactionCoordinatorTest : public QObject {
     Q_OBJECT
 private slots:
+    void aBacklogOfMarkersGoesInSeveralRequests() {
+        Bench bench;
+        std::set<TopicPartition> partitions;
+        for (int index = 0; index < 40'000; ++index)
+            bench.brokers.leaders[*partitions.insert({"wide", index}).first] = 1;
+        const auto producer = bench.init()->producer;
+        SAME(bench.add(producer, partitions)->error, TransactionError::None);
+        bench.end(producer, true);
+        SAME(bench.state(), State::CompleteCommit);
+        QCOMPARE(bench.brokers.written.size(), partitions.size());
+        QCOMPARE(bench.brokers.requests, 8);
+    }
+
     void aTransactionCommits() {
         Bench bench;
         const auto producer = bench.init()->producer;
