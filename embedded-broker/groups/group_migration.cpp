@@ -12,6 +12,9 @@ namespace {
 /// Versions only ever append fields, so an unknown one is read as the newest known.
 template <class Message>
 Result<Message> readEmbedded(const Slice& bytes) {
+    // The limits of requests do not see the lists in these bytes, which take far more memory when they are decoded.
+    if (constexpr std::size_t kEmbeddedBytesMax = 1U << 20; bytes.size() > kEmbeddedBytesMax)
+        return fail(ErrorCode::OutOfRange, "a subscription or an assignment is larger than 1 MB");
     protocol::Reader reader(bytes);
     const std::int16_t version = reader.int16();
     return Message::decode(reader, std::min(version, Message::kMaxVersion));

@@ -132,7 +132,7 @@ ConsumerStatus ShareMembers::serve(const ShareHeartbeat& request) {
         m_seams.store.stage(shareSubscriptionRecord(groupId, memberId, after));
 
     const bool subscriptionChanged = after.topics != before.topics;
-    const auto topics = assignable(group);
+    const auto topics = assignable(groupId);
     if (subscriptionChanged)
         raiseEpoch(groupId,
                    {joins ? RebalanceCause::Joined : RebalanceCause::Subscription, memberId, request.clientId});
@@ -154,12 +154,16 @@ ConsumerStatus ShareMembers::serve(const ShareHeartbeat& request) {
     return status;
 }
 
-std::map<std::string, PartitionSet> ShareMembers::assignable(const ShareGroup& group) const {
+std::map<std::string, PartitionSet> ShareMembers::assignable(const std::string& groupId) const {
+    const ShareGroup& group = groupOf(groupId);
     std::map<std::string, PartitionSet> topics;
     const PartitionSet& ready = group.index.initialized;
     for (const auto& name : group.subscribedTopics())
         if (const auto topic = m_seams.cluster.topic(name))
             topics[name].insert(ready.lower_bound({topic->id, 0}), ready.lower_bound({topic->id, topic->partitions}));
+    if (const auto changes = m_changes.find(groupId); changes != m_changes.end())
+        for (auto& [name, partitions] : topics)
+            std::erase_if(partitions, [&](const auto& each) { return changes->second->partitions.contains(each); });
     return topics;
 }
 

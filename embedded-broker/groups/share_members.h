@@ -15,15 +15,25 @@ namespace broker::groups {
 using StartOffsets = std::map<TopicIdPartition, Offset>;
 using PartitionErrors = std::map<TopicIdPartition, GroupError>; ///< only of partitions that failed
 
-/// The share coordinator, as a group needs it. Calls for one partition take effect in their order. `done` may run
-/// inside the call.
+struct StateRevision {
+    std::int32_t stateEpoch = 0;
+    std::int64_t revision = 0; ///< changes whenever the state does
+};
+using StateRevisions = std::map<TopicIdPartition, StateRevision>;
+
+/// The share coordinator, as a group needs it. `done` may run inside the call. A call that has failed may still take
+/// effect at any later time.
 class ShareStateLink {
 public:
     using Done = std::move_only_function<void(PartitionErrors)>;
+    using Inspected = std::move_only_function<void(StateRevisions, PartitionErrors)>;
     virtual ~ShareStateLink() = default;
+    /// A partition without a state has a revision too.
+    virtual void inspect(const std::string& groupId, const PartitionSet& partitions, Inspected done) = 0;
+    /// These two change the partitions in `states`, and fail for those that have another revision by then.
     virtual void initialize(const std::string& groupId, std::int32_t stateEpoch, const StartOffsets& offsets,
-                            Done done) = 0;
-    virtual void remove(const std::string& groupId, const PartitionSet& partitions, Done done) = 0;
+                            const StateRevisions& states, Done done) = 0;
+    virtual void remove(const std::string& groupId, const StateRevisions& states, Done done) = 0;
 };
 
 /// Fields without a value have not changed since the member's last heartbeat.
@@ -68,16 +78,31 @@ public:
     void renewSession(const std::string& groupId, const std::string& memberId) override;
 
 private:
+    using StateChange = std::move_only_function<void(StateReply)>;
+    /// The initializations and deletions of one group, which run one after the other.
+    struct StateChanges {
+        std::deque<std::pair<StateChange, StateReply>> waiting;
+        PartitionSet partitions; ///< The change that is under way may erase these, so they are not assigned.
+    };
+
     [[nodiscard]] std::int32_t setting(const std::string& groupId, const char* name, std::int32_t otherwise) const;
     [[nodiscard]] GroupResult<void> admit(const ShareHeartbeat& request) const;
     [[nodiscard]] ConsumerStatus serve(const ShareHeartbeat& request);
     /// The initialized partitions of the subscribed topics, by topic name.
-    [[nodiscard]] std::map<std::string, PartitionSet> assignable(const ShareGroup& group) const;
+    [[nodiscard]] std::map<std::string, PartitionSet> assignable(const std::string& groupId) const;
     void raiseEpoch(const std::string& groupId, const RebalanceTrigger& trigger);
     void updateTargets(const std::string& groupId, const std::map<std::string, PartitionSet>& topics);
     /// Returns whether the member's partitions changed.
     bool reconcile(const std::string& groupId, const std::string& memberId, bool subscriptionChanged);
     void removeMember(const std::string& groupId, const std::string& memberId, RebalanceCause cause);
+
+    void enqueue(const std::string& groupId, StateChange change, StateReply reply);
+    void startNextChange(const std::string& groupId);
+    [[nodiscard]] GroupResult<void> checkEmpty(const std::string& groupId) const;
+    /// Initializes the partitions with `offsets`, or deletes their state if there are none. The index is staged.
+    void replaceState(const std::string& groupId, const PartitionSet& partitions, std::optional<StartOffsets> offsets,
+                      StateReply reply);
+    void stageStateEpoch(const std::string& groupId, std::int32_t atLeast);
 
     void initializeSubscribedTopics(const std::string& groupId);
     void initializeState(const std::string& groupId, const StartOffsets& offsets, StateReply reply);
@@ -92,8 +117,7 @@ private:
     ShareStateLink& m_states;
     MemberDeadlines m_deadlines;
     std::map<std::pair<std::string, std::string>, std::uint64_t> m_connections; ///< by group and member
-    /// Partitions whose initialization is under way, by group.
-    std::multiset<std::pair<std::string, TopicIdPartition>> m_initializing;
+    std::map<std::string, std::shared_ptr<StateChanges>> m_changes; ///< of the groups that have one under way
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true);
 };
 

@@ -73,19 +73,36 @@ public:
     explicit PersistedShareState(share::StatePersister& persister)
         : m_persister(persister) {}
 
-    void initialize(const std::string& groupId, std::int32_t stateEpoch, const groups::StartOffsets& offsets,
-                    Done done) override {
-        const auto progress = start(std::move(done));
-        for (const auto& [partition, offset] : offsets)
-            m_persister.initialize({groupId, partition.topicId, partition.index}, stateEpoch, offset,
-                                   resultFor(progress, partition));
+    void inspect(const std::string& groupId, const groups::PartitionSet& partitions, Inspected done) override {
+        const auto found = std::make_shared<groups::StateRevisions>();
+        const auto progress = start([found, done = std::move(done)](groups::PartitionErrors errors) mutable {
+            done(std::move(*found), std::move(errors));
+        });
+        for (const auto& partition : partitions)
+            m_persister.summary(
+                {groupId, partition.topicId, partition.index},
+                [found, partition, next = resultFor(progress, partition)](const share::StateResult& result) mutable {
+                    if (result.ok())
+                        (*found)[partition] = {result.state.stateEpoch, result.state.revision};
+                    next(result);
+                });
         progress->countDown();
     }
 
-    void remove(const std::string& groupId, const groups::PartitionSet& partitions, Done done) override {
+    void initialize(const std::string& groupId, std::int32_t stateEpoch, const groups::StartOffsets& offsets,
+                    const groups::StateRevisions& states, Done done) override {
         const auto progress = start(std::move(done));
-        for (const auto& partition : partitions)
-            m_persister.remove({groupId, partition.topicId, partition.index}, resultFor(progress, partition));
+        for (const auto& [partition, state] : states)
+            m_persister.initialize({groupId, partition.topicId, partition.index}, stateEpoch, offsets.at(partition),
+                                   state.revision, resultFor(progress, partition));
+        progress->countDown();
+    }
+
+    void remove(const std::string& groupId, const groups::StateRevisions& states, Done done) override {
+        const auto progress = start(std::move(done));
+        for (const auto& [partition, state] : states)
+            m_persister.remove({groupId, partition.topicId, partition.index}, state.revision,
+                               resultFor(progress, partition));
         progress->countDown();
     }
 
@@ -108,7 +125,9 @@ private:
                                                  const groups::TopicIdPartition& partition) {
         ++progress->left;
         return [progress, partition](const share::StateResult& result) {
-            if (result.error == protocol::KafkaError::CoordinatorNotAvailable)
+            // A call that was fenced succeeds when the client repeats it.
+            if (result.error == protocol::KafkaError::CoordinatorNotAvailable ||
+                result.error == protocol::KafkaError::FencedStateEpoch)
                 progress->errors[partition] = groups::GroupError::CoordinatorNotAvailable;
             else if (result.error == protocol::KafkaError::UnknownTopicOrPartition)
                 progress->errors[partition] = groups::GroupError::UnknownTopicOrPartition;

@@ -89,10 +89,23 @@ std::shared_ptr<SharePartition> SharePartition::open(Seams seams, StateKey key, 
             self->writeDeadLetters({first, batch.lastOffset, count, count < settings.deliveryCountLimit});
     }
     // The next leader finds the earliest offset again, but it would take a later one for the latest.
-    if (stored.startOffset >= 0 || settings.offsetReset != GroupSettings::OffsetReset::Earliest)
+    self->m_storingStart = stored.startOffset < 0 && settings.offsetReset != GroupSettings::OffsetReset::Earliest;
+    if (stored.startOffset >= 0 || self->m_storingStart)
         self->noteProgress();
     records.advance();
+    if (self->m_storingStart)
+        self->storeStart();
     return self;
+}
+
+void SharePartition::storeStart() {
+    write({}, [this](const ShareOutcome& outcome) {
+        if (outcome.error == KafkaError::CoordinatorNotAvailable && !m_fenced)
+            return storeStart();
+        m_storingStart = false;
+        if (!outcome.ok())
+            fence();
+    });
 }
 
 void SharePartition::fence() {
@@ -292,7 +305,7 @@ void SharePartition::confirm(Done done, bool mayRepeat) {
 
 void SharePartition::noticeReset() {
     const Instant now = m_seams.scheduler.now();
-    if (m_fenced || !isIdle() || m_afterResetCheck || now < m_nextResetCheck ||
+    if (m_fenced || m_busy > 0 || m_afterResetCheck || now < m_nextResetCheck ||
         (m_provenAt && now - *m_provenAt < kResetCheckInterval))
         return;
     m_afterResetCheck.emplace();

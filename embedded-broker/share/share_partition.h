@@ -99,21 +99,25 @@ public:
     [[nodiscard]] const InFlightRecords& records() const { return m_records; }
     /// The coordinator or the metadata said that this object must not serve any more.
     [[nodiscard]] bool isFenced() const { return m_fenced; }
-    /// No write and no dead letter is under way.
-    [[nodiscard]] bool isIdle() const { return m_busy == 0; }
+    /// No write and no dead letter is under way. The write of the start offset does not count, because it is repeated
+    /// for as long as this object is in use.
+    [[nodiscard]] bool isIdle() const { return m_busy == 0 || m_storingStart; }
+    /// The group's first start offset is not committed yet, so nothing can be fetched.
+    [[nodiscard]] bool isStoringStart() const { return m_storingStart; }
     /// Writes that are under way are still answered.
     void fence();
 
-    /// Where a fetch reads, or nothing while as many records are in flight as the group allows.
+    /// Where a fetch reads, or nothing while the start offset is being stored or as many records are in flight as
+    /// the group allows.
     [[nodiscard]] std::optional<Offset> fetchOffset(const GroupSettings& settings);
     /// The log no longer has the records before `offset`.
     void logStartMoved(Offset offset) { m_records.dropBefore(offset); }
     /// `batches` were read at fetchOffset(), in this turn.
     std::vector<AcquiredRange> acquire(const std::string& member, std::span<const LogBatch> batches,
                                        const AcquireLimits& limits, const GroupSettings& settings);
-    /// Succeeds when acquired records may be sent: the start offset is stored, and a recent write has shown that the
-    /// state is still this leader's. A leader that was paused would otherwise deliver what was acknowledged at its
-    /// successor. `done` may run inside the call.
+    /// Succeeds when acquired records may be sent: a recent write has shown that the state is still this leader's. A
+    /// leader that was paused would otherwise deliver what was acknowledged at its successor. `done` may run inside
+    /// the call.
     void confirmLeadership(Done done) { confirm(std::move(done), true); }
     /// Fences this object if the group's state was reset or deleted. It asks the coordinator at most every few
     /// seconds, and only if nothing was written for that long.
@@ -150,6 +154,7 @@ private:
     void afterDelivery(const Change& change);
     void writeDeadLetters(const DeadLetterRange& range);
     void write(std::vector<StateBatch> batches, Done done);
+    void storeStart();
     void noteProgress();
     void confirm(Done done, bool mayRepeat);
 
@@ -174,6 +179,7 @@ private:
     StateBatch m_firstUnreported;
     std::int64_t m_unreported = 0; ///< records that reached the delivery limit since the timeline's last entry
     std::size_t m_busy = 0;
+    bool m_storingStart = false;
     bool m_fenced = false;
 };
 

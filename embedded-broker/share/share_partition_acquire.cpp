@@ -27,7 +27,7 @@ std::optional<Offset> SharePartition::fetchOffset(const GroupSettings& settings)
     if (isFull())
         m_records.advance(); // The record that held the start back may have gone with the start of the log.
     const Offset offset = m_records.firstAcquirable();
-    if (m_fenced || (offset >= m_records.end() && isFull()))
+    if (m_fenced || m_storingStart || (offset >= m_records.end() && isFull()))
         return std::nullopt;
     return offset;
 }

@@ -28,8 +28,11 @@ bool canMergeCalls(const StateCall& waiting, const StateCall& next) {
 
 } // namespace
 
-void StateClient::initialize(const StateKey& key, std::int32_t stateEpoch, Offset startOffset, Done done) {
-    enqueue({StateCall::Kind::Initialize, key, {.stateEpoch = stateEpoch, .startOffset = startOffset}},
+void StateClient::initialize(const StateKey& key, std::int32_t stateEpoch, Offset startOffset, std::int64_t revision,
+                             Done done) {
+    enqueue({StateCall::Kind::Initialize,
+             key,
+             {.stateEpoch = stateEpoch, .startOffset = startOffset, .revision = revision}},
             std::move(done));
 }
 
@@ -45,8 +48,8 @@ void StateClient::summary(const StateKey& key, Done done) {
     enqueue({StateCall::Kind::Summary, key}, std::move(done));
 }
 
-void StateClient::remove(const StateKey& key, Done done) {
-    enqueue({StateCall::Kind::Delete, key}, std::move(done));
+void StateClient::remove(const StateKey& key, std::int64_t revision, Done done) {
+    enqueue({StateCall::Kind::Delete, key, {.revision = revision}}, std::move(done));
 }
 
 void StateClient::enqueue(StateCall call, Done done) {
@@ -78,11 +81,7 @@ void StateClient::sendReady() {
     for (const StateKey& key : std::exchange(m_ready, {})) {
         Pending& first = m_queues.at(key).front();
         ++first.attempts;
-        // After a pause, another group coordinator may have taken over, and no epoch fences a deletion.
-        const bool erases =
-            first.call.kind == StateCall::Kind::Initialize || first.call.kind == StateCall::Kind::Delete;
-        const NodeId node = erases && m_scheduler.now() >= first.deadline ? kNoNode : m_route.coordinatorOf(key);
-        requests[{node, first.call.kind, key.groupId}].push_back(first.call);
+        requests[{m_route.coordinatorOf(key), first.call.kind, key.groupId}].push_back(first.call);
     }
     for (auto& [target, calls] : requests) {
         std::vector<StateKey> keys;

@@ -32,11 +32,12 @@ public:
     StateClient(const StateClient&) = delete;
     StateClient& operator=(const StateClient&) = delete;
 
-    void initialize(const StateKey& key, std::int32_t stateEpoch, Offset startOffset, Done done) override;
+    void initialize(const StateKey& key, std::int32_t stateEpoch, Offset startOffset, std::int64_t revision,
+                    Done done) override;
     void read(const StateKey& key, LeaderEpoch leaderEpoch, Done done) override;
     void write(const StateKey& key, StoredState change, Done done) override;
     void summary(const StateKey& key, Done done) override;
-    void remove(const StateKey& key, Done done) override;
+    void remove(const StateKey& key, std::int64_t revision, Done done) override;
 
     /// Retries now instead of after the backoff, because the metadata have changed.
     void retryNow();

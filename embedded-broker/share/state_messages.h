@@ -29,6 +29,8 @@ template <class Partition>
         state.deliveryCompleteCount = partition.deliveryCompleteCount;
     if constexpr (requires { partition.stateBatches; })
         copyStateBatches(partition.stateBatches, state.batches);
+    if constexpr (requires { partition.revision; })
+        state.revision = partition.revision;
     return state;
 }
 
@@ -44,6 +46,8 @@ void putState(const StoredState& state, Partition& partition) {
         partition.deliveryCompleteCount = state.deliveryCompleteCount;
     if constexpr (requires { partition.stateBatches; })
         copyStateBatches(state.batches, partition.stateBatches);
+    if constexpr (requires { partition.revision; })
+        partition.revision = state.revision;
 }
 
 } // namespace broker::share

@@ -18,8 +18,10 @@ public:
     using Done = std::move_only_function<void(StateResult)>;
     virtual ~StatePersister() = default;
 
-    /// Replaces the state with an empty one. Fails with FencedStateEpoch if the stored epoch is higher.
-    virtual void initialize(const StateKey& key, std::int32_t stateEpoch, Offset startOffset, Done done) = 0;
+    /// Replaces the state with an empty one. Fails with FencedStateEpoch if the stored epoch is higher, or if the
+    /// state no longer has that revision.
+    virtual void initialize(const StateKey& key, std::int32_t stateEpoch, Offset startOffset, std::int64_t revision,
+                            Done done) = 0;
     /// Returns the state and fences leaders with a lower epoch. Fails with FencedLeaderEpoch, with
     /// UnknownTopicOrPartition, or with InvalidRequest if the state was never initialized. As in Kafka, the result has
     /// no `deliveryCompleteCount`: the leader counts it from the batches.
@@ -29,7 +31,8 @@ public:
     virtual void write(const StateKey& key, StoredState change, Done done) = 0;
     /// The state without its batches. A state that was never initialized has the start offset -1.
     virtual void summary(const StateKey& key, Done done) = 0;
-    virtual void remove(const StateKey& key, Done done) = 0;
+    /// Fails with FencedStateEpoch if there is a state with another revision.
+    virtual void remove(const StateKey& key, std::int64_t revision, Done done) = 0;
 };
 
 } // namespace broker::share

@@ -14,6 +14,33 @@ constexpr std::size_t kQueuedStateBatchesMax = 256;
 constexpr std::size_t kStateRangesMax = 40'000;
 constexpr Duration kStateLoadRetry = seconds(1);
 
+/// Every record changes one of the counters, and the time tells apart states that were deleted and created again. A
+/// coordinator that loads the log finds the same revision. A missing state has the revision 0.
+std::int64_t revisionOf(const StateEntry* entry) {
+    if (entry == nullptr)
+        return 0;
+    std::uint64_t hash = 0;
+    for (const std::int64_t part : std::initializer_list<std::int64_t>{
+             entry->createdAt, entry->state.stateEpoch, entry->snapshotEpoch, entry->updatesSinceSnapshot}) {
+        hash = (hash ^ static_cast<std::uint64_t>(part)) * 0x9E37'79B9'7F4A'7C15;
+        hash ^= hash >> 32;
+    }
+    return static_cast<std::int64_t>((hash >> 2) + 1);
+}
+
+/// Whether the call was made for another state than the present one.
+bool isOutdated(const StateCall& call, const StateEntry* entry) {
+    return call.state.revision != kAnyRevision && call.state.revision != revisionOf(entry);
+}
+
+/// Whether the state is already what the call asks for, as it is when a call is repeated after a lost response.
+bool isFulfilled(const StateCall& call, const StateEntry* entry) {
+    if (call.kind == StateCall::Kind::Delete)
+        return entry == nullptr;
+    return entry != nullptr && entry->state.stateEpoch == call.state.stateEpoch &&
+           entry->state.startOffset == call.state.startOffset && entry->state.batches.empty();
+}
+
 } // namespace
 
 StateShard::StateShard(PartitionIndex partition, const StateConfig& config, const StateSeams& seams)
@@ -123,6 +150,11 @@ StateResult StateShard::perform(const StateCall& call) {
     StateResult result = refusal(call, entry);
     if (!result.ok())
         return result;
+    if (isOutdated(call, entry)) {
+        if (isFulfilled(call, entry))
+            return result;
+        return {protocol::KafkaError::FencedStateEpoch, "The share partition has changed since the call was made."};
+    }
     const auto progressOf = [](const StoredState& state) {
         return StoredState{state.stateEpoch, state.leaderEpoch, state.startOffset, state.deliveryCompleteCount};
     };
@@ -158,6 +190,7 @@ StateResult StateShard::perform(const StateCall& call) {
     case StateCall::Kind::Summary:
         if (entry != nullptr)
             result.state = progressOf(entry->state);
+        result.state.revision = revisionOf(entry);
         break;
     }
     return result;

@@ -30,6 +30,9 @@ struct StateBatch {
     bool operator==(const StateBatch&) const = default;
 };
 
+/// A call with this revision replaces or deletes whatever state there is, as Apache Kafka's calls do.
+inline constexpr std::int64_t kAnyRevision = -1;
+
 struct StoredState {
     /// Rises when the state is initialized again, for example by a reset of the group's offsets.
     std::int32_t stateEpoch = 0;
@@ -40,6 +43,9 @@ struct StoredState {
     std::int32_t deliveryCompleteCount = -1;
     /// Sorted and disjoint when read. A write holds only what changed.
     std::vector<StateBatch> batches = {};
+    /// A summary reports this number, which changes with every record of the share partition. An initialization or a
+    /// deletion that names it takes effect only if the state is still the same. It is not stored.
+    std::int64_t revision = kAnyRevision;
     bool operator==(const StoredState&) const = default;
 };
 

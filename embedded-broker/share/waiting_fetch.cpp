@@ -66,7 +66,7 @@ void WaitingFetch::look() {
             continue;
         }
         const auto& state = each.source->state();
-        progress.loading = progress.loading || !state;
+        progress.loading = progress.loading || !state || state->isStoringStart();
         each.served = state && state->fetchOffset(settings);
         if (each.source->fetchOffset(settings))
             ready.push_back(&each);

@@ -113,10 +113,10 @@ public:
     void write(const StateKey&, broker::share::StoredState change, Done done) override {
         writes.push_back({std::move(change), std::move(done)});
     }
-    void initialize(const StateKey&, std::int32_t, Offset, Done) override { std::abort(); }
+    void initialize(const StateKey&, std::int32_t, Offset, std::int64_t, Done) override { std::abort(); }
     void read(const StateKey&, broker::LeaderEpoch, Done) override { std::abort(); }
     void summary(const StateKey&, Done done) override { summaries.push_back(std::move(done)); }
-    void remove(const StateKey&, Done) override { std::abort(); }
+    void remove(const StateKey&, std::int64_t, Done) override { std::abort(); }
     [[nodiscard]] broker::share::GroupSettings of(const std::string&) const override { return settings; }
     void add(const StateKey&, broker::LeaderEpoch, broker::share::DeadLetterRange range, broker::Task done) override {
         letters.push_back({range, std::move(done)});

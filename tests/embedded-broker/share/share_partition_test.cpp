@@ -225,21 +225,43 @@ private slots:
         QCOMPARE(rig.scheduler.pendingTimers(), 0U);
     }
 
-    void storesTheLatestOffsetBeforeDelivering() {
+    void theFirstStartOffsetSurvivesTheLeaderWithoutADelivery() {
+        using Reset = GroupSettings::OffsetReset;
+        for (const Reset reset : {Reset::Latest, Reset::ByDuration}) {
+            QueueRig rig;
+            rig.settings.offsetReset = reset;
+            rig.append(7);
+            rig.elect(7);
+            rig.commitAll();
+            rig.append(2);
+            rig.elect(9);
+            QCOMPARE(rig.fetch("a"), "7-8x1");
+        }
+    }
+
+    void servesNothingUntilTheFirstStartOffsetIsStored() {
         QueueRig rig;
         rig.settings.offsetReset = GroupSettings::OffsetReset::Latest;
         rig.append(7);
         rig.elect(7);
         rig.append(2);
-        const auto acquired = rig.acquire("a", {10, 10});
-        rig.partition->confirmLeadership(rig.answerHere());
+        QVERIFY(!rig.partition->fetchOffset(rig.settings));
         rig.finishWrite(false, false);
-        rig.partition->takeBack("a", acquired);
+        QVERIFY(!rig.partition->fetchOffset(rig.settings));
+        rig.finishWrite();
+        QCOMPARE(rig.stored.startOffset, 7);
         QCOMPARE(rig.fetch("a"), "7-8x1");
-        rig.partition->confirmLeadership(rig.answerHere());
-        rig.commitAll();
-        rig.elect(9);
-        QCOMPARE(rig.fetch("a"), "7-8x1");
+    }
+
+    void aPartitionThatWasDroppedStopsStoringItsStartOffset() {
+        QueueRig rig;
+        rig.settings.offsetReset = GroupSettings::OffsetReset::Latest;
+        rig.elect(7);
+        QVERIFY(rig.partition->isIdle());
+        rig.partition->fence();
+        QCOMPARE(std::ssize(rig.writes), 1);
+        rig.finishWrite(false, false);
+        QVERIFY(rig.writes.empty());
     }
 
     void archivesAfterTheDeadLetterIsWritten() {

@@ -82,7 +82,19 @@ struct StateRig final : StateLog, StateRoute {
         return answer.value();
     }
     bool initialize(PartitionIndex partition = 0) {
-        return await([&](auto done) { client.initialize(key(partition), 1, 0, std::move(done)); }).ok();
+        return await([&](auto done) { client.initialize(key(partition), 1, 0, kAnyRevision, std::move(done)); }).ok();
+    }
+    std::int64_t revision() {
+        return await([&](auto done) { client.summary(key(), std::move(done)); }).state.revision;
+    }
+    /// Deletes the state, or resets it to the offset 3.
+    StateResult erase(bool deletes, std::int64_t seen) {
+        return await([&](auto done) {
+            if (deletes)
+                client.remove(key(), seen, std::move(done));
+            else
+                client.initialize(key(), 2, 3, seen, std::move(done));
+        });
     }
     StateResult read(PartitionIndex partition = 0, LeaderEpoch leader = 0) {
         return await([&](auto done) { client.read(key(partition), leader, std::move(done)); });
@@ -109,24 +121,45 @@ class ShareCoordinatorTest : public QObject {
 private slots:
     void initTestCase() { log::setLevel(log::Level::Error); }
 
-    void anOverdueCallDoesNotEraseTheState() {
+    void aLateCallDoesNotEraseProgress() {
+        for (const bool deletes : {true, false}) {
+            for (const int updatesPerSnapshot : {0, 500}) {
+                StateRig rig({.updatesPerSnapshot = updatesPerSnapshot});
+                QVERIFY(rig.initialize());
+                const auto seen = rig.revision();
+                QVERIFY(rig.write({.stateEpoch = 1, .startOffset = 40}).ok());
+                rig.failOver();
+                QVERIFY(rig.erase(deletes, seen).error == KafkaError::FencedStateEpoch);
+                QCOMPARE(rig.read().state.startOffset, 40);
+            }
+        }
+    }
+
+    void aLateCallDoesNotEraseANewGroupOfTheSameName() {
         for (const bool deletes : {true, false}) {
             StateRig rig;
+            const auto ofNothing = rig.revision();
             QVERIFY(rig.initialize());
-            const StoredState progress{.stateEpoch = 1, .leaderEpoch = 0, .startOffset = 40};
-            QVERIFY(rig.write(progress).ok());
-            // The next call waits behind this write until its own time is up.
-            rig.outcome = StateLog::Outcome::Refused;
-            rig.client.write(StateRig::key(), progress,
-                             [&rig](const StateResult&) { rig.outcome = StateLog::Outcome::Committed; });
-            const StateResult late = rig.await([&](auto done) {
-                if (deletes)
-                    rig.client.remove(StateRig::key(), std::move(done));
-                else
-                    rig.client.initialize(StateRig::key(), 1, 0, std::move(done));
-            });
-            QVERIFY(late.error == KafkaError::CoordinatorNotAvailable);
-            QCOMPARE(rig.read().state.startOffset, 40);
+            const auto ofOldGroup = rig.revision();
+            QVERIFY(rig.erase(true, ofOldGroup).ok());
+            QVERIFY(rig.initialize());
+            for (const auto seen : {ofNothing, ofOldGroup})
+                QVERIFY(rig.erase(deletes, seen).error == KafkaError::FencedStateEpoch);
+            QCOMPARE(rig.read().state.startOffset, 0);
+        }
+    }
+
+    void aCallSurvivesAFailoverAndTakesEffectOnce() {
+        for (const bool deletes : {true, false}) {
+            StateRig rig;
+            QVERIFY(rig.initialize() && rig.write({.stateEpoch = 1, .startOffset = 40}).ok());
+            const auto seen = rig.revision();
+            rig.failOver();
+            QVERIFY(rig.erase(deletes, seen).ok());
+            const Offset end = rig.end;
+            QVERIFY(rig.erase(deletes, seen).ok());
+            QCOMPARE(rig.end, end);
+            QCOMPARE(rig.read().state.startOffset, deletes ? kNoOffset : 3);
         }
     }
 

@@ -17,6 +17,11 @@ struct ShareRig final : ConsumerFixture, ShareStateLink {
     bool statesFail = false;
     int initializations = 0;
     std::int32_t stateEpoch = -1; ///< of the last initialization
+    StateRevisions revisions;
+    std::int64_t lastRevision = 0;
+    std::vector<std::function<void()>> calls; ///< Each makes an initialization or a deletion arrive once more.
+    bool holdsInspections = false;
+    std::vector<Task> inspections;
 
     explicit ShareRig(std::int32_t maxSize = 200) {
         coordinator.addKind([this, maxSize](const GroupKind::Seams& seams) {
@@ -25,27 +30,54 @@ struct ShareRig final : ConsumerFixture, ShareStateLink {
         reload();
     }
 
-    /// A call that fails has still taken effect, as after a timeout.
-    void finishLater(const PartitionSet& partitions, Done done) {
-        PartitionErrors errors;
-        if (statesFail)
-            for (const auto& partition : partitions)
-                errors[partition] = GroupError::CoordinatorNotAvailable;
-        scheduler.after(milliseconds(10), [errors, done = std::move(done)]() mutable { done(errors); });
+    void store(const TopicIdPartition& partition, Offset offset) {
+        states[partition] = offset;
+        revisions[partition].revision = ++lastRevision;
     }
-    void initialize(const std::string&, std::int32_t epoch, const StartOffsets& offsets, Done done) override {
+    /// A call that fails has still taken effect, as after a timeout.
+    void call(const StateRevisions& seen, const std::function<void(const TopicIdPartition&)>& change, Done done) {
+        const auto arrive = [this, seen, change] {
+            PartitionErrors errors;
+            for (const auto& [partition, state] : seen) {
+                const bool current = revisions[partition].revision == state.revision;
+                if (current)
+                    change(partition);
+                if (!current || statesFail)
+                    errors[partition] = GroupError::CoordinatorNotAvailable;
+            }
+            return errors;
+        };
+        calls.emplace_back(arrive);
+        scheduler.after(milliseconds(10), [errors = arrive(), done = std::move(done)]() mutable { done(errors); });
+    }
+    void inspect(const std::string&, const PartitionSet& partitions, Inspected done) override {
+        Task answer = [this, partitions, done = std::move(done)]() mutable {
+            StateRevisions found;
+            for (const auto& partition : partitions)
+                found[partition] = revisions[partition];
+            done(found, {});
+        };
+        if (holdsInspections)
+            inspections.push_back(std::move(answer));
+        else
+            scheduler.post(std::move(answer));
+    }
+    void initialize(const std::string&, std::int32_t epoch, const StartOffsets& offsets, const StateRevisions& seen,
+                    Done done) override {
         stateEpoch = epoch;
         ++initializations;
-        PartitionSet partitions;
-        for (const auto& [partition, offset] : offsets) {
-            states[partition] = offset;
-            partitions.insert(partition);
-        }
-        finishLater(partitions, std::move(done));
+        const auto change = [this, epoch, offsets](const TopicIdPartition& partition) {
+            store(partition, offsets.at(partition));
+            revisions[partition].stateEpoch = epoch;
+        };
+        call(seen, change, std::move(done));
     }
-    void remove(const std::string&, const PartitionSet& partitions, Done done) override {
-        std::erase_if(states, [&](const auto& state) { return partitions.contains(state.first); });
-        finishLater(partitions, std::move(done));
+    void remove(const std::string&, const StateRevisions& seen, Done done) override {
+        const auto change = [this](const TopicIdPartition& partition) {
+            states.erase(partition);
+            revisions.erase(partition);
+        };
+        call(seen, change, std::move(done));
     }
 
     ShareMembers& members() { return *coordinator.holding<ShareMembers>("g").value(); }
@@ -117,8 +149,62 @@ private slots:
         QCOMPARE(rig.states.rbegin()->second, 0); // No record of the added partition is skipped.
     }
 
-    /// The share coordinator accepts an equal epoch, so the first attempt could otherwise erase later progress.
-    void aSuccessorFencesAnUnfinishedInitialization() {
+    void aCoordinatorThatWasReplacedSendsNoChange() {
+        for (const bool deletes : {true, false}) {
+            ShareRig rig;
+            const TopicIdPartition partition{FakeClusterView::idOf("t"), 1};
+            rig.members().alterOffsets("g", {{partition, 7}}, [](const auto&) {});
+            rig.scheduler.advance(seconds(1));
+            rig.holdsInspections = true;
+            std::optional<bool> succeeded;
+            const auto note = [&succeeded](const auto& result) { succeeded = result.has_value(); };
+            if (deletes)
+                rig.members().deleteOffsets("g", {partition.topicId}, note);
+            else
+                rig.members().alterOffsets("g", {{partition, 0}}, note);
+            rig.scheduler.run();
+            // The broker is paused. It does not know that its successor lets the group make progress.
+            rig.store(partition, 40);
+            rig.log.nextError = GroupError::NotCoordinator;
+            QCOMPARE(rig.inspections.size(), 1U);
+            rig.inspections.front()();
+            rig.scheduler.advance(seconds(1));
+            QVERIFY(succeeded == false);
+            QCOMPARE(rig.states.at(partition), 40);
+        }
+    }
+
+    void aPartitionIsNotAssignedWhileItIsReset() {
+        ShareRig rig;
+        QVERIFY(rig.beat("a"));
+        QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 4U);
+        QVERIFY(rig.beat("a", kLeaveEpoch));
+        rig.holdsInspections = true;
+        rig.members().alterOffsets("g", {{{FakeClusterView::idOf("t"), 1}, 7}}, [](const auto&) {});
+        QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 3U);
+        rig.inspections.front()();
+        QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 4U);
+    }
+
+    void changesOfAGroupRunInTheirOrderAndAreAllAnswered() {
+        for (const bool resigns : {false, true}) {
+            ShareRig rig;
+            const TopicIdPartition partition{FakeClusterView::idOf("t"), 1};
+            std::string answers;
+            const auto note = [&answers](const auto& result) { answers += result && result->empty() ? '+' : '-'; };
+            rig.members().alterOffsets("g", {{partition, 7}}, note);
+            rig.members().deleteOffsets("g", {partition.topicId}, note);
+            rig.members().alterOffsets("g", {{partition, 9}}, note);
+            if (resigns)
+                rig.reload();
+            rig.scheduler.advance(seconds(1));
+            QCOMPARE(answers, resigns ? "---" : "+++");
+            QVERIFY(resigns || rig.states.at(partition) == 9);
+        }
+    }
+
+    /// The higher epoch fences a leader that still has the old state.
+    void aStateIsReplacedWithAHigherEpoch() {
         ShareRig rig;
         const auto joined = rig.beat("a");
         std::int32_t unfinished = rig.stateEpoch;
@@ -130,14 +216,12 @@ private slots:
         QCOMPARE(rig.partitionsAfter(seconds(2), "a"), 4U);
 
         QVERIFY(rig.beat("a", kLeaveEpoch));
-        const auto reset = [&rig] {
+        for (int resets = 0; resets < 2; ++resets) {
+            unfinished = rig.stateEpoch;
+            rig.reload();
             rig.members().alterOffsets("g", {{{FakeClusterView::idOf("t"), 1}, 7}}, [](const auto&) {});
             rig.scheduler.run();
-        };
-        reset();
-        unfinished = rig.stateEpoch;
-        rig.reload();
-        reset();
+        }
         QVERIFY(rig.stateEpoch > unfinished);
         QCOMPARE(rig.stored()->assignmentEpoch, rig.stateEpoch);
     }
@@ -162,6 +246,7 @@ private slots:
         std::optional<GroupError> deleted;
         rig.coordinator.deleteGroup("g", [&deleted](GroupError error) { deleted = error; });
         QVERIFY(rig.beat("b"));
+        QCOMPARE(rig.partitionsAfter(seconds(2), "b"), 0U); // This heartbeat initializes the state again.
         QCOMPARE(rig.partitionsAfter(seconds(2), "b"), 4U);
         QVERIFY(deleted == GroupError::NonEmptyGroup);
         QCOMPARE(rig.states.size(), 4U);
@@ -202,6 +287,14 @@ private slots:
                              qPrintable(QString::number(seed)));
                 }
                 rig.scheduler.advance(milliseconds(below(2) == 0 ? 1 : 1100));
+                // Old calls arrive once more, and change no state that exists.
+                const auto states = rig.states;
+                const auto revisions = rig.revisions;
+                for (const auto& arrive : rig.calls)
+                    arrive();
+                QVERIFY2(std::ranges::includes(rig.states, states), qPrintable(QString::number(seed)));
+                rig.states = states;
+                rig.revisions = revisions;
                 for (const auto& [partition, offset] : rig.states)
                     QVERIFY2(rig.stored() && rig.stored()->index.topicNames.contains(partition.topicId),
                              qPrintable(QString::number(seed)));
