@@ -68,6 +68,8 @@ endfunction()
 # Virtual time, networks and disks: a cluster in one process from one seed.
 add_library(test_simulation STATIC support/simulation/sim_raft_log.cpp support/simulation/sim_quorum.cpp)
 target_link_libraries(test_simulation PUBLIC broker_raft PRIVATE project_warnings)
+add_library(test_simulated_snapshots STATIC support/simulation/sim_snapshot.cpp)
+target_link_libraries(test_simulated_snapshots PUBLIC test_disks PRIVATE broker_control broker_lab project_warnings)
 
 add_subdirectory(layout)
 add_subdirectory(scenarios)
@@ -87,7 +89,7 @@ foreach(target IN ITEMS test_kill_rounds kill_rounds kill_transactions disk_roun
   endif()
 endforeach()
 foreach(target IN ITEMS test_kill_rounds kill_rounds kill_transactions disk_rounds loop-turns wire-latency test_disks test_simulation
-    test_simulated_cluster samsa-broker-faulty-disk samsa-broker-power-cut)
+    test_simulated_cluster test_simulated_snapshots samsa-broker-faulty-disk samsa-broker-power-cut)
   if(TARGET ${target})
     target_precompile_headers(${target} REUSE_FROM broker_pch)
   endif()

@@ -4180,8 +4180,6 @@
     <translation>%1 war bereits im Rebalancing</translation></message>
   <message><source>%1 was damaged: refetching records from offset %2 to %3 from leader %4</source>
     <translation>%1 war beschädigt: Die Records von Offset %2 bis %3 werden erneut von Leader %4 abgerufen</translation></message>
-  <message><source>%1 was in sync on this broker but is missing from disk: restoring it from its leader</source>
-    <translation>%1 war auf diesem Broker synchron, fehlt aber auf dem Datenträger und wird vom Leader wiederhergestellt</translation></message>
   <message><source>%1 was not carried out: %2</source>
     <translation>%1 wurde nicht ausgeführt: %2</translation></message>
   <message><source>%1 was removed from its group</source>
@@ -5230,6 +5228,8 @@
     <translation>das Labor kennt keinen Aufruf namens „%1“</translation></message>
   <message><source>the last batch declares %1 bytes, but the file is too short.</source>
     <translation>der letzte Batch gibt %1 Bytes an, aber die Datei ist zu kurz.</translation></message>
+  <message><source>the latest records of partitions such as %1 may be lost: the last in-sync replica was on this broker</source>
+    <translation>die neuesten Records von Partitionen wie %1 sind möglicherweise verloren: Das letzte synchrone Replikat lag auf diesem Broker</translation></message>
   <message><source>the leader only</source>
     <translation>nur der Leader</translation></message>
   <message><source>the metadata has been restored: this controller can vote again</source>

@@ -4180,8 +4180,6 @@
     <translation>%1 已在再均衡中</translation></message>
   <message><source>%1 was damaged: refetching records from offset %2 to %3 from leader %4</source>
     <translation>%1 已损坏：正在从 Leader %4 重新拉取偏移量 %2 到 %3 的记录</translation></message>
-  <message><source>%1 was in sync on this broker but is missing from disk: restoring it from its leader</source>
-    <translation>%1 在此 Broker 上曾处于同步状态，但磁盘上已不存在：正在从 Leader 恢复</translation></message>
   <message><source>%1 was not carried out: %2</source>
     <translation>%1 未执行：%2</translation></message>
   <message><source>%1 was removed from its group</source>
@@ -5230,6 +5228,8 @@
     <translation>实验室没有名为“%1”的调用</translation></message>
   <message><source>the last batch declares %1 bytes, but the file is too short.</source>
     <translation>最后一个批次声明了 %1 字节，但文件长度不足。</translation></message>
+  <message><source>the latest records of partitions such as %1 may be lost: the last in-sync replica was on this broker</source>
+    <translation>%1 等分区的最新记录可能已丢失：最后一个同步副本位于此 Broker 上</translation></message>
   <message><source>the leader only</source>
     <translation>仅 Leader</translation></message>
   <message><source>the metadata has been restored: this controller can vote again</source>

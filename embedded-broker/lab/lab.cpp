@@ -1,12 +1,12 @@
 #include "embedded-broker/lab/lab.h"
 
 #include "embedded-broker/base/timeline.h"
-#include "embedded-broker/lab/link.h"
+#include "embedded-broker/lab/socket_link.h"
 
 namespace broker::lab {
 
 Lab::Lab(net::EventLoop& loop, int socket, Disk& disk, NodeId self)
-    : m_supervisor(std::make_unique<Link>(loop, socket))
+    : m_supervisor(std::make_unique<SocketLink>(loop, socket))
     , m_rules(*m_supervisor, loop)
     , m_disk(makeDiskFaults(disk, m_rules, loop, self))
     , m_links(makeLinkFaults(*m_supervisor, m_rules, loop, self)) {

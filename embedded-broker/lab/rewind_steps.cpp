@@ -5,6 +5,7 @@
 
 #include "embedded-broker/lab/link.h"
 #include "embedded-broker/lab/parts.h"
+#include "embedded-broker/net/event_loop.h"
 
 namespace broker::lab {
 
@@ -14,7 +15,7 @@ class FreezePart final : public Part {
 public:
     explicit FreezePart(const PartContext& context)
         : m_supervisor(context.supervisor)
-        , m_loop(static_cast<net::EventLoop&>(context.broker.scheduler)) { // A link exists only on a real loop.
+        , m_loop(static_cast<net::EventLoop&>(context.broker.scheduler)) { // Simulations do not make this part.
         m_supervisor.on("freeze", [this](const Json&, const Reply& reply) {
             *m_frozen = true;
             reply(Json::object());

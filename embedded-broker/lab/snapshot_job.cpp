@@ -10,6 +10,7 @@
 #include "embedded-broker/replication/log_comparison.h"
 
 #include <algorithm>
+#include <chrono>
 #include <fmt/format.h>
 #include <functional>
 #include <set>
@@ -35,12 +36,14 @@ struct RecoveredCluster {
     Json layout = Json::object();
 };
 
-Result<void> recoverNode(NodeId node, const std::vector<std::string>& directories, RecoveredCluster& cluster) {
+Result<void> recoverNode(const SnapshotSeams& seams, NodeId node, const std::vector<std::string>& directories,
+                         RecoveredCluster& cluster) {
+    Disk& disk = seams.disk;
     Json& layout = cluster.layout[std::to_string(node)];
     layout = {{"directoryIds", Json::array()}, {"partitions", Json::object()}};
     std::vector<std::string> formatted;
     for (const auto& directory : directories) {
-        const auto properties = TRY(storage::readMetaProperties(unsyncedDisk(), directory));
+        const auto properties = TRY(storage::readMetaProperties(disk, directory));
         layout["directoryIds"].push_back(properties ? properties->directoryId.toString() : Uuid().toString());
         if (properties)
             formatted.push_back(directory);
@@ -48,7 +51,7 @@ Result<void> recoverNode(NodeId node, const std::vector<std::string>& directorie
     if (formatted.empty())
         return {}; // Its disk is lost, or it has never started.
     {
-        OfflineLogs open(formatted);
+        OfflineLogs open(seams, formatted);
         TRY(open.logs.open());
         for (const auto& log : open.logs.logs()) {
             const auto& root = log->rootDirectory();
@@ -60,10 +63,10 @@ Result<void> recoverNode(NodeId node, const std::vector<std::string>& directorie
         TRY(open.logs.shutdown(-1));
     }
     for (const auto& directory : formatted)
-        cluster.offsets.emplace(directory, StoredOffsets::read(directory));
-    if (!pathExists(directories.front() + kMetadataDirectory))
+        cluster.offsets.emplace(directory, StoredOffsets::read(disk, directory));
+    if (!disk.exists(directories.front() + kMetadataDirectory))
         return {};
-    auto stored = TRY(readStoredMetadata(directories.front() + kMetadataDirectory, false));
+    auto stored = TRY(readStoredMetadata(disk, directories.front() + kMetadataDirectory, false));
     const auto reach = [](const metadata::ImagePtr& image) { return std::pair(image->epoch(), image->offset()); };
     if (!cluster.metadata.image || reach(stored.image) > reach(cluster.metadata.image)) {
         cluster.metadata = std::move(stored);
@@ -80,8 +83,8 @@ bool hadAllCommittedRecords(const metadata::PartitionState& state, NodeId node) 
 enum class ReplicaHealth : std::uint8_t { Whole, Gap, Damaged };
 
 /// Reads every batch, because recovery trusts what was once synced. `next` is the offset that should follow.
-Result<ReplicaHealth> checkStoredSegment(const std::string& path, Offset& next) {
-    const auto file = TRY(unsyncedDisk().open(path, OpenMode::Read));
+Result<ReplicaHealth> checkStoredSegment(Disk& disk, const std::string& path, Offset& next) {
+    const auto file = TRY(disk.open(path, OpenMode::Read));
     const auto size = TRY(file->size());
     auto health = ReplicaHealth::Whole;
     std::vector<std::byte> buffer;
@@ -108,10 +111,10 @@ Result<ReplicaHealth> checkStoredSegment(const std::string& path, Offset& next) 
     return health;
 }
 
-ReplicaHealth checkReplica(const RecoveredCluster& cluster, const TopicPartition& partition,
+ReplicaHealth checkReplica(Disk& disk, const RecoveredCluster& cluster, const TopicPartition& partition,
                            const RecoveredReplica& replica) {
     const std::string directory = replica.logDirectory + '/' + storage::directoryName(partition);
-    const auto entries = unsyncedDisk().list(directory);
+    const auto entries = disk.list(directory);
     if (!entries)
         return ReplicaHealth::Damaged;
     std::set<std::string> segments;
@@ -123,7 +126,7 @@ ReplicaHealth checkReplica(const RecoveredCluster& cluster, const TopicPartition
     Offset next = std::max(replica.position.start, compacted == cleaned.end() ? Offset{0} : compacted->second);
     auto health = ReplicaHealth::Whole;
     for (const auto& path : segments)
-        health = std::max(health, checkStoredSegment(path, next).value_or(ReplicaHealth::Damaged));
+        health = std::max(health, checkStoredSegment(disk, path, next).value_or(ReplicaHealth::Damaged));
     return health;
 }
 
@@ -143,8 +146,8 @@ const RecoveredReplica* takeFurthestReplica(std::vector<const RecoveredReplica*>
 
 /// Every in-sync or eligible replica had all committed records, so the one that is ahead of the others has them,
 /// unless its files are damaged. A restore would copy that damage to all replicas.
-const RecoveredReplica* bestReplica(RecoveredCluster& cluster, const TopicPartition& partition, const Uuid& topicId,
-                                    const metadata::PartitionState& state) {
+const RecoveredReplica* bestReplica(Disk& disk, RecoveredCluster& cluster, const TopicPartition& partition,
+                                    const Uuid& topicId, const metadata::PartitionState& state) {
     std::vector<const RecoveredReplica*> candidates;
     for (const auto& replica : cluster.replicas[partition])
         if (replica.topicId == topicId && state.hasReplica(replica.node))
@@ -153,12 +156,12 @@ const RecoveredReplica* bestReplica(RecoveredCluster& cluster, const TopicPartit
     if (std::ranges::any_of(candidates, isComplete))
         std::erase_if(candidates, std::not_fn(isComplete));
     const auto* best = takeFurthestReplica(candidates, state.leader);
-    auto health = candidates.empty() ? ReplicaHealth::Whole : checkReplica(cluster, partition, *best);
+    auto health = candidates.empty() ? ReplicaHealth::Whole : checkReplica(disk, cluster, partition, *best);
     while (health != ReplicaHealth::Whole && !candidates.empty()) {
         const auto* other = takeFurthestReplica(candidates, state.leader);
         if (health == ReplicaHealth::Gap && best->position.aheadOf(other->position))
             break;
-        if (const auto found = checkReplica(cluster, partition, *other); found < health) {
+        if (const auto found = checkReplica(disk, cluster, partition, *other); found < health) {
             best = other;
             health = found;
         }
@@ -172,13 +175,14 @@ struct UnreadableNode {
 };
 
 /// Leaves out one node whose files cannot be opened, if the others have the metadata.
-Result<std::optional<UnreadableNode>> recoverNodes(const Json& nodes, RecoveredCluster& cluster) {
+Result<std::optional<UnreadableNode>> recoverNodes(const SnapshotSeams& seams, const Json& nodes,
+                                                   RecoveredCluster& cluster) {
     const auto votes = [](const Json& node) { return node.at("controller").get<bool>(); };
     const auto voters = std::count_if(nodes.begin(), nodes.end(), votes);
     std::optional<UnreadableNode> unreadable;
     for (const auto& node : nodes) {
         const auto id = node.at("id").get<NodeId>();
-        const auto recovered = recoverNode(id, node.at("directories").get<std::vector<std::string>>(), cluster);
+        const auto recovered = recoverNode(seams, id, node.at("directories").get<std::vector<std::string>>(), cluster);
         if (recovered)
             continue;
         if (unreadable || recovered.error().code == ErrorCode::NoSpace || (votes(node) && voters < 3))
@@ -190,10 +194,10 @@ Result<std::optional<UnreadableNode>> recoverNodes(const Json& nodes, RecoveredC
     return unreadable;
 }
 
-Result<Json> dispatchSnapshotJob(std::string_view text) {
+Result<Json> dispatchSnapshotJob(std::string_view text, const SnapshotSeams& seams) {
     try {
         const Json job = Json::parse(text);
-        return job.at("job") == "settle" ? settleSnapshot(job) : restoreSnapshot(job);
+        return job.at("job") == "settle" ? settleSnapshot(job, seams) : restoreSnapshot(job, seams);
     } catch (const Json::exception& error) {
         return fail(ErrorCode::Corrupt, fmt::format("the snapshot's description cannot be read: {}", error.what()));
     }
@@ -201,47 +205,55 @@ Result<Json> dispatchSnapshotJob(std::string_view text) {
 
 } // namespace
 
-Result<Json> settleSnapshot(const Json& job) {
+Result<Json> settleSnapshot(const Json& job, const SnapshotSeams& seams) {
+    Disk& disk = seams.disk;
     RecoveredCluster cluster;
-    const auto unreadable = TRY(recoverNodes(job.at("nodes"), cluster));
+    const auto unreadable = TRY(recoverNodes(seams, job.at("nodes"), cluster));
     if (!cluster.metadata.image || cluster.metadata.image->features().empty())
         return fail(ErrorCode::InvalidArgument, "the cluster has no data yet; start it first");
 
     const auto into = job.at("into").get<std::string>();
     const std::string logs = into + "/logs";
-    TRY(makeOneDirectory(logs));
+    TRY(disk.createDirectories(logs));
     StoredOffsets offsets;
     for (const auto& [name, topic] : cluster.metadata.image->topics()) {
         for (std::size_t index = 0; index < topic->partitions.size(); ++index) {
             const TopicPartition partition{name, static_cast<PartitionIndex>(index)};
             const auto& state = *topic->partitions[index];
-            const auto* best = bestReplica(cluster, partition, topic->id, state);
+            const auto* best = bestReplica(disk, cluster, partition, topic->id, state);
             if (unreadable && state.hasReplica(unreadable->id) &&
                 (best == nullptr || !hadAllCommittedRecords(state, best->node)))
                 return std::unexpected(unreadable->why);
             if (best == nullptr)
                 continue; // It was just created. A restore makes it an empty log.
             const std::string directory = '/' + storage::directoryName(partition);
-            TRY(movePath(best->logDirectory + directory, logs + directory));
-            TRY(unsyncedDisk().removeTree(logs + directory + "/samsa.moved"));
+            TRY(disk.rename(best->logDirectory + directory, logs + directory));
+            TRY(disk.removeTree(logs + directory + "/samsa.moved"));
             offsets.take(cluster.offsets.at(best->logDirectory), partition);
             offsets.ends[partition] = best->position.end;
         }
     }
     const std::string bootstrap = fmt::format("/{}", metadata::kBootstrapFile);
     for (const std::string& name : {std::string(kMetadataDirectory), std::string("/meta.properties"), bootstrap})
-        if (pathExists(cluster.metadataDirectory + name))
-            TRY(movePath(cluster.metadataDirectory + name, logs + name));
-    TRY(offsets.write(logs, -1));
-    TRY(writeFileAtomically(unsyncedDisk(), into + "/layout.json", control::toText(cluster.layout) + '\n'));
+        if (disk.exists(cluster.metadataDirectory + name))
+            TRY(disk.rename(cluster.metadataDirectory + name, logs + name));
+    TRY(offsets.write(disk, logs, -1));
+    TRY(writeFileAtomically(disk, into + "/layout.json", control::toText(cluster.layout) + '\n'));
     return Json{{"dynamicQuorum", !cluster.metadata.voters.empty()}};
+}
+
+std::string runSnapshotJob(std::string_view job, const SnapshotSeams& seams) {
+    const auto result = dispatchSnapshotJob(job, seams);
+    return control::toText(
+        result ? *result : Json{{"error", result.error().message}, {"code", static_cast<int>(result.error().code)}});
 }
 
 std::string runSnapshotJob(std::string_view job) {
     log::setLevel(log::Level::Off);
-    const auto result = dispatchSnapshotJob(job);
-    return control::toText(
-        result ? *result : Json{{"error", result.error().message}, {"code", static_cast<int>(result.error().code)}});
+    const auto random = makeSystemRandom();
+    const WallMs now = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
+    return runSnapshotJob(
+        job, {.disk = unsyncedDisk(), .random = *random, .now = now, .copyFile = copyFile, .threads = true});
 }
 
 } // namespace broker::lab

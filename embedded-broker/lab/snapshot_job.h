@@ -11,12 +11,28 @@
 // `controller`, `listeners` and the `directories` to create. Every replica gets the same files, so the brokers start
 // in sync. For a rewind it also takes `marks` and the `abandoned` nodes, and returns the new marks.
 
+#include "embedded-broker/base/disk.h"
+#include "embedded-broker/base/ids.h"
+#include "embedded-broker/base/random.h"
+
+#include <functional>
 #include <string>
 #include <string_view>
 
 namespace broker::lab {
 
+/// All that a job takes from the machine. Without `threads`, the same seams give the same files.
+struct SnapshotSeams {
+    Disk& disk;
+    Random& random;
+    WallMs now = 0;
+    std::function<Result<void>(const std::string& from, const std::string& to)> copyFile;
+    bool threads = false; ///< Whether the nodes' directories may be filled at the same time.
+};
+
 /// Takes and returns JSON. A failure has `error` and `code`.
+std::string runSnapshotJob(std::string_view job, const SnapshotSeams& seams);
+/// Runs the job on this machine's files.
 std::string runSnapshotJob(std::string_view job);
 
 } // namespace broker::lab

@@ -73,9 +73,9 @@ struct StoredFiles {
     std::map<Offset, raft::SnapshotFile> snapshots; ///< Of the metadata, by end offset.
 };
 
-Result<StoredFiles> listStoredFiles(const std::string& directory) {
+Result<StoredFiles> listStoredFiles(Disk& disk, const std::string& directory) {
     StoredFiles files;
-    const auto entries = TRY(unsyncedDisk().list(directory));
+    const auto entries = TRY(disk.list(directory));
     for (const auto& entry : entries) {
         const std::string_view name = entry.name;
         const std::string path = fmt::format("{}/{}", directory, name);
@@ -88,18 +88,18 @@ Result<StoredFiles> listStoredFiles(const std::string& directory) {
     return files;
 }
 
-Result<Slice> readStoredSegment(const std::string& path) {
-    auto text = TRY(readWholeFile(unsyncedDisk(), path, kStoredSegmentBytesMax));
+Result<Slice> readStoredSegment(Disk& disk, const std::string& path) {
+    auto text = TRY(readWholeFile(disk, path, kStoredSegmentBytesMax));
     const auto owner = std::make_shared<const std::string>(std::move(text));
     return Slice(owner, asBytes(*owner));
 }
 
 /// Skips control records and those without a key. The slices keep their segment alive.
-Result<void> forEachStoredRecord(const std::string& directory,
+Result<void> forEachStoredRecord(Disk& disk, const std::string& directory,
                                  const std::function<void(const groups::GroupRecord&)>& visit) {
-    const auto files = TRY(listStoredFiles(directory));
+    const auto files = TRY(listStoredFiles(disk, directory));
     for (const auto& [base, path] : files.segments) {
-        const auto bytes = TRY(readStoredSegment(path));
+        const auto bytes = TRY(readStoredSegment(disk, path));
         protocol::BatchWalker walker(bytes.bytes());
         while (const auto batch = walker.next()) {
             if (batch->isControl())
@@ -130,7 +130,8 @@ public:
 };
 
 /// The snapshot from which to replay the log, or nothing to replay it from offset 0.
-Result<std::optional<raft::Batch>> replayStart(const StoredFiles& files, bool oldest, const std::string& directory) {
+Result<std::optional<raft::Batch>> replayStart(Disk& disk, const StoredFiles& files, bool oldest,
+                                               const std::string& directory) {
     const Offset first = files.segments.empty() ? 0 : files.segments.begin()->first;
     if (oldest && first == 0)
         return std::optional<raft::Batch>();
@@ -139,7 +140,7 @@ Result<std::optional<raft::Batch>> replayStart(const StoredFiles& files, bool ol
         if (end >= first)
             usable.insert(oldest ? usable.end() : usable.begin(), &file);
     for (const auto* file : usable)
-        if (auto snapshot = raft::readSnapshot(unsyncedDisk(), *file))
+        if (auto snapshot = raft::readSnapshot(disk, *file))
             return std::optional(std::move(*snapshot));
     if (first == 0)
         return std::optional<raft::Batch>();
@@ -153,8 +154,29 @@ Disk& unsyncedDisk() {
     return disk;
 }
 
-OfflineLogs::OfflineLogs(std::vector<std::string> directories)
-    : logs({unsyncedDisk(), loop, pool}, offlineOptions(std::move(directories))) {}
+Result<void> copyDirectory(const SnapshotSeams& seams, const std::string& from, const std::string& to,
+                           const std::function<bool(std::string_view name)>& wanted) {
+    TRY(seams.disk.createDirectories(to));
+    const auto entries = TRY(seams.disk.list(from));
+    for (const auto& entry : entries) {
+        if (wanted && !wanted(entry.name))
+            continue;
+        const std::string source = fmt::format("{}/{}", from, entry.name);
+        const std::string target = fmt::format("{}/{}", to, entry.name);
+        TRY(entry.directory ? copyDirectory(seams, source, target) : seams.copyFile(source, target));
+    }
+    return {};
+}
+
+StoppedLoop::~StoppedLoop() {
+    for (auto& job : m_jobs)
+        job();
+}
+
+OfflineLogs::OfflineLogs(const SnapshotSeams& seams, std::vector<std::string> directories)
+    : disk(seams.disk)
+    , loop(seams.now)
+    , logs({disk, loop, loop}, offlineOptions(std::move(directories))) {}
 
 void RewindMarks::raiseTo(const RewindMarks& other) {
     leaderEpoch = std::max(leaderEpoch, other.leaderEpoch);
@@ -162,15 +184,15 @@ void RewindMarks::raiseTo(const RewindMarks& other) {
     generation = std::max(generation, other.generation);
 }
 
-Result<StoredMetadata> readStoredMetadata(const std::string& directory, bool wholeHistory) {
-    const auto files = TRY(listStoredFiles(directory));
+Result<StoredMetadata> readStoredMetadata(Disk& disk, const std::string& directory, bool wholeHistory) {
+    const auto files = TRY(listStoredFiles(disk, directory));
     StoredMetadata stored;
     EpochWatcher epochs;
     std::optional<Error> failure;
     metadata::MetadataLoader loader;
     loader.addPublisher(&epochs);
     loader.onFailed([&failure](const Error& error) { failure = error; });
-    if (const auto start = TRY(replayStart(files, wholeHistory, directory))) {
+    if (const auto start = TRY(replayStart(disk, files, wholeHistory, directory))) {
         loader.onSnapshot(*start);
         stored.voters = start->voters;
     }
@@ -178,7 +200,7 @@ Result<StoredMetadata> readStoredMetadata(const std::string& directory, bool who
         if (const auto next = std::next(segment);
             next != files.segments.end() && next->first <= loader.image()->offset())
             continue;
-        const auto bytes = TRY(readStoredSegment(segment->second));
+        const auto bytes = TRY(readStoredSegment(disk, segment->second));
         const auto batches = TRY(raft::parseBatches(bytes));
         for (const auto& batch : batches) {
             if (batch.baseOffset <= loader.image()->offset())
@@ -195,13 +217,13 @@ Result<StoredMetadata> readStoredMetadata(const std::string& directory, bool who
     return stored;
 }
 
-Result<StoredGroups> readStoredGroups(const std::string& directory) {
+Result<StoredGroups> readStoredGroups(Disk& disk, const std::string& directory) {
     StoredGroups stored;
     const auto note = [&stored](std::int32_t generation) {
         stored.highestGeneration = std::max(stored.highestGeneration, generation);
     };
     // A coordinator, too, skips the records that it cannot read.
-    TRY(forEachStoredRecord(directory, [&](const groups::GroupRecord& record) {
+    TRY(forEachStoredRecord(disk, directory, [&](const groups::GroupRecord& record) {
         const std::int16_t type = protocol::Reader(record.key).int16();
         if (type == kClassicGroupKeyType) {
             const auto parsed = groups::parseRecord(record.key, record.value);
@@ -230,9 +252,10 @@ Result<StoredGroups> readStoredGroups(const std::string& directory) {
     return stored;
 }
 
-Result<std::map<std::string, transactions::Transaction>> readStoredTransactions(const std::string& directory) {
+Result<std::map<std::string, transactions::Transaction>> readStoredTransactions(Disk& disk,
+                                                                                const std::string& directory) {
     std::map<std::string, transactions::Transaction> stored;
-    TRY(forEachStoredRecord(directory, [&stored](const groups::GroupRecord& record) {
+    TRY(forEachStoredRecord(disk, directory, [&stored](const groups::GroupRecord& record) {
         const auto parsed = transactions::parseRecord(record.key, record.value);
         if (!parsed || !*parsed)
             return;
@@ -244,9 +267,9 @@ Result<std::map<std::string, transactions::Transaction>> readStoredTransactions(
     return stored;
 }
 
-StoredOffsets StoredOffsets::read(const std::string& logDirectory) {
-    const auto load = [&logDirectory](std::string_view name) {
-        return storage::OffsetCheckpoint(unsyncedDisk(), fmt::format("{}/{}", logDirectory, name)).load();
+StoredOffsets StoredOffsets::read(Disk& disk, const std::string& logDirectory) {
+    const auto load = [&disk, &logDirectory](std::string_view name) {
+        return storage::OffsetCheckpoint(disk, fmt::format("{}/{}", logDirectory, name)).load();
     };
     return {load(storage::kRecoveryPointFile), load(storage::kLogStartFile), load(storage::kCleanerFile)};
 }
@@ -257,16 +280,16 @@ void StoredOffsets::take(const StoredOffsets& from, const TopicPartition& partit
             (this->*map).insert(*found);
 }
 
-Result<void> StoredOffsets::write(const std::string& logDirectory, BrokerEpoch brokerEpoch) const {
-    const auto put = [&logDirectory](std::string_view name, std::string_view content) {
-        return writeFileAtomically(unsyncedDisk(), fmt::format("{}/{}", logDirectory, name), content);
+Result<void> StoredOffsets::write(Disk& disk, const std::string& logDirectory, BrokerEpoch brokerEpoch) const {
+    const auto put = [&disk, &logDirectory](std::string_view name, std::string_view content) {
+        return writeFileAtomically(disk, fmt::format("{}/{}", logDirectory, name), content);
     };
     TRY(put(storage::kRecoveryPointFile, storage::encodeOffsets(ends)));
     TRY(put(storage::kReplicationFile, storage::encodeOffsets(ends)));
     TRY(put(storage::kLogStartFile, storage::encodeOffsets(starts)));
     TRY(put(storage::kCleanerFile, storage::encodeOffsets(cleaned)));
     TRY(put("samsa.aborted-indexed", ""));
-    return storage::writeCleanShutdown(unsyncedDisk(), logDirectory, brokerEpoch);
+    return storage::writeCleanShutdown(disk, logDirectory, brokerEpoch);
 }
 
 } // namespace broker::lab

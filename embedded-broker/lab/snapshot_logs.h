@@ -5,9 +5,8 @@
 #include "embedded-broker/groups/consumer_records.h"
 #include "embedded-broker/groups/share_group.h"
 #include "embedded-broker/groups/streams_records.h"
+#include "embedded-broker/lab/snapshot_job.h"
 #include "embedded-broker/metadata/metadata_image.h"
-#include "embedded-broker/net/disk_pool.h"
-#include "embedded-broker/net/event_loop.h"
 #include "embedded-broker/raft/voter_set.h"
 #include "embedded-broker/storage/checkpoint_files.h"
 #include "embedded-broker/storage/log_manager.h"
@@ -24,12 +23,39 @@ inline constexpr const char* kMetadataDirectory = "/__cluster_metadata-0";
 /// The real disk, except that it never syncs.
 Disk& unsyncedDisk();
 
-/// Recovers log directories and keeps them open. Its loop never turns, so nothing expires or is compacted.
-struct OfflineLogs {
-    explicit OfflineLogs(std::vector<std::string> directories);
+/// `wanted` is asked about each entry of `from` itself. All that lies below a wanted directory is copied.
+Result<void> copyDirectory(const SnapshotSeams& seams, const std::string& from, const std::string& to,
+                           const std::function<bool(std::string_view name)>& wanted = {});
 
-    net::EventLoop loop;
-    net::ThreadDiskPool pool{loop, 1};
+/// A loop that never turns, so nothing expires or is compacted. Its disk jobs run when it is destroyed.
+class StoppedLoop final : public Scheduler, public DiskPool {
+public:
+    explicit StoppedLoop(WallMs wall)
+        : m_wall(wall) {}
+    ~StoppedLoop() override;
+    StoppedLoop(const StoppedLoop&) = delete;
+    StoppedLoop& operator=(const StoppedLoop&) = delete;
+
+    [[nodiscard]] Instant now() const override { return {}; }
+    [[nodiscard]] WallMs wallNow() const override { return m_wall; }
+    TimerId at(Instant, Task) override { return ++m_lastTimer; }
+    void cancel(TimerId) override {}
+    void post(Task) override {}
+    void postFromAnyThread(Task) override {}
+    void submit(std::uint64_t, Task work, Task) override { m_jobs.push_back(std::move(work)); }
+
+private:
+    WallMs m_wall;
+    TimerId m_lastTimer = 0;
+    std::vector<Task> m_jobs;
+};
+
+/// Recovers log directories and keeps them open.
+struct OfflineLogs {
+    OfflineLogs(const SnapshotSeams& seams, std::vector<std::string> directories);
+
+    Disk& disk;
+    StoppedLoop loop;
     storage::LogManager logs;
 };
 
@@ -58,9 +84,10 @@ struct StoredGroups {
 
 // These read the segments of a partition's directory, which must not need recovery, and change nothing.
 /// With `wholeHistory` the marks also cover deleted topics, as far back as the log goes.
-Result<StoredMetadata> readStoredMetadata(const std::string& directory, bool wholeHistory);
-Result<StoredGroups> readStoredGroups(const std::string& directory);
-Result<std::map<std::string, transactions::Transaction>> readStoredTransactions(const std::string& directory);
+Result<StoredMetadata> readStoredMetadata(Disk& disk, const std::string& directory, bool wholeHistory);
+Result<StoredGroups> readStoredGroups(Disk& disk, const std::string& directory);
+Result<std::map<std::string, transactions::Transaction>> readStoredTransactions(Disk& disk,
+                                                                                const std::string& directory);
 
 /// What the checkpoint files of a cleanly stopped log directory say.
 struct StoredOffsets {
@@ -68,17 +95,17 @@ struct StoredOffsets {
     storage::OffsetMap starts;
     storage::OffsetMap cleaned;
 
-    static StoredOffsets read(const std::string& logDirectory);
+    static StoredOffsets read(Disk& disk, const std::string& logDirectory);
     void take(const StoredOffsets& from, const TopicPartition& partition);
     /// Writes the checkpoints, with every record committed, and the marks of a clean stop.
-    [[nodiscard]] Result<void> write(const std::string& logDirectory, BrokerEpoch brokerEpoch) const;
+    [[nodiscard]] Result<void> write(Disk& disk, const std::string& logDirectory, BrokerEpoch brokerEpoch) const;
 };
 
 /// Ends transactions and empties groups in a settled log directory that is open. With `marks` it is for a rewind:
 /// generations rise above them, and the mark rises with them.
 Result<void> endSessions(OfflineLogs& open, LeaderEpoch epoch, RewindMarks* marks);
 
-Result<nlohmann::json> settleSnapshot(const nlohmann::json& job);
-Result<nlohmann::json> restoreSnapshot(const nlohmann::json& job);
+Result<nlohmann::json> settleSnapshot(const nlohmann::json& job, const SnapshotSeams& seams);
+Result<nlohmann::json> restoreSnapshot(const nlohmann::json& job, const SnapshotSeams& seams);
 
 } // namespace broker::lab

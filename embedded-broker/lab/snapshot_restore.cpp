@@ -1,7 +1,6 @@
 // Makes the log directories of all nodes from a settled snapshot. Data goes back and counters go forward.
 #include "embedded-broker/lab/snapshot_logs.h"
 
-#include "embedded-broker/base/file_copy.h"
 #include "embedded-broker/control/channel.h"
 #include "embedded-broker/metadata/bootstrap.h"
 #include "embedded-broker/metadata/image_records.h"
@@ -66,52 +65,53 @@ RestoredNode restoredNode(const Json& given, const Json& layouts, Random& random
 }
 
 /// Recovers a copy of the logs that hold marks, because the abandoned files themselves must not change.
-Result<std::vector<std::string>> recoverMarkedLogs(const std::vector<std::string>& directories,
-                                                   const std::string& scratch) {
+Result<std::vector<std::string>>
+recoverMarkedLogs(const SnapshotSeams& seams, const std::vector<std::string>& directories, const std::string& scratch) {
     std::vector<std::string> copies;
     for (const auto& directory : directories) {
         copies.push_back(fmt::format("{}-{}", scratch, copies.size()));
-        TRY(copyTree(directory, copies.back(), [&directory](const std::string& from, const std::string&) {
-            const auto name = std::string_view(from).substr(directory.size() + 1);
-            if (name.contains('/'))
-                return true;
+        TRY(copyDirectory(seams, directory, copies.back(), [](std::string_view name) {
             const auto partition = storage::parseDirectoryName(name);
             return name.starts_with(".samsa-journal") ||
                    (partition ? partition->topic == kStoredOffsetsTopic || partition->topic == raft::kMetadataTopic
                               : !name.ends_with("-delete") && !name.ends_with("-future") && !name.ends_with("-stray"));
         }));
     }
-    OfflineLogs open(copies);
+    OfflineLogs open(seams, copies);
     TRY(open.logs.open());
     TRY(open.logs.shutdown(-1));
     return copies;
 }
 
-Result<void> raiseMarksToNode(std::vector<std::string> directories, const std::string& scratch, RewindMarks& marks) {
-    std::erase_if(directories, [](const std::string& each) { return !pathExists(each + "/meta.properties"); });
-    const auto crashed = [](const std::string& each) { return !pathExists(each + "/.kafka_cleanshutdown"); };
+Result<void> raiseMarksToNode(const SnapshotSeams& seams, std::vector<std::string> directories,
+                              const std::string& scratch, RewindMarks& marks) {
+    Disk& disk = seams.disk;
+    std::erase_if(directories, [&disk](const std::string& each) { return !disk.exists(each + "/meta.properties"); });
+    const auto crashed = [&disk](const std::string& each) { return !disk.exists(each + "/.kafka_cleanshutdown"); };
     if (std::ranges::any_of(directories, crashed))
-        directories = TRY(recoverMarkedLogs(directories, scratch));
+        directories = TRY(recoverMarkedLogs(seams, directories, scratch));
     for (const auto& directory : directories) {
-        if (pathExists(directory + kMetadataDirectory))
-            marks.raiseTo(TRY(readStoredMetadata(directory + kMetadataDirectory, true)).marks);
-        const auto entries = TRY(unsyncedDisk().list(directory));
+        if (disk.exists(directory + kMetadataDirectory))
+            marks.raiseTo(TRY(readStoredMetadata(disk, directory + kMetadataDirectory, true)).marks);
+        const auto entries = TRY(disk.list(directory));
         for (const auto& entry : entries)
             if (const auto partition = storage::parseDirectoryName(entry.name);
                 partition && partition->topic == kStoredOffsetsTopic)
-                marks.raiseTo({.generation = TRY(readStoredGroups(directory + '/' + entry.name)).highestGeneration});
+                marks.raiseTo(
+                    {.generation = TRY(readStoredGroups(disk, directory + '/' + entry.name)).highestGeneration});
     }
     return {};
 }
 
-Result<RewindMarks> abandonedMarks(const Json& job) {
+Result<RewindMarks> abandonedMarks(const Json& job, const SnapshotSeams& seams) {
     const Json& kept = job.at("marks");
     RewindMarks marks{kept.value("leaderEpoch", LeaderEpoch{0}), kept.value("nextProducerId", ProducerId{0}),
                       kept.value("generation", 0)};
     bool damaged = false;
     for (const auto& node : job.at("abandoned")) {
         const auto scratch = fmt::format("{}/marks-{}", job.at("work").get<std::string>(), node.at("id").get<NodeId>());
-        const auto raised = raiseMarksToNode(node.at("directories").get<std::vector<std::string>>(), scratch, marks);
+        const auto raised =
+            raiseMarksToNode(seams, node.at("directories").get<std::vector<std::string>>(), scratch, marks);
         if (!raised && raised.error().code == ErrorCode::NoSpace)
             return std::unexpected(raised.error());
         damaged = damaged || !raised;
@@ -191,7 +191,7 @@ Result<void> appendMetadata(OfflineLogs& open, const StoredMetadata& stored,
     const auto log = open.logs.log({std::string(raft::kMetadataTopic), 0});
     if (!log)
         return fail(ErrorCode::Corrupt, "the snapshot has no metadata log");
-    raft::StorageRaftLog raftLog(log, unsyncedDisk(), open.pool, open.loop);
+    raft::StorageRaftLog raftLog(log, open.disk, open.loop, open.loop);
     TRY(raftLog.loadSnapshot());
     if (raftLog.endOffset() != stored.image->offset() + 1)
         return fail(ErrorCode::Corrupt, "the snapshot's metadata log is damaged");
@@ -209,28 +209,28 @@ Result<void> appendMetadata(OfflineLogs& open, const StoredMetadata& stored,
     const raft::OffsetAndEpoch end{epoch, raftLog.endOffset()};
     const auto image = delta.finish(end.offset - 1, epoch);
     TRY(writeFileAtomically(
-        unsyncedDisk(), log->directory() + '/' + raft::snapshotName(end),
+        open.disk, log->directory() + '/' + raft::snapshotName(end),
         raft::buildSnapshot(end, now, now, metadata::encodeRecords(metadata::imageRecords(*image)), stored.voters)));
     return writeFileAtomically(
-        unsyncedDisk(), log->directory() + "/quorum-state",
+        open.disk, log->directory() + "/quorum-state",
         raft::printElectionState({.epoch = epoch, .dynamic = !stored.voters.empty()}, staticVoters));
 }
 
 /// An unknown producer may start at any sequence. The empty producer snapshot begins a segment, so it is kept.
-Result<void> forgetStoredProducers(const std::string& directory, Offset end) {
-    const auto entries = TRY(unsyncedDisk().list(directory));
+Result<void> forgetStoredProducers(Disk& disk, const std::string& directory, Offset end) {
+    const auto entries = TRY(disk.list(directory));
     for (const auto& entry : entries)
         if (entry.name.ends_with(".snapshot") || entry.name.ends_with(".producers"))
-            TRY(unsyncedDisk().remove(directory + '/' + entry.name));
-    return writeFileAtomically(unsyncedDisk(), fmt::format("{}/{:020}.snapshot", directory, end),
+            TRY(disk.remove(directory + '/' + entry.name));
+    return writeFileAtomically(disk, fmt::format("{}/{:020}.snapshot", directory, end),
                                storage::ProducerStates().encodeSnapshot());
 }
 
 /// Changes the single copy of each log in `logs`.
-Result<void> advanceLogs(const std::string& logs, const StoredMetadata& stored, std::map<NodeId, RestoredNode>& nodes,
-                         RewindMarks& marks, bool rewinds) {
-    const auto expected = StoredOffsets::read(logs).ends;
-    OfflineLogs open({logs});
+Result<void> advanceLogs(const SnapshotSeams& seams, const std::string& logs, const StoredMetadata& stored,
+                         std::map<NodeId, RestoredNode>& nodes, RewindMarks& marks, bool rewinds) {
+    const auto expected = StoredOffsets::read(seams.disk, logs).ends;
+    OfflineLogs open(seams, {logs});
     TRY(open.logs.open());
     for (const auto& [partition, end] : expected)
         if (const auto log = open.logs.log(partition); !log || log->logEndOffset() != end)
@@ -255,7 +255,7 @@ Result<void> advanceLogs(const std::string& logs, const StoredMetadata& stored, 
     }
     TRY(open.logs.shutdown(-1));
     for (const auto& [directory, end] : withProducers)
-        TRY(forgetStoredProducers(directory, end));
+        TRY(forgetStoredProducers(seams.disk, directory, end));
     return {};
 }
 
@@ -267,16 +267,17 @@ struct RestoredSource {
 };
 
 /// With `move` it takes the source's directories instead of copying them.
-Result<void> fillNode(const RestoredNode& node, const RestoredSource& source, bool move) {
+Result<void> fillNode(const SnapshotSeams& seams, const RestoredNode& node, const RestoredSource& source, bool move) {
+    Disk& disk = seams.disk;
     const auto place = [&](const std::string& name, const std::string& directory) {
-        return move ? movePath(source.logs + name, directory + name) : copyTree(source.logs + name, directory + name);
+        return move ? disk.rename(source.logs + name, directory + name)
+                    : copyDirectory(seams, source.logs + name, directory + name);
     };
     for (std::size_t i = 0; i < node.directories.size(); ++i)
-        TRY(storage::formatDirectory(unsyncedDisk(), node.directories[i],
-                                     {source.clusterId, node.id, node.directoryIds[i]}));
+        TRY(storage::formatDirectory(disk, node.directories[i], {source.clusterId, node.id, node.directoryIds[i]}));
     TRY(place(kMetadataDirectory, node.directories.front()));
-    if (const auto bootstrap = fmt::format("/{}", metadata::kBootstrapFile); pathExists(source.logs + bootstrap))
-        TRY(copyFile(source.logs + bootstrap, node.directories.front() + bootstrap));
+    if (const auto bootstrap = fmt::format("/{}", metadata::kBootstrapFile); disk.exists(source.logs + bootstrap))
+        TRY(seams.copyFile(source.logs + bootstrap, node.directories.front() + bootstrap));
     std::vector<StoredOffsets> offsets(node.directories.size());
     for (const auto& [name, topic] : source.image->topics()) {
         for (std::size_t index = 0; index < topic->partitions.size(); ++index) {
@@ -289,49 +290,61 @@ Result<void> fillNode(const RestoredNode& node, const RestoredSource& source, bo
         }
     }
     for (std::size_t i = 0; i < node.directories.size(); ++i)
-        TRY(offsets[i].write(node.directories[i], node.epoch));
+        TRY(offsets[i].write(disk, node.directories[i], node.epoch));
     return {};
 }
 
-Result<void> fillNodes(const std::map<NodeId, RestoredNode>& nodes, const RestoredSource& source) {
+Result<void> fillNodes(const SnapshotSeams& seams, const std::map<NodeId, RestoredNode>& nodes,
+                       const RestoredSource& source) {
     std::vector<Result<void>> results(nodes.size());
     {
         std::vector<std::jthread> threads;
         threads.reserve(nodes.size());
-        for (auto node = std::next(nodes.begin()); node != nodes.end(); ++node)
-            threads.emplace_back(
-                [&source, node, &result = results[threads.size()]] { result = fillNode(node->second, source, false); });
+        auto result = results.begin();
+        for (auto node = std::next(nodes.begin()); node != nodes.end(); ++node, ++result) {
+            const auto fill = [&seams, &source, node, result] {
+                *result = fillNode(seams, node->second, source, false);
+            };
+            if (seams.threads)
+                threads.emplace_back(fill);
+            else
+                fill();
+        }
     }
     for (const auto& result : results)
         TRY(result);
-    return fillNode(nodes.begin()->second, source, true);
+    return fillNode(seams, nodes.begin()->second, source, true);
 }
 
 } // namespace
 
-Result<Json> restoreSnapshot(const Json& job) {
+Result<Json> restoreSnapshot(const Json& job, const SnapshotSeams& seams) {
     const auto snapshot = job.at("snapshot").get<std::string>();
     const bool rewinds = job.contains("abandoned");
-    const auto stored = TRY(readStoredMetadata(snapshot + "/logs" + kMetadataDirectory, false));
+    const auto stored = TRY(readStoredMetadata(seams.disk, snapshot + "/logs" + kMetadataDirectory, false));
     if (!rewinds && !stored.voters.empty())
         return fail(ErrorCode::Unsupported, "a cluster with a dynamic quorum cannot be forked");
     RewindMarks marks = stored.marks;
     if (rewinds)
-        marks.raiseTo(TRY(abandonedMarks(job)));
+        marks.raiseTo(TRY(abandonedMarks(job, seams)));
     ++marks.leaderEpoch;
 
-    const Json layouts = Json::parse(TRY(readWholeFile(unsyncedDisk(), snapshot + "/layout.json")));
-    const auto random = makeSystemRandom();
+    const Json layouts = Json::parse(TRY(readWholeFile(seams.disk, snapshot + "/layout.json")));
     std::map<NodeId, RestoredNode> nodes;
     for (const auto& node : job.at("nodes"))
-        nodes.emplace(node.at("id").get<NodeId>(), restoredNode(node, layouts, *random));
+        nodes.emplace(node.at("id").get<NodeId>(), restoredNode(node, layouts, seams.random));
+    // A dynamic quorum knows a voter by its directory, even if that disk was lost when the snapshot was taken.
+    for (auto& [id, node] : nodes)
+        if (const auto* voter = raft::findVoter(stored.voters, id); voter != nullptr && !voter->key.directory.isZero())
+            node.directoryIds.at(0) = voter->key.directory;
     if (nodes.empty())
         return fail(ErrorCode::InvalidArgument, "there is no node to restore");
 
     const std::string logs = job.at("work").get<std::string>() + "/logs";
-    TRY(copyTree(snapshot + "/logs", logs));
-    TRY(advanceLogs(logs, stored, nodes, marks, rewinds));
-    TRY(fillNodes(nodes, {logs, job.at("clusterId").get<std::string>(), stored.image, StoredOffsets::read(logs)}));
+    TRY(copyDirectory(seams, snapshot + "/logs", logs));
+    TRY(advanceLogs(seams, logs, stored, nodes, marks, rewinds));
+    TRY(fillNodes(seams, nodes,
+                  {logs, job.at("clusterId").get<std::string>(), stored.image, StoredOffsets::read(seams.disk, logs)}));
     return Json{
         {"leaderEpoch", marks.leaderEpoch}, {"nextProducerId", marks.nextProducerId}, {"generation", marks.generation}};
 }

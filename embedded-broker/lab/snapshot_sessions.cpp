@@ -43,7 +43,7 @@ Result<void> endStoredTransactions(OfflineLogs& open, LeaderEpoch epoch) {
     for (const auto& log : logs) {
         if (log->topicPartition().topic != kStoredTransactionsTopic || log->logEndOffset() == 0)
             continue;
-        const auto stored = TRY(readStoredTransactions(log->directory()));
+        const auto stored = TRY(readStoredTransactions(open.disk, log->directory()));
         std::vector<groups::GroupRecord> tombstones;
         tombstones.reserve(stored.size());
         for (const auto& [id, transaction] : stored) {
@@ -130,7 +130,7 @@ Result<void> endSessions(OfflineLogs& open, LeaderEpoch epoch, RewindMarks* mark
     for (const auto& log : open.logs.logs()) {
         if (log->topicPartition().topic != kStoredOffsetsTopic || log->logEndOffset() == 0)
             continue;
-        const auto stored = TRY(readStoredGroups(log->directory()));
+        const auto stored = TRY(readStoredGroups(open.disk, log->directory()));
         const auto highest = TRY(emptyStoredGroups(*log, stored, epoch, floor, open.loop.wallNow()));
         if (marks != nullptr)
             marks->generation = std::max(marks->generation, highest);

@@ -19,6 +19,9 @@ namespace {
 /// Beside meta.properties, in the directory with the quorum's log.
 constexpr std::string_view kEmptiedFile = "samsa.emptied";
 
+/// In each log directory that has replaced a lost one.
+constexpr std::string_view kReplacedFile = "samsa.replaced";
+
 std::string emptiedFile(const BrokerConfig& config) {
     return fmt::format("{}/{}", config.metadataLogDir, kEmptiedFile);
 }
@@ -90,6 +93,8 @@ Result<void> formatIfNeeded(Disk& disk, Random& random, WallMs now, const Broker
         properties.nodeId = config.nodeId;
         properties.directoryId = storage::newDirectoryId(random);
         std::vector<std::pair<std::string, std::string>> extra;
+        if (unformatted == Unformatted::Replaced)
+            extra.emplace_back(kReplacedFile, "");
         if (dir == config.metadataLogDir && emptied) {
             extra.emplace_back(kEmptiedFile, "");
         } else if (dir == config.metadataLogDir && unformatted == Unformatted::New) {
@@ -115,12 +120,36 @@ Result<void> formatIfNeeded(Disk& disk, Random& random, WallMs now, const Broker
     return {};
 }
 
+bool wasReplaced(const BrokerConfig& config, Disk& disk) {
+    return std::ranges::any_of(config.logDirs,
+                               [&](const auto& dir) { return disk.exists(fmt::format("{}/{}", dir, kReplacedFile)); });
+}
+
+Result<void> forgetReplaced(const BrokerConfig& config, Disk& disk) {
+    for (const auto& dir : config.logDirs) {
+        if (const auto file = fmt::format("{}/{}", dir, kReplacedFile); disk.exists(file)) {
+            TRY(disk.remove(file));
+            TRY(disk.syncDirectory(dir));
+        }
+    }
+    return {};
+}
+
 bool isEmptied(const BrokerConfig& config, Disk& disk) {
     return disk.exists(emptiedFile(config));
 }
 
 Result<void> noteEmptied(const BrokerConfig& config, Disk& disk) {
-    return config.isController ? writeFileAtomically(disk, emptiedFile(config), "") : Result<void>{};
+    return config.isController && !isEmptied(config, disk) ? writeFileAtomically(disk, emptiedFile(config), "")
+                                                           : Result<void>{};
+}
+
+bool wasVoter(const BrokerConfig& config, Disk& disk) {
+    return !readWholeFile(disk, emptiedFile(config)).value_or("").empty();
+}
+
+Result<void> noteWasVoter(const BrokerConfig& config, Disk& disk) {
+    return writeFileAtomically(disk, emptiedFile(config), "voter\n");
 }
 
 Result<void> forgetEmptied(const BrokerConfig& config, Disk& disk) {

@@ -29,11 +29,18 @@ Result<void> formatIfNeeded(Disk& disk, Random& random, WallMs now, const Broker
                             const std::string& clusterId, std::string_view scramUsers = {},
                             Unformatted unformatted = Unformatted::New);
 
+/// Whether a log directory has replaced a lost one, and the node has yet to report what was lost with it. Blocking.
+[[nodiscard]] bool wasReplaced(const BrokerConfig& config, Disk& disk);
+Result<void> forgetReplaced(const BrokerConfig& config, Disk& disk);
+
 /// Since its disk was replaced this voter has not had all of the quorum's log: RaftOptions::emptied.
 [[nodiscard]] bool isEmptied(const BrokerConfig& config, Disk& disk);
 /// The same of one whose disk has lost a part of it. Blocking.
 Result<void> noteEmptied(const BrokerConfig& config, Disk& disk);
-/// It has. Blocking.
+/// Whether this emptied node has begun to replace its lost directory among the voters of a dynamic quorum. Blocking.
+[[nodiscard]] bool wasVoter(const BrokerConfig& config, Disk& disk);
+Result<void> noteWasVoter(const BrokerConfig& config, Disk& disk);
+/// It has the quorum's log again. Blocking.
 Result<void> forgetEmptied(const BrokerConfig& config, Disk& disk);
 
 /// What an empty metadata log begins with: as this node was formatted. Blocking.

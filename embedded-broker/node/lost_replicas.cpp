@@ -18,13 +18,11 @@ std::size_t lostReplicas(NodeId self, const metadata::MetadataImage& image, cons
             if (log && log->topicId() == topic->id)
                 continue;
             if (++lost <= kNamed)
-                log::notice("node",
-                            "{}-{} was in sync on this broker but is missing from disk: restoring it from its leader",
-                            topic->name, i);
+                log::info("node", "{}-{} is not on this broker's disk: copying it from its leader", topic->name, i);
         }
     }
     if (lost > kNamed)
-        log::error("node", "and {} more are missing", lost - kNamed);
+        log::info("node", "and {} more are missing", lost - kNamed);
     return lost;
 }
 

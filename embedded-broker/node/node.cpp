@@ -24,9 +24,17 @@ constexpr std::uint64_t kFilledKeyOfPool = 0x6669'6c6c'6564'0000;
 } // namespace
 
 Result<void> Node::Impl::start() {
-    m_logs =
-        std::make_unique<storage::LogManager>(storage::LogManagerSeams{m_seams.disk, m_seams.scheduler, m_seams.pool},
-                                              logOptions(m_config, m_topicConfigs.cleaner({})));
+    auto options = logOptions(m_config, m_topicConfigs.cleaner({}));
+    if (m_seams.tuneLogs)
+        m_seams.tuneLogs(options);
+    m_logs = std::make_unique<storage::LogManager>(
+        storage::LogManagerSeams{m_seams.disk, m_seams.scheduler, m_seams.pool}, std::move(options));
+    // Until the metadata has named a topic's settings, the default retention must not delete what they would keep.
+    m_logs->setConfigSource([](const std::string&) {
+        storage::LogConfig config;
+        config.deleteOld = false;
+        return config;
+    });
     m_logs->onFatal([this](const Error& error) {
         m_logs->forgetBrokerEpoch(); // what was acknowledged may be gone: the next start must not claim otherwise
         fatal(error);
@@ -107,23 +115,40 @@ void Node::Impl::registerWhenLoaded(Offset offset) {
     if (m_registers || m_stopping || (claims && offset + 1 < std::min(m_metadataEndAtStart, m_raft->logEndOffset())))
         return;
     m_registers = true;
-    if (claims && lostReplicas(m_config.nodeId, *m_context->image, *m_logs) > 0) {
-        m_logs->forgetBrokerEpoch();
+    // The stored epoch stays. The missing logs are created only after this registration, which makes that epoch stale.
+    if (claims && lostReplicas(m_config.nodeId, *m_context->image, *m_logs) > 0)
         m_lifecycle->claimNothing();
-    }
     m_lifecycle->start();
 }
 
 void Node::Impl::reportEmptiedPartitions(const replication::MetadataChanges& all) {
-    const auto emptied = [this](const replication::PartitionChange& each) {
-        return each.facts.replicas.size() == 1 && each.facts.leaderEpoch > 0 && !m_logs->log(each.tp);
-    };
-    const auto first = std::ranges::find_if(all.changed, emptied);
-    if (m_logs->previousBrokerEpoch() >= 0 || first == all.changed.end())
+    // A missing log proves nothing by itself: a crash may have come before it was created.
+    if (wasReplaced(m_config, m_seams.disk))
+        forgetInPool(forgetReplaced);
+    else if (!m_logs->damaged())
         return;
-    const auto more = std::ranges::count_if(all.changed, emptied) - 1;
-    m_lossNotice = fmt::format("the records of {}-{}{} are lost: the only replica was on this broker", first->tp.topic,
-                               first->tp.partition, more > 0 ? fmt::format(" and {} more", more) : "");
+    std::vector<TopicPartition> lost;
+    std::vector<TopicPartition> endangered;
+    for (const auto& each : all.changed) {
+        const auto* state = m_context->image->partition(each.tp.topic, each.tp.partition);
+        if (state == nullptr || state->leaderEpoch == 0 || m_logs->log(each.tp) ||
+            std::ranges::count(state->addingReplicas, m_config.nodeId) > 0)
+            continue;
+        if (state->replicas.size() - state->addingReplicas.size() == 1)
+            lost.push_back(each.tp);
+        else if (std::ranges::count(state->lastKnownElr, m_config.nodeId) > 0)
+            endangered.push_back(each.tp);
+    }
+    if (!lost.empty())
+        m_lossNotice =
+            fmt::format("the records of {}-{}{} are lost: the only replica was on this broker", lost.front().topic,
+                        lost.front().partition, lost.size() > 1 ? fmt::format(" and {} more", lost.size() - 1) : "");
+    else if (!endangered.empty())
+        m_lossNotice = fmt::format("the latest records of partitions such as {}-{} may be lost: the last in-sync "
+                                   "replica was on this broker",
+                                   endangered.front().topic, endangered.front().partition);
+    else
+        return;
     log::notice("node", "{}", m_lossNotice);
 }
 
@@ -137,11 +162,15 @@ void Node::Impl::watchFilling() {
     }
     log::notice("node", "the metadata has been restored: this controller can vote again{}{}",
                 m_lossNotice.empty() ? "" : "; ", m_lossNotice); // the status shows the latest notice only
+    forgetInPool(forgetEmptied);
+}
+
+void Node::Impl::forgetInPool(Result<void> (*forget)(const BrokerConfig&, Disk&)) {
     m_seams.pool.submit(
         kFilledKeyOfPool,
-        [config = m_config, &disk = m_seams.disk] {
-            if (const auto forgotten = forgetEmptied(config, disk); !forgotten)
-                log::warning("node", "{}", forgotten.error().message); // then the next start waits once more
+        [forget, config = m_config, &disk = m_seams.disk] {
+            if (const auto forgotten = forget(config, disk); !forgotten)
+                log::warning("node", "{}", forgotten.error().message); // The next start finds the file again.
         },
         [] {});
 }

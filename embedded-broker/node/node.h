@@ -20,6 +20,10 @@ namespace broker::handlers {
 struct BrokerContext;
 }
 
+namespace broker::storage {
+struct LogManagerOptions;
+}
+
 namespace broker::node {
 
 struct NodeSeams {
@@ -32,6 +36,8 @@ struct NodeSeams {
     DiskPool* checkPool = nullptr;    ///< for what takes processor time and no disk; null: `pool`
     /// For the lab. Called with the node's parts before it serves, and with null before they are destroyed.
     std::function<void(handlers::BrokerContext*)> attach = nullptr;
+    /// For simulations, which need sizes and intervals that no setting offers.
+    std::function<void(storage::LogManagerOptions&)> tuneLogs = nullptr;
 };
 
 enum class StopScope : std::uint8_t {

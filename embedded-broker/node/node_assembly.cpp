@@ -38,7 +38,15 @@ Result<void> Node::Impl::buildQuorum() {
         metadataLog, m_seams.disk, m_seams.pool, m_seams.scheduler,
         raft::SnapshotRetention{.bytes = m_config.number("metadata.max.retention.bytes"),
                                 .ms = m_config.number("metadata.max.retention.ms")});
-    TRY(m_raftLog->loadSnapshot());
+    if (auto loaded = m_raftLog->loadSnapshot(); !loaded) {
+        // The node does not give its metadata up by itself: the others may have the same damage.
+        if (loaded.error().code == ErrorCode::Corrupt)
+            loaded.error().message += fmt::format(
+                " To restore the metadata from the other controllers, move {} elsewhere and run 'samsa cluster "
+                "replace-disk NAME {}' (samsa-broker --replace-disk). The node keeps its partitions.",
+                metadataLog->directory(), m_config.nodeId);
+        return loaded;
+    }
 
     m_wire.clusterId = m_logs->clusterId();
     m_wire.listener = m_config.controllerListenerNames.front();
@@ -69,8 +77,12 @@ Result<void> Node::Impl::buildQuorum() {
     channel.requestTimeout = m_config.durationMs("request.timeout.ms");
     channel.linkSecret = m_security.linkSecret();
     m_controllerChannel = std::make_unique<ControllerChannel>(std::move(channel), *m_context, quorumNetwork());
-    m_replacement =
-        std::make_unique<VoterReplacement>(raft::ReplicaKey{options.nodeId, options.directoryId}, *m_controllerChannel);
+    VoterReplacement::Memory memory{
+        {}, wasVoter(m_config, m_seams.disk), [this] { return noteWasVoter(m_config, m_seams.disk); }};
+    std::ranges::copy_if(m_config.listeners, std::back_inserter(memory.listeners),
+                         [this](const NamedListener& each) { return m_config.isControllerListener(each.name); });
+    m_replacement = std::make_unique<VoterReplacement>(raft::ReplicaKey{options.nodeId, options.directoryId},
+                                                       *m_controllerChannel, std::move(memory));
 
     m_context->image = m_loader.image();
     m_context->raft = m_raft.get();

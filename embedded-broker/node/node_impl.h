@@ -72,6 +72,7 @@ private:
     /// After its disk was replaced: until it has the quorum's log again, and whatever happens meanwhile, each start
     /// must know that it may not vote.
     void watchFilling();
+    void forgetInPool(Result<void> (*forget)(const BrokerConfig&, Disk&));
     /// Whoever waits for this node expects its partitions to be served.
     void signalReadyOnceLeading(Instant latest);
     void signalReady();

@@ -24,16 +24,26 @@ bool VoterReplacement::advance(const raft::VoterSet& voters) {
     if (raft::hasVoter(voters, m_self))
         return true;
     if (const raft::Voter* lost = raft::findVoter(voters, m_self.id)) {
+        if (!m_memory.wasVoter && !m_memory.rememberVoter())
+            return false;
+        m_memory.wasVoter = true;
         m_lost = *lost;
         send<protocol::RemoveRaftVoterResponse>(protocol::RemoveRaftVoterRequest{}, lost->key);
         return false;
     }
-    if (!m_lost) // it was an observer before
+    if (!m_memory.wasVoter) // it was an observer before
         return true;
     protocol::AddRaftVoterRequest request;
-    for (const auto& [name, endpoint] : m_lost->listeners)
+    const auto add = [&request](const std::string& name, const Endpoint& endpoint) {
         request.listeners.push_back(
             {.name = name, .host = endpoint.host, .port = endpoint.port, .unknownTaggedFields = {}});
+    };
+    if (m_lost)
+        for (const auto& [name, endpoint] : m_lost->listeners)
+            add(name, endpoint);
+    else
+        for (const auto& listener : m_memory.listeners)
+            add(listener.name, listener.endpoint);
     send<protocol::AddRaftVoterResponse>(std::move(request), m_self);
     return false;
 }

@@ -115,6 +115,14 @@ Offset IsrCore::lowWatermark(Offset localLogStart) const {
     return low;
 }
 
+std::optional<Offset> IsrCore::slowestEnd() const {
+    std::optional<Offset> slowest;
+    for (const auto& [replica, progress] : m_replicas)
+        if (progress.endOffset >= 0)
+            slowest = std::min(slowest.value_or(progress.endOffset), progress.endOffset);
+    return slowest;
+}
+
 IsrProposal IsrCore::propose(std::vector<NodeId> isr) {
     m_pending = std::move(isr);
     return *pending();

@@ -98,6 +98,9 @@ public:
     /// Lowest log start of all live replicas: DeleteRecords is done when it has passed.
     [[nodiscard]] Offset lowWatermark(Offset localLogStart) const;
 
+    /// Lowest end of the followers that have fetched in this epoch.
+    [[nodiscard]] std::optional<Offset> slowestEnd() const;
+
     /// The replica that just fetched may join?
     [[nodiscard]] std::optional<IsrProposal> expansion(NodeId replica, Offset highWatermark);
     /// Somebody who keeps up and was kept out, by another proposal or a fence that is gone, may join now? Who waits in a long poll says nothing

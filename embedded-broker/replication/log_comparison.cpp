@@ -21,6 +21,7 @@ LogComparison::Decision LogComparison::decide(const PartitionFacts& facts, const
     std::erase(others, facts.leader);
     // Without a second replica that is known to have had everything, any other one may have the most.
     const bool needsAll = strict && others.empty();
+    const bool lossAccepted = facts.recovering && !facts.lossless;
     if (needsAll) {
         others = facts.replicas;
         std::erase_if(others, [&](NodeId node) { return node == facts.leader || !brokers.registered(node); });
@@ -32,7 +33,8 @@ LogComparison::Decision LogComparison::decide(const PartitionFacts& facts, const
     bool anySilent = false;
     for (const NodeId node : others) {
         const auto position = heard.find(node);
-        const bool ahead = position != heard.end() && position->second.aheadOf(own);
+        const bool ahead = position != heard.end() && position->second.aheadOf(own) &&
+                           (!position->second.forks || !needsAll || lossAccepted);
         if (position != heard.end() && (!ahead || brokers.active(node))) {
             anyHeard = true;
             if (ahead && (best == kNoNode || position->second.aheadOf(heard.at(best))))
@@ -45,7 +47,6 @@ LogComparison::Decision LogComparison::decide(const PartitionFacts& facts, const
     }
     if (anySilent && !overdue && (strict || !anyHeard))
         return {Step::Wait};
-    const bool lossAccepted = facts.recovering && !facts.lossless;
     // This comes before a handover, because a successor that has not restarted would lead without comparing.
     if (needsAll && !lossAccepted && down != kNoNode)
         return {Step::Resign, down};

@@ -5,6 +5,10 @@
 //
 // Every in-sync or eligible replica had all committed records. If at most one disk is bad, then of any two such logs
 // the one with the later (epoch, end offset) still has them all.
+//
+// That order says nothing about any other replica. A record can be written in one epoch and committed in a later one
+// that has no batch, while a replica that was out of sync keeps an uncommitted batch of an epoch in between. Such a
+// replica is preferred only if its log continues this one, or if it knows of committed records that this one lacks.
 
 #include "embedded-broker/replication/isr_core.h"
 
@@ -25,6 +29,7 @@ struct LogPosition {
     LeaderEpoch epoch = kNoEpoch; ///< the latest; an empty log may have none
     Offset start = 0;
     Offset end = 0;
+    bool forks = false; ///< It lacks the last record of the log that it is compared with, and may be wrong in that.
     [[nodiscard]] bool aheadOf(const LogPosition& other) const;
 };
 

@@ -1,6 +1,7 @@
 #include "embedded-broker/replication/partition.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/protocol/record_batch.h"
 
 #include <algorithm>
 #include <utility>
@@ -39,6 +40,7 @@ void Partition::lead(const PartitionFacts& facts) {
     const bool wasLeader = m_role == Role::Leader;
     if (wasLeader && facts.leaderEpoch == m_isr.facts().leaderEpoch) {
         if (m_isr.update(facts)) {
+            m_log->keepTombstonesFrom(m_isr.slowestEnd());
             watchLag();
             advance();
             send(m_isr.nextExpansion(m_highWatermark, m_seams.scheduler.now()));
@@ -51,6 +53,7 @@ void Partition::lead(const PartitionFacts& facts) {
     m_isr.setLocalEnd(m_log->syncedEndOffset(), end);
     m_isr.setHighWatermark(m_highWatermark);
     m_log->assignEpochStart(facts.leaderEpoch, end);
+    m_log->keepTombstonesFrom(std::nullopt);
     m_role = Role::Leader;
     m_refusedTruncation = false;
     log::info(kLog, "{}-{}: leader of epoch {} from offset {} (high watermark {}, in sync {})", m_tp.topic, m_tp.partition,
@@ -66,6 +69,7 @@ void Partition::follow(const PartitionFacts& facts) {
     const bool wasLeader = m_role == Role::Leader;
     const bool newEpoch = facts.leaderEpoch != m_isr.facts().leaderEpoch;
     m_role = Role::Follower;
+    m_log->keepTombstonesFrom(std::nullopt);
     if (wasLeader || newEpoch)
         m_isr.lead(facts, m_log->logEndOffset(), m_seams.scheduler.now());
     else
@@ -285,6 +289,7 @@ bool Partition::shrinkIsr() {
 ReplicaError Partition::followerFetched(const FetchParams& params, const FetchEntry& entry) {
     if (!m_isr.fetched(params.replica, params.replicaEpoch, entry.offset, entry.logStartOffset, m_seams.scheduler.now()))
         return ReplicaError::NotLeaderOrFollower;
+    m_log->keepTombstonesFrom(m_isr.slowestEnd());
     advance();
     send(m_isr.expansion(params.replica, m_highWatermark));
     send(m_isr.confirmation());
@@ -343,6 +348,24 @@ FetchOutcome Partition::read(const FetchParams& params, const FetchEntry& entry,
                 refresh(outcome);
             return outcome;
         }
+        // Where compaction has left a gap, the epochs do not say where one ended and the next began.
+        const bool atEndOfEpoch = ours.epoch < entry.lastFetchedEpoch || ours.endOffset <= entry.offset;
+        if (params.fromFollower() && atEndOfEpoch && m_log->mayHaveGaps() && entry.offset > m_log->logStartOffset() &&
+            entry.offset < m_log->logEndOffset()) {
+            const auto last = m_log->read(entry.offset - 1, 1, m_log->logEndOffset());
+            if (!last)
+                log::warning(kLog, "{}-{}: cannot read at {}: {}", m_tp.topic, m_tp.partition, entry.offset - 1,
+                             last.error().message);
+            if (!last || last->checking) {
+                outcome.error = ReplicaError::NotLeaderOrFollower; // The follower asks again in a moment.
+                return outcome;
+            }
+            if (last->firstOffset >= entry.offset) {
+                refresh(outcome);
+                outcome.diverging = {kCompactedPast, m_log->logStartOffset()};
+                return outcome;
+            }
+        }
         if (ours.epoch < entry.lastFetchedEpoch || ours.endOffset < entry.offset) {
             refresh(outcome);
             outcome.diverging = ours;
@@ -361,6 +384,10 @@ FetchOutcome Partition::read(const FetchParams& params, const FetchEntry& entry,
     const Offset upTo = wholeLog ? end : params.isolation == Isolation::ReadCommitted ? outcome.lastStableOffset : m_highWatermark;
     if (entry.offset >= upTo || maxBytes == 0) {
         outcome.more = entry.offset < upTo;
+        return outcome;
+    }
+    if (params.fromFollower() && m_log->isBeingCompacted(entry.offset)) {
+        outcome.loading = true; // It could get a value from before the compaction, and miss its tombstone afterwards.
         return outcome;
     }
     auto read = m_log->read(entry.offset, maxBytes, upTo, minOneBatch);
@@ -452,29 +479,39 @@ bool Partition::countedOn() const {
     return std::ranges::count(facts().isr, m_seams.self) > 0 || std::ranges::count(facts().elr, m_seams.self) > 0;
 }
 
-bool Partition::refusesTruncation(Offset offset, Offset leaderCommitted) {
+Partition::Truncation Partition::judgeTruncation(Offset offset, Offset leaderCommitted,
+                                                 const std::optional<PeekedBatch>& leadersBatch) {
     const bool lossAccepted = std::max(m_log->latestEpoch(), m_countedOnIn) < facts().uncleanEpoch;
-    if (offset >= m_highWatermark || lossAccepted)
-        return m_refusedTruncation = false;
+    if (offset >= m_highWatermark || lossAccepted) {
+        m_refusedTruncation = false;
+        return Truncation::Allowed;
+    }
     if (m_refusedTruncation)
-        return true;
+        return Truncation::Refused;
     if (leaderCommitted >= m_highWatermark) {
-        // No checksum covers a batch's epoch. If the logs differ in one batch only, a flipped bit explains that, and
-        // the leader sends the same records again.
+        // No checksum covers a batch's epoch. If the logs differ in one batch only, and the leader's has the same
+        // checksum, a flipped bit explains that, and the leader sends the same records again.
         const Offset from = std::max(offset, m_log->logStartOffset());
         if (from >= m_highWatermark)
-            return false;
+            return Truncation::Allowed;
         const auto first = m_log->read(from, 1, m_highWatermark, true);
         if (first && first->checking)
-            return true; // until the fetcher asks again
-        if (!first || first->bytes == 0 || first->endOffset >= m_highWatermark)
-            return false;
+            return Truncation::Refused; // until the fetcher asks again
+        const auto bytes = m_log->readBytes(from, 1, m_highWatermark).value_or(Slice());
+        const auto batch = protocol::RecordBatchView::parse(bytes.bytes());
+        if (!batch)
+            return Truncation::Allowed; // The records are of no use as they are.
+        if (batch->nextOffset() >= m_highWatermark && !leadersBatch)
+            return Truncation::NeedsLeadersBatch;
+        if (batch->nextOffset() >= m_highWatermark && leadersBatch->checksum == batch->crc())
+            return Truncation::Allowed;
     }
     log::notice(kLog,
                 "{}-{}: leader {} lacks the committed records from offset {} to {}. This broker keeps them and no "
                 "longer follows. To resume, stop it, move the partition's directory elsewhere and start it again.",
                 m_tp.topic, m_tp.partition, facts().leader, offset, m_highWatermark);
-    return m_refusedTruncation = true;
+    m_refusedTruncation = true;
+    return Truncation::Refused;
 }
 
 Result<void> Partition::truncate(Offset offset) {

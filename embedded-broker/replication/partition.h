@@ -6,6 +6,7 @@
 //
 // Every change of leader epoch answers what waits here with NotLeaderOrFollower, unless this broker stays leader.
 
+#include "embedded-broker/replication/batch_peek.h"
 #include "embedded-broker/replication/isr_core.h"
 #include "embedded-broker/replication/log_comparison.h"
 #include "embedded-broker/replication/purgatory.h"
@@ -19,6 +20,10 @@
 #include <vector>
 
 namespace broker::replication {
+
+/// The diverging epoch for a follower whose last record the leader has compacted away. The end offset is the leader's
+/// start: a follower of Apache Kafka, which knows no such epoch, truncates to there.
+inline constexpr LeaderEpoch kCompactedPast = std::numeric_limits<LeaderEpoch>::max();
 
 class Partition : public std::enable_shared_from_this<Partition> {
 public:
@@ -115,9 +120,12 @@ public:
     // --- follower ----------------------------------------------------------------------------------------------------
     /// What the leader said in a fetch answer, after its records were appended.
     void takeLeaderOffsets(Offset highWatermark, Offset logStart);
-    /// Whether it refuses to truncate to `offset` for a leader whose committed records end at `leaderCommitted` at
-    /// most. It drops committed records only for an unclean election that is newer than its log.
-    [[nodiscard]] bool refusesTruncation(Offset offset, Offset leaderCommitted);
+    enum class Truncation : std::uint8_t { Allowed, Refused, NeedsLeadersBatch };
+    /// Whether it may truncate to `offset` for a leader whose committed records end at `leaderCommitted` at most. It
+    /// drops committed records only for an unclean election that is newer than its log. `leadersBatch` is what the
+    /// leader has at `offset`, once it has been asked.
+    [[nodiscard]] Truncation judgeTruncation(Offset offset, Offset leaderCommitted,
+                                             const std::optional<PeekedBatch>& leadersBatch = {});
     /// Cuts the log to `offset`; the high watermark follows it down.
     Result<void> truncate(Offset offset);
     Result<void> restartAt(Offset offset);

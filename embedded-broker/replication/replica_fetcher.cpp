@@ -29,6 +29,22 @@ std::pair<Offset, Offset> firstBatchOffsets(const Payload& records) {
     return {kUnknown, kUnknown};
 }
 
+/// Whether compaction has removed a record from these batches, or one between `end` and them.
+bool lacksRecords(const Payload& records, Offset end) {
+    for (const auto& part : records.parts()) {
+        const auto* slice = std::get_if<Slice>(&part);
+        protocol::BatchWalker walker(slice != nullptr ? slice->bytes() : Bytes());
+        while (const auto batch = walker.next()) {
+            if (batch->lastOffset() < end)
+                continue;
+            if (batch->baseOffset() > end || batch->recordCount() <= batch->lastOffsetDelta())
+                return true;
+            end = batch->nextOffset();
+        }
+    }
+    return false;
+}
+
 Duration grown(Duration backoff, const FetcherSettings& settings) {
     return backoff == Duration{0} ? settings.backoffMin : std::min(backoff * 2, settings.backoffMax);
 }
@@ -301,6 +317,7 @@ void ReplicaFetcher::take(const Key& key, State& state, const PartitionAnswer& a
         if (startsAbove || nothingOfOurs) {
             log::warning(kFetcherLog, "{}-{}: offset {} is out of the leader's range; starting again at {}",
                          partition.topicPartition().topic, key.second, end, answer.logStartOffset);
+            state.since = m_sent;
             if (partition.restartAt(answer.logStartOffset))
                 waitForSync(key, state);
         }
@@ -311,9 +328,15 @@ void ReplicaFetcher::take(const Key& key, State& state, const PartitionAnswer& a
                    m_leader, answer.errorCode);
         return backOff(key, state);
     }
+    const auto& held = partition.log();
+    if (!answer.records.empty() && held.logStartOffset() == held.logEndOffset() && held.activeProducers(0).empty())
+        state.copiedWhole = true;
+    if (answer.divergingEpoch.epoch == kCompactedPast ||
+        (!state.copiedWhole && lacksRecords(answer.records.payload, held.logEndOffset())))
+        return copyFromStart(key, state, answer.logStartOffset);
     if (answer.divergingEpoch.endOffset >= 0 || answer.divergingEpoch.epoch >= 0) {
         const auto before = std::pair(partition.log().logEndOffset(), partition.log().latestEpoch());
-        cut(state, answer.divergingEpoch.epoch, answer.divergingEpoch.endOffset, answer.highWatermark);
+        cut(key, state, answer.divergingEpoch.epoch, answer.divergingEpoch.endOffset, answer.highWatermark);
         waitForSync(key, state);
         if (before == std::pair(partition.log().logEndOffset(), partition.log().latestEpoch()))
             return backOff(key, state); // nothing could be cut: asking again at once would only turn in circles
@@ -353,7 +376,26 @@ void ReplicaFetcher::append(const Key& key, State& state, const Payload& records
     waitForSync(key, state);
 }
 
-void ReplicaFetcher::cut(State& state, LeaderEpoch epoch, Offset endOffset, Offset leaderCommitted) {
+void ReplicaFetcher::copyFromStart(const Key& key, State& state, Offset leaderStart) {
+    Partition& partition = *state.partition;
+    const auto& [topic, index] = partition.topicPartition();
+    log::info(kFetcherLog, "{}-{}: leader {} has compacted beyond offset {}: copying its log from the start", topic,
+              index, m_leader, partition.log().logEndOffset());
+    // The truncation removes the last segment first, so a crash leaves no log that lacks its beginning. The restart
+    // forgets the producers.
+    const Offset start = partition.log().logStartOffset();
+    auto emptied = partition.truncate(start);
+    if (emptied)
+        emptied = partition.restartAt(std::max(start, leaderStart));
+    if (!emptied)
+        log::warning(kFetcherLog, "{}-{}: cannot empty the log: {}", topic, index, emptied.error().message);
+    state.copiedWhole = false;
+    state.since = m_sent; // A late answer for the old end would pass for a log that compaction has left a gap in.
+    waitForSync(key, state);
+    backOff(key, state);
+}
+
+void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset endOffset, Offset leaderCommitted) {
     Partition& partition = *state.partition;
     const auto& log = partition.log();
     const Offset end = log.logEndOffset();
@@ -372,11 +414,23 @@ void ReplicaFetcher::cut(State& state, LeaderEpoch epoch, Offset endOffset, Offs
             target = std::min({ours.endOffset, endOffset, end});
     }
     // Compaction can remove every batch of an epoch, and a leader that copied the compacted log does not know that
-    // epoch. It lacks nothing then: its next epoch begins after our committed records, which are fetched again.
-    const bool compactedAway =
-        log.config().compact && std::min(endOffset, leaderCommitted) >= partition.highWatermark();
-    if (!compactedAway && partition.refusesTruncation(target, leaderCommitted))
+    // epoch. It answers kCompactedPast once this log ends with such a batch, so the uncommitted ones go first.
+    if (log.mayHaveGaps() && target < partition.highWatermark() && partition.highWatermark() < end &&
+        endOffset >= partition.highWatermark())
+        target = partition.highWatermark();
+    const auto verdict = partition.judgeTruncation(target, leaderCommitted, std::exchange(state.peeked, std::nullopt));
+    if (verdict == Partition::Truncation::NeedsLeadersBatch)
+        peekBatch(m_seams.link, m_leader, key.first, key.second, std::max(target, log.logStartOffset()),
+                  [this, alive = m_alive, key, asked = state.leaderEpoch](std::optional<PeekedBatch> batch) {
+                      if (!*alive)
+                          return;
+                      if (const auto it = m_states.find(key); it != m_states.end() && it->second.leaderEpoch == asked)
+                          it->second.peeked = batch;
+                  });
+    if (verdict != Partition::Truncation::Allowed)
         return;
+    state.copiedWhole = false;
+    state.since = m_sent;
     if (target < partition.highWatermark() && endOffset < partition.highWatermark())
         log::notice(kFetcherLog,
                     "{}-{}: the committed records from offset {} to {} were replaced by what leader {} has",

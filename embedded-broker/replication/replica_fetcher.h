@@ -10,6 +10,11 @@
 // freezes: each error backs its partition off, a lost connection backs all off, and both start again by timer or newer
 // metadata. What one answer brought is synced together and acknowledged together; a partition whose disk takes longer
 // leaves the session until it is synced. Loop thread only.
+//
+// Compaction: the leader may have removed a tombstone or a transaction's marker that this follower has never seen,
+// while the follower still has the records that it was meant to hide. So a follower that finds anything missing in what
+// it is sent drops its log and copies the leader's from the start. Meanwhile the leader keeps the tombstones and
+// markers that lie ahead of it (Log::keepTombstonesFrom), for as long as its epoch lasts.
 
 #include "embedded-broker/base/scheduler.h"
 #include "embedded-broker/replication/fetch_session.h"
@@ -70,6 +75,9 @@ private:
         bool late = false;             ///< its sync takes long: nobody waits for it any more
         bool fenced = false;           ///< the leader knows a newer epoch: wait for metadata
         bool caughtUp = false;         ///< with the high watermark in the last answer
+        bool copiedWhole = false;      ///< All of its log has come from this leader in this epoch.
+        /// The leader's batch where the logs diverge, for the next answer.
+        std::optional<PeekedBatch> peeked = {};
     };
     /// What one answer made this follower drop, for the timeline.
     struct Truncations {
@@ -95,7 +103,8 @@ private:
     template <class PartitionAnswer>
     void take(const Key& key, State& state, const PartitionAnswer& answer);
     void append(const Key& key, State& state, const Payload& records);
-    void cut(State& state, LeaderEpoch epoch, Offset endOffset, Offset leaderCommitted);
+    void copyFromStart(const Key& key, State& state, Offset leaderStart);
+    void cut(const Key& key, State& state, LeaderEpoch epoch, Offset endOffset, Offset leaderCommitted);
     void recordTruncations();
     void waitForSync(const Key& key, State& state);
     void stopWaiting(State& state);

@@ -141,10 +141,13 @@ private:
         LogComparison logs;
         Instant since{};
         std::optional<std::int32_t> yieldedIn; ///< the partition epoch in which the controller was asked
+        std::set<NodeId> peeking;              ///< asked for their batch where this log ends
     };
 
     void beginComparison(Partition& partition);
     void hearFollower(Partition& partition, NodeId replica, const FetchEntry& entry);
+    void hearPeeked(Partition& partition, NodeId replica, LogPosition position,
+                    const std::optional<PeekedBatch>& batch);
     /// Takes the next step, if the partition is comparing logs.
     void compare(Partition& partition);
     void yieldRefused(Partition& partition, const IsrProposal& proposal);

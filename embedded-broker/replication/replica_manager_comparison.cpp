@@ -27,7 +27,43 @@ void ReplicaManager::hearFollower(Partition& partition, NodeId replica, const Fe
     if (found == m_comparing.end() || entry.currentLeaderEpoch != partition.leaderEpoch() ||
         (!entry.topicId.isZero() && entry.topicId != partition.topicId()))
         return;
-    found->second.logs.heard[replica] = {entry.lastFetchedEpoch, entry.logStartOffset, entry.offset};
+    auto& comparing = found->second;
+    const LogPosition own = comparing.logs.own;
+    LogPosition position{entry.lastFetchedEpoch, entry.logStartOffset, entry.offset};
+    const bool mayFork = position.aheadOf(own) && position.epoch != own.epoch && position.start < own.end;
+    position.forks = mayFork && position.start == position.end;
+    if (!mayFork || position.forks) {
+        comparing.logs.heard[replica] = position;
+        return compare(partition);
+    }
+    if (!comparing.peeking.insert(replica).second)
+        return;
+    peekBatch(m_seams.peers, replica, partition.topicId(), entry.tp.partition, std::min(own.end, position.end) - 1,
+              [this, alive = std::weak_ptr(m_alive), weak = partition.weak_from_this(), epoch = partition.leaderEpoch(),
+               replica, position](const std::optional<PeekedBatch>& batch) {
+                  if (const auto same = weak.lock(); !alive.expired() && same && same->leaderEpoch() == epoch)
+                      hearPeeked(*same, replica, position, batch);
+              });
+}
+
+void ReplicaManager::hearPeeked(Partition& partition, NodeId replica, LogPosition position,
+                                const std::optional<PeekedBatch>& batch) {
+    const auto found = m_comparing.find(partition.topicPartition());
+    if (found == m_comparing.end())
+        return;
+    found->second.peeking.erase(replica);
+    if (!batch)
+        return; // Its next fetch brings another attempt.
+    const LogPosition own = found->second.logs.own;
+    const Offset shared = std::min(own.end, position.end);
+    const bool compacted = batch->baseOffset >= shared; // Only committed records are compacted.
+    const bool agrees = !compacted && batch->epoch == partition.log().epochAt(shared - 1);
+    const bool continues = agrees && position.end >= own.end;
+    // What was committed before an unclean election has been given up.
+    const bool committedMore =
+        !agrees && (compacted || batch->highWatermark >= shared) && position.epoch >= partition.facts().uncleanEpoch;
+    position.forks = !continues && !committedMore;
+    found->second.logs.heard[replica] = position;
     compare(partition);
 }
 

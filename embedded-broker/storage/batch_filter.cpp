@@ -86,7 +86,7 @@ bool BatchFilter::keeps(const RecordBatchView& batch, const RecordView& record) 
 
 bool BatchFilter::isPastHorizon(const RecordBatchView& batch) const {
     const auto horizon = batch.deleteHorizon();
-    if (!horizon)
+    if (!horizon || batch.lastOffset() >= m_rules.keepTombstonesFrom)
         return false;
     const WallMs setAt = *horizon - m_rules.deleteRetentionMs; // Only the clock's later jumps bring it nearer.
     return *horizon - (setAt - m_rules.clock.aged(setAt)) <= m_rules.now;

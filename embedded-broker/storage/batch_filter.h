@@ -51,6 +51,7 @@ public:
         WallMs now = 0;
         std::int64_t deleteRetentionMs = 0; ///< delete.retention.ms
         DataClock clock = {};
+        Offset keepTombstonesFrom = std::numeric_limits<Offset>::max(); ///< and markers, however old they are
     };
     enum class Fate : std::uint8_t { Kept, Rewritten, Dropped };
     struct Outcome {

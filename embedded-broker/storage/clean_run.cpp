@@ -226,8 +226,9 @@ Result<CleanRun::Step> CleanRun::cleanSome(std::uint64_t bytesMax) {
 
 Result<CleanRun::Step> CleanRun::cleanSteps(std::uint64_t bytesMax) {
     Step step;
-    BatchFilter filter(m_map, m_transactions,
-                       {m_input.upperBound, m_input.now, m_input.config.deleteRetentionMs, m_input.clock});
+    BatchFilter filter(
+        m_map, m_transactions,
+        {m_input.upperBound, m_input.now, m_input.config.deleteRetentionMs, m_input.clock, m_input.keepTombstonesFrom});
     if (!m_output) {
         TRY(openOutput());
     }

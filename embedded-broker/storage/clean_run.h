@@ -32,6 +32,7 @@ struct CleanInput {
     Offset upperBound = 0;          ///< where the first segment starts that must not be touched
     WallMs now = 0;
     DataClock clock;
+    Offset keepTombstonesFrom = std::numeric_limits<Offset>::max();
     LogConfig config;
     std::vector<AbortedTransaction> aborted;
     std::uint64_t mapBytesMax = 128ULL << 20;

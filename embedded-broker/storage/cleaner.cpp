@@ -214,6 +214,7 @@ void Cleaner::begin(const std::shared_ptr<LogCore>& core, const CleanState& stat
     input.upperBound = state.firstUncleanable;
     input.now = now;
     input.clock = m_scheduler.dataClock();
+    input.keepTombstonesFrom = core->keepTombstonesFrom;
     input.config = core->config;
     input.aborted = core->producers.aborted();
     input.mapBytesMax = m_options.mapBytesMax;
@@ -302,6 +303,9 @@ void Cleaner::groupCleaned(const std::shared_ptr<Work>& work) {
         swap.bases.push_back(parts[at].base);
     }
     there = there && core.progress.checkpointable() >= parts[group.last - 1].end && !core.full;
+    // A follower may have begun to copy the log since this run chose the tombstones that go.
+    there =
+        there && core.keepTombstonesFrom >= std::min(work->run->input().keepTombstonesFrom, parts[group.last - 1].end);
     if (!there)
         return giveUp(work, Error{ErrorCode::Cancelled, {}});
     swap.ticket = std::make_shared<SwapTicket>();
@@ -311,6 +315,10 @@ void Cleaner::groupCleaned(const std::shared_ptr<Work>& work) {
     swap.done = [self = m_self, work](bool swapped) {
         if (!*self)
             return;
+        (*self)->m_scheduler.post([core = work->core] {
+            if (core->onChecked)
+                core->onChecked();
+        });
         if (swapped)
             (*self)->nextGroup(work);
         else

@@ -271,6 +271,8 @@ Result<void> Lane::perform(BarrierOp& op) {
     }
     TRY(m_root.recoveryPoints.lower(op.tp, op.recoveryPoint));
     TRY(m_root.cleaned.lower(op.tp, op.recoveryPoint));
+    // Otherwise a start after a crash would miss the committed records that a follower has dropped on purpose.
+    TRY(m_root.highWatermarks.lower(op.tp, op.recoveryPoint));
     if (op.journal != nullptr) {
         const JournalEntry entry{JournalKind::Fresh, op.key, {}};
         if (auto written = op.journal->append({&entry, 1}); !written) {

@@ -206,6 +206,15 @@ public:
     void setHighWatermark(Offset offset);
     [[nodiscard]] Offset highWatermark() const; ///< what setHighWatermark said, or the checkpoint's at start
 
+    // --- compaction ------------------------------------------------------------------------------------------------
+    /// Compaction keeps the tombstones and transaction markers from `offset` on, because a follower has yet to copy
+    /// them. Without an offset it removes all that are old enough.
+    void keepTombstonesFrom(std::optional<Offset> offset);
+    /// A cleaned segment is about to replace the one with `offset`. onChecked() says when it has.
+    [[nodiscard]] bool isBeingCompacted(Offset offset) const;
+    /// It has been compacted, or copied from a log that was.
+    [[nodiscard]] bool mayHaveGaps() const;
+
     // --- facts -----------------------------------------------------------------------------------------------------
     [[nodiscard]] std::uint64_t sizeBytes() const;       ///< of all segments, for DescribeLogDirs
     [[nodiscard]] std::vector<ActiveProducer> activeProducers(WallMs now) const;

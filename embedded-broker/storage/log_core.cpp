@@ -213,13 +213,16 @@ void LogCore::store(const BatchHeader& header, Slice head, Slice rest, const std
     context.hotBytesAll += header.size();
 }
 
-void LogCore::expectGap() {
-    // A start takes a gap for damage unless the log has a clean offset.
+void LogCore::allowGaps() {
     if (!cleanOffset) {
         cleanOffset = logStart;
         pending.emplace_back(CleanOffsetOp{tp, logStart, gone});
     }
-    // Nor could it tell a gap in the journal from batches that a torn segment lost, so the segment itself is synced.
+}
+
+void LogCore::expectGap() {
+    allowGaps();
+    // A start could not tell a gap in the journal from batches that a torn segment lost, so the segment itself is synced.
     progress.barrier();
     if (laneJob)
         laneJob->clearsBarrier = false;

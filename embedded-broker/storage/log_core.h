@@ -160,6 +160,7 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
     std::optional<Offset> cleanOffset;          ///< below it the log is clean: cleaner-offset-checkpoint; nothing = never cleaned
     std::uint64_t cuts = 0;                     ///< rises with each truncation: what a cleaner read before is void
     std::optional<SegmentSwap> swap;            ///< in the lane, or on its way there
+    Offset keepTombstonesFrom = std::numeric_limits<Offset>::max(); ///< see Log::keepTombstonesFrom
     bool uncleanable = false;                   ///< a batch in it cannot be read: left alone until the next start
 
     // --- moving to another log directory (log_mover.h)
@@ -186,6 +187,8 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
     void store(const BatchHeader& header, Slice head, Slice rest, const std::optional<EndMarker>& marker);
     /// The next batch does not follow the last one: it was copied from a compacted log.
     void expectGap();
+    /// Comes before the first gap reaches the disk: a start takes a gap for damage unless the log has a clean offset.
+    void allowGaps();
     void noteInIndex(Segment& segment, const BatchHeader& header, std::uint64_t position);
     void trimHot();
     void trimHotTo(std::uint64_t allowed);
@@ -238,6 +241,7 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
     Result<void> walk(Offset from, Offset to, const std::function<bool(const BatchHeader&, Segment&, std::uint64_t)>& each);
     Result<void> applyBatches(ProducerStates& states, Offset from, Offset to);
     /// From the newest snapshot at or below `end`, and the batches behind it.
+    Result<ProducerStates> producersAt(Offset end);
     Result<void> rebuildProducers(Offset end);
     /// The last entry of its time index is about the batch that it names.
     bool namesLargestTimestamp(Segment& segment);

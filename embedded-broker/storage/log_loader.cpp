@@ -96,7 +96,8 @@ Offset startOf(LogCore& core, const LoadInput& input) {
 /// Where a log without any segment goes on: where the journal does, else at its start.
 Offset firstBase(const LoadInput& input) {
     const auto start = std::max<Offset>(input.logStart, 0);
-    if (!input.journaled || input.journaled->batches.empty() || input.journaled->incomplete)
+    // A log only moves its start once its directory is durable. A journal that begins later lacks what was in there.
+    if (!input.journaled || input.journaled->batches.empty() || input.journaled->incomplete || input.recreated)
         return start;
     const auto first = parseBatchHeader(input.journaled->batches.front().bytes());
     Offset end = 0;

@@ -57,9 +57,9 @@ Result<void> replay(LogCore& core, const JournaledPartition& journaled, Offset r
                     rewriter.write(*header, batch);
                 continue;
             }
-            // What was cut off the segments, or lost from the journal, is not here to fill the gap.
-            const bool hole = (report.cutBytes > 0 || journaled.incomplete) && header->baseOffset > core.logEnd;
-            if (hole || header->baseOffset < core.logEnd ||
+            // A gap means lost records, unless a compacted log was truncated inside one and is otherwise whole.
+            const bool mayHaveGap = core.cleanOffset && !report.empty && report.cutBytes == 0 && !journaled.incomplete;
+            if ((header->baseOffset > core.logEnd && !mayHaveGap) || header->baseOffset < core.logEnd ||
                 (header->leaderEpoch >= 0 && header->leaderEpoch < core.epochs.latest())) {
                 log::warning("storage", "{}: the journal's batch at {} does not follow {}: skipped", core.directory,
                              header->baseOffset, core.logEnd);

@@ -305,8 +305,16 @@ Result<void> LogCore::applyBatches(ProducerStates& states, Offset from, Offset t
 }
 
 Result<void> LogCore::rebuildProducers(Offset end) {
+    auto states = TRY(producersAt(end));
+    producers = std::move(states);
+    return {};
+}
+
+Result<ProducerStates> LogCore::producersAt(Offset end) {
     ProducerStates states;
-    auto from = logStart;
+    // Batches below the log's start count while their segment is there: one of them may end a transaction.
+    const auto first = segments.begin()->first;
+    auto from = first;
     const auto snapshotAt = [this](Offset offset, ProducerStates& into) -> Result<bool> {
         const auto name = fmt::format("{}/{}", directory, offsetFileName(offset));
         const auto snapshot = TRY(readWholeFile(context.disk, name + ".snapshot"));
@@ -318,7 +326,7 @@ Result<void> LogCore::rebuildProducers(Offset end) {
     bool complete = false;
     for (auto at = snapshots.upper_bound(end); at != snapshots.begin() && !complete;) {
         --at;
-        if (*at < logStart && partial)
+        if (*at < first && partial)
             break;
         ProducerStates found;
         const auto decoded = snapshotAt(*at, found);
@@ -327,7 +335,7 @@ Result<void> LogCore::rebuildProducers(Offset end) {
         if (*decoded) {
             complete = true;
             states = std::move(found);
-            from = std::max(*at, logStart);
+            from = std::max(*at, first);
         } else if (!partial) {
             partial = *at;
         }
@@ -338,13 +346,13 @@ Result<void> LogCore::rebuildProducers(Offset end) {
         for (auto segment = segments.lower_bound(*partial); segment != segments.begin() && bytes < kProducerScanBytes;) {
             --segment;
             bytes += segment->second->size;
-            scanFrom = std::max(segment->first, logStart);
+            scanFrom = segment->first;
         }
         ProducerStates older;
         TRY(applyBatches(older, scanFrom, *partial));
         TRY(snapshotAt(*partial, states));
         states.addOlderBatches(older);
-        from = std::max(*partial, logStart);
+        from = std::max(*partial, first);
     }
     for (const auto& transaction : producers.aborted()) {
         if (transaction.lastOffset < from)
@@ -352,8 +360,7 @@ Result<void> LogCore::rebuildProducers(Offset end) {
     }
     TRY(applyBatches(states, from, end));
     states.onHighWatermark(highWatermark);
-    producers = std::move(states);
-    return {};
+    return states;
 }
 
 namespace {

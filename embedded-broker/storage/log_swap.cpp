@@ -10,6 +10,18 @@
 
 namespace broker::storage {
 
+void Log::keepTombstonesFrom(std::optional<Offset> offset) {
+    m_core->keepTombstonesFrom = offset.value_or(std::numeric_limits<Offset>::max());
+}
+
+bool Log::isBeingCompacted(Offset offset) const {
+    return m_core->swap && offset < m_core->swap->end;
+}
+
+bool Log::mayHaveGaps() const {
+    return m_core->config.compact || m_core->cleanOffset.has_value();
+}
+
 void LogCore::beginSwap(SegmentSwap next) {
     // Until memory follows, reads go on in the files that stood under these names.
     SwapOp op;
@@ -33,6 +45,7 @@ void LogCore::beginSwap(SegmentSwap next) {
         for (const auto* suffix : {".log", ".index", ".timeindex", ".txnindex", ".snapshot", ".producers"})
             op.removed.push_back(segment.path(directory, suffix));
     }
+    allowGaps();
     swap = std::move(next);
     pending.emplace_back(std::move(op));
     context.flusher.changed(*this);

@@ -229,9 +229,13 @@ std::vector<AbortedTransaction> ProducerStates::abortedIn(Offset from, Offset to
     return touching;
 }
 
-void ProducerStates::expire(WallMs olderThan, const DataClock& clock) {
+void ProducerStates::expire(WallMs now, std::int64_t expirationMs, const DataClock& clock) {
+    // Clients keep real time, and by default give a batch up after two to five minutes.
+    constexpr std::int64_t kRetriesMs = 15 * 60'000;
     std::erase_if(m_producers, [&](const auto& item) {
-        return item.second.currentTxnFirstOffset < 0 && clock.aged(item.second.lastTimestamp) < olderThan;
+        const WallMs last = item.second.lastTimestamp;
+        const WallMs aged = last < now - kRetriesMs ? clock.aged(last) : last;
+        return item.second.currentTxnFirstOffset < 0 && aged < now - expirationMs;
     });
 }
 

@@ -77,7 +77,9 @@ public:
     /// What a cleaned part [from, to) of the log still has.
     void replaceAborted(Offset from, Offset to, std::vector<AbortedTransaction> kept);
 
-    void expire(WallMs olderThan, const DataClock& clock = {});
+    /// Forgets producers without an open transaction that have been silent for `expirationMs`. The lab's clock cannot
+    /// take one that may still be sending a batch again.
+    void expire(WallMs now, std::int64_t expirationMs, const DataClock& clock = {});
     void clear();
     [[nodiscard]] bool empty() const { return m_producers.empty(); }
     [[nodiscard]] const std::unordered_map<ProducerId, ProducerEntry>& all() const { return m_producers; }

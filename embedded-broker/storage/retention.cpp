@@ -11,13 +11,22 @@ Offset endOf(const LogCore& core, std::map<Offset, std::unique_ptr<Segment>>::co
     return next == core.segments.end() ? core.logEnd : next->first;
 }
 
+/// Clients keep real time, so a transaction can still be open after the lab's clock has aged its records. They stay
+/// until its marker is old, too.
+Offset startBeforeOpenTransactions(LogCore& core, Offset start) {
+    const auto producers = core.producersAt(start);
+    if (!producers)
+        log::warning("storage", "{}: retention ignores the clock's jump: {}", core.directory, producers.error().message);
+    return producers ? std::min(start, producers->firstUnstableOffset().value_or(start)) : core.logStart;
+}
+
 } // namespace
 
 void applyRetention(LogCore& core, WallMs now, std::int64_t producerExpirationMs) {
     if (core.metadataLog() || core.retired || core.full || core.context.failed)
         return;
     const auto& clock = core.context.scheduler.dataClock();
-    core.producers.expire(now - producerExpirationMs, clock);
+    core.producers.expire(now, producerExpirationMs, clock);
     if (!core.config.deleteOld)
         return;
     const auto safe = std::min(core.highWatermark, core.progress.durable());
@@ -25,6 +34,7 @@ void applyRetention(LogCore& core, WallMs now, std::int64_t producerExpirationMs
     for (const auto& [base, segment] : core.segments)
         total += segment->size;
     auto start = core.logStart;
+    auto startInRealTime = start;
     std::string_view reason;
     for (auto at = core.segments.begin(); at != core.segments.end(); ++at) {
         auto& segment = *at->second;
@@ -34,18 +44,24 @@ void applyRetention(LogCore& core, WallMs now, std::int64_t producerExpirationMs
         const bool tooMuch = core.config.retentionBytes >= 0 &&
                              total >= static_cast<std::uint64_t>(core.config.retentionBytes) + segment.size;
         bool tooOld = false;
+        bool byJump = false;
         if (!tooMuch && core.config.retentionMs >= 0) {
             if (!core.loadIndex(segment))
                 break;
-            tooOld = now - clock.aged(segment.maxTimestamp >= 0 ? segment.maxTimestamp : segment.createdMs) >
-                     core.config.retentionMs;
+            const WallMs newest = segment.maxTimestamp >= 0 ? segment.maxTimestamp : segment.createdMs;
+            tooOld = now - clock.aged(newest) > core.config.retentionMs;
+            byJump = now - newest <= core.config.retentionMs;
         }
         if (!tooMuch && !tooOld)
             break;
         reason = tooMuch ? "size" : "time";
         total -= segment.size;
+        if (!byJump && startInRealTime == start)
+            startInRealTime = endOf(core, at);
         start = endOf(core, at);
     }
+    if (start > startInRealTime)
+        start = std::max(startInRealTime, startBeforeOpenTransactions(core, start));
     if (start > core.logStart) {
         log::info("storage", "{}: now starts at {} (retention by {})", core.directory, start, reason);
         core.setLogStart(start);

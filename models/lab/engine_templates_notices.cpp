@@ -19,6 +19,10 @@ std::span<const EngineTemplate> noticeTemplates() {
          {QT_TRANSLATE_NOOP("Engine", "the records of %1 are lost: the only replica was on this broker")},
          {Word}},
         {Notice,
+         {QT_TRANSLATE_NOOP("Engine", "the latest records of partitions such as %1 may be lost: the last in-sync "
+                                      "replica was on this broker")},
+         {Word}},
+        {Notice,
          {QT_TRANSLATE_NOOP(
              "Engine",
              "a log directory was replaced, and its partitions will be restored from any other replicas: %1")},
@@ -29,10 +33,6 @@ std::span<const EngineTemplate> noticeTemplates() {
              "the disk of node %1 was replaced: the node will follow the other controllers and vote once it has their "
              "metadata. Its partitions are restored from other replicas; those without one start empty.")},
          {Number}},
-        {Notice,
-         {QT_TRANSLATE_NOOP("Engine",
-                            "%1 was in sync on this broker but is missing from disk: restoring it from its leader")},
-         {Word}},
         {Notice,
          {QT_TRANSLATE_NOOP("Engine", "the record of this node's last vote is damaged and will be rebuilt: %1")},
          {Reason}},

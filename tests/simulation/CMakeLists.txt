@@ -2,11 +2,44 @@
 samsa_test(simulation_test LABEL simulation TIMEOUT 300 SOURCES quorum_simulation_test.cpp LIBS broker_raft test_simulation)
 
 # Whole nodes.
-add_library(test_simulated_cluster STATIC ../support/simulation/sim_cluster.cpp ../support/simulation/sim_network.cpp ../support/simulation/sim_transactions.cpp)
+add_library(test_simulated_cluster STATIC ../support/simulation/sim_cluster.cpp ../support/simulation/sim_network.cpp
+  ../support/simulation/sim_nodes.cpp)
 target_link_libraries(test_simulated_cluster PUBLIC broker_node test_disks PRIVATE project_warnings)
-samsa_test(cluster_simulation_test LABEL simulation TIMEOUT 600 SOURCES cluster_simulation_test.cpp LIBS test_simulated_cluster)
-samsa_test(transaction_simulation_test LABEL simulation TIMEOUT 600 SOURCES transaction_simulation_test.cpp LIBS test_simulated_cluster)
 samsa_test(operator_simulation_test LABEL simulation TIMEOUT 600
-  SOURCES reassignment_simulation_test.cpp traffic_simulation_test.cpp flipped_bit_simulation_test.cpp older_disk_simulation_test.cpp
+  SOURCES traffic_simulation_test.cpp flipped_bit_simulation_test.cpp older_disk_simulation_test.cpp
   LIBS test_simulated_cluster
   APART traffic_simulation_test.cpp)
+
+# Everything at once: README.md.
+find_package(CLI11 REQUIRED)
+add_executable(swarm
+  swarm/client.cpp swarm/producers.cpp swarm/reader.cpp swarm/groups.cpp swarm/queue.cpp swarm/admin.cpp
+  swarm/lab.cpp swarm/damage.cpp swarm/steps.cpp swarm/run.cpp
+  swarm/plan.cpp swarm/draw.cpp swarm/checker.cpp swarm/shrink.cpp swarm/main.cpp)
+target_link_libraries(swarm PRIVATE project_warnings test_simulated_cluster test_simulated_snapshots broker_control broker_lab CLI11::CLI11)
+target_compile_options(swarm PRIVATE ${SAMSA_TEST_FLAGS})
+target_precompile_headers(swarm REUSE_FROM broker_pch)
+add_test(NAME swarm_seeds COMMAND swarm --seeds 1..600)
+add_test(NAME swarm_repeats COMMAND swarm --seeds 1..40 --twice)
+set(cases
+  damaged_metadata_snapshot
+  killed_after_a_creation
+  killed_during_the_first_compaction
+  killed_while_replacing_a_voter
+  late_answer_after_emptying
+  lost_directory_beside_its_journal
+  lost_disk_during_a_reassignment
+  missed_abort
+  missed_tombstone
+  power_cut_after_a_creation
+  retention_before_the_metadata
+  retry_across_a_jump
+  snapshot_while_replacing_a_voter
+  transaction_across_a_jump
+  truncation_at_an_index_entry
+  voters_after_a_rewind
+)
+list(TRANSFORM cases REPLACE ".+" "${CMAKE_CURRENT_SOURCE_DIR}/cases/\\0.plan")
+add_test(NAME swarm_cases COMMAND swarm --variants 10 ${cases})
+add_test(NAME planted_faults_apply COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/plant" --check)
+set_tests_properties(swarm_seeds swarm_repeats swarm_cases planted_faults_apply PROPERTIES LABELS simulation TIMEOUT 600)

@@ -23,7 +23,10 @@ constexpr std::uint64_t kDiskBytes = 1ULL << 40;
 
 void FakeDisk::Node::sync() {
     if (lost.empty()) {
-        synced = now; // into the memory that it has: simulations spend most of their time here
+        synced.resize(now.size());
+        if (const auto to = std::min(dirtyTo, now.size()); dirtyFrom < to)
+            std::memcpy(synced.data() + dirtyFrom, now.data() + dirtyFrom, to - dirtyFrom);
+        dirtyFrom = dirtyTo = 0;
         return;
     }
     auto old = std::exchange(synced, now);
@@ -35,12 +38,19 @@ void FakeDisk::Node::sync() {
 }
 
 void FakeDisk::Node::loseDirty() {
+    changed(0, now.size());
     for (std::size_t at = 0; at < now.size(); ++at)
         if (at >= synced.size() || now[at] != synced[at])
             lost.insert(at / kSectorBytes);
 }
 
+void FakeDisk::Node::changed(std::size_t from, std::size_t to) {
+    dirtyFrom = dirtyTo == 0 ? from : std::min(dirtyFrom, from);
+    dirtyTo = std::max(dirtyTo, to);
+}
+
 void FakeDisk::Node::dirty(std::uint64_t position, std::uint64_t length) {
+    changed(position, position + length);
     if (length > 0)
         lost.erase(lost.lower_bound(position / kSectorBytes), lost.upper_bound((position + length - 1) / kSectorBytes));
 }
@@ -119,6 +129,8 @@ public:
         const std::lock_guard lock(m_disk.m_mutex);
         if (auto alive = checkStep(); !alive)
             return alive;
+        m_node->changed(std::min<std::size_t>(size, m_node->now.size()),
+                        std::max<std::size_t>(size, m_node->now.size()));
         m_node->now.resize(size);
         m_node->lost.erase(m_node->lost.lower_bound((size + kSectorBytes - 1) / kSectorBytes), m_node->lost.end());
         return {};
@@ -263,7 +275,7 @@ void FakeDisk::powerOn(broker::Random& random) {
             node->now = std::exchange(node->synced, before);
             node->lost.clear();
         }
-        switch (random.below(4)) {
+        switch (const auto fate = random.below(4); node->dirtyTo == 0 ? 1 : fate) {
         case 0: node->now = node->synced; break;
         case 1: break; // all of it reached the disk
         default: {
@@ -275,10 +287,13 @@ void FakeDisk::powerOn(broker::Random& random) {
                 for (std::size_t i = at; i < std::min(at + kSectorBytes, size); ++i)
                     mixed[i] = i < from.size() ? from[i] : std::byte{0};
             }
+            if (size == node->now.size() && mixed != node->now)
+                m_torn.insert(path);
             node->now = std::move(mixed);
         }
         }
-        node->synced = node->now;
+        if (std::exchange(node->dirtyTo, 0) != 0)
+            node->synced = node->now;
     }
     m_now = m_durable;
     m_locks.clear();
@@ -339,6 +354,7 @@ Result<std::shared_ptr<broker::File>> FakeDisk::open(const std::string& path, Op
         return fail(ErrorCode::AlreadyExists, "open " + path + ": file exists");
     } else if (mode == OpenMode::Truncate) {
         TRY(step());
+        found->second->changed(0, found->second->now.size());
         found->second->now.clear();
         found->second->lost.clear();
     }

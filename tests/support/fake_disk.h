@@ -31,10 +31,13 @@ public:
         std::vector<std::byte> now;
         std::vector<std::byte> synced;
         std::set<std::size_t>
-            lost;          ///< sectors that a failed sync left clean: in `now` only, until they are written again
+            lost; ///< sectors that a failed sync left clean: in `now` only, until they are written again
+        std::size_t dirtyFrom = 0; ///< `now` and `synced` agree outside [dirtyFrom, dirtyTo), apart from `lost`
+        std::size_t dirtyTo = 0;
         bool cold = false; ///< not in the page cache
         void sync();
         void loseDirty(); ///< a sync has failed: what waited for it counts as clean
+        void changed(std::size_t from, std::size_t to);
         void dirty(std::uint64_t position, std::uint64_t length);
     };
 
@@ -54,6 +57,11 @@ public:
     void cutShort(std::string ending, std::uint64_t bytes) { m_cut = {std::move(ending), bytes}; }
     /// As Linux does: what waited for this sync counts as written from then on, reads well, and is not on the disk.
     void failNextSync() { m_failSync = true; }
+    /// Ends a full disk, and cancels a failed sync or a power cut that has not happened yet.
+    void heal() {
+        m_full = m_failSync = false;
+        m_stepsLeft.reset();
+    }
     /// Whether a file system can be synced as a whole.
     void setSyncsAll(bool syncs) { m_syncsAll = syncs; }
     /// Asked before each rename, remove and removeTree ("rename", path): true = it fails, as for an errno that nobody
@@ -72,6 +80,8 @@ public:
     [[nodiscard]] std::vector<std::string> files() const;
     [[nodiscard]] std::optional<std::string> content(const std::string& path) const;
     void setContent(const std::string& path, std::string_view content); ///< synced
+    /// The files in which a power cut has left a hole: they have their new size, but not all of their new sectors.
+    [[nodiscard]] const std::set<std::string>& torn() const { return m_torn; }
     [[nodiscard]] std::uint64_t syncs() const { return m_syncs; }
 
     broker::Result<std::shared_ptr<broker::File>> open(const std::string& path, broker::OpenMode mode) override;
@@ -114,6 +124,7 @@ private:
     Tree m_durable;
     std::vector<Change> m_changes;
     std::set<std::string> m_locks;
+    std::set<std::string> m_torn;
     std::uint64_t m_generation = 1;
     std::uint64_t m_steps = 0;
     std::uint64_t m_syncs = 0;

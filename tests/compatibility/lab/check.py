@@ -12,6 +12,7 @@ import traceback
 
 import checkup
 import faults
+import guarantees
 import history
 import isolation
 import libraries
@@ -38,6 +39,16 @@ EXPERIMENTS = [
     (history.rewinds, ALL, ALL),
     (history.killed_rewinds, ALL, ()),
     (history.clock, ALL, ONE),
+    (guarantees.acknowledged_after_a_retry, ONE, ()),
+    (guarantees.missed_abort_stays_aborted, ONE, ()),
+    (guarantees.missed_abort_blocks_no_reader, ONE, ()),
+    (guarantees.missed_tombstone, ONE, ()),
+    (guarantees.retry_across_a_jump, ONE, ()),
+    (guarantees.transaction_across_a_jump, ONE, ()),
+    (guarantees.voters_after_a_rewind, ONE, ()),
+    (guarantees.damaged_snapshot, ONE, ()),
+    (guarantees.snapshot_without_a_partition, ONE, ()),
+    (guarantees.refused_rewind, ONE, ()),
     (isolation.other_user, ONE, ONE),
     (isolation.no_password_in_captures, ALL, NATIVE),
     (isolation.killed_suites, ONE, ONE),

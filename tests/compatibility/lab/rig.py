@@ -133,7 +133,7 @@ class Observer:
         return {}
 
     def records(self, topic):
-        """The keys and values of all partitions."""
+        """The keys and values of all partitions, as read_committed shows them. A tombstone's value is None."""
         waiting = set(wait(f"{topic} has its leaders", lambda: self.partitions(topic), 4 * PATIENCE))
         consumer = Consumer({**self.settings, "group.id": "unused", "enable.auto.commit": False,
                              "enable.partition.eof": True, "fetch.wait.max.ms": 10, "auto.offset.reset": "earliest"})
@@ -144,7 +144,8 @@ class Observer:
                 message = consumer.poll(PATIENCE)
                 assert message is not None, f"the end of {topic} was not reached"
                 if not message.error():
-                    found.append((message.key().decode(), message.value().decode()))
+                    value = message.value()
+                    found.append((message.key().decode(), None if value is None else value.decode()))
                 elif message.error().code() == KafkaError._PARTITION_EOF:
                     waiting.discard(message.partition())
             return found

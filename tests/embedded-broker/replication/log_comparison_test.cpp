@@ -93,6 +93,16 @@ private slots:
         QVERIFY(one.decides(Step::HandOver, 2));
     }
 
+    void aLaterEpochOnAnotherBranchWinsOnlyInSync() {
+        Elected one;
+        one.logs.heard = {{2, {5, 0, 100, true}}, {3, {4, 0, 10}}};
+        QVERIFY(one.decides(Step::HandOver, 2));
+        one.facts.isr = {1};
+        QVERIFY(one.decides(Step::Lead));
+        one.logs.heard[2].forks = false;
+        QVERIFY(one.decides(Step::HandOver, 2));
+    }
+
     void anOnlyReplicaLeads() {
         Elected one;
         one.facts.replicas = one.facts.isr = {1};

@@ -276,29 +276,45 @@ private slots:
         QCOMPARE(endAfter(0, 1, 1), Offset{3});
         QCOMPARE(endAfter(3, 1, 1), Offset{3});  // its records were written after that election
         QCOMPARE(endAfter(0, 1, 50), Offset{3}); // the leader has written other records since
-        QCOMPARE(endAfter(0, 2, 50), Offset{2}); // one batch, as after a flipped bit in its epoch
+        QCOMPARE(endAfter(0, 2, 50), Offset{3}); // one batch: the leader has yet to show its own
         QCOMPARE(endAfter(5, 1, 1), Offset{1});
     }
 
-    void aFollowerCutsAnEpochThatCompactionRemovedFromItsLeader() {
-        const auto endAfter = [](bool compact, Offset leaderEnd) {
-            Follower f(compact);
+    /// A flipped bit in a batch's epoch is repaired this way.
+    void oneCommittedBatchIsReplacedOnlyByTheSameRecords() {
+        for (const bool same : {true, false}) {
+            Follower f;
+            f.append("one", 3);
+            f.append("two", 3);
+            f.partition->takeLeaderOffsets(2, 0);
+            f.follow(7);
+            QVERIFY(f.partition->judgeTruncation(1, 50) == Partition::Truncation::NeedsLeadersBatch);
+            const auto own = f.partition->log().readBytes(1, 1, 2).value();
+            const PeekedBatch leaders{1, 4, protocol::RecordBatchView::parse(own.bytes())->crc() + (same ? 0 : 1), 50};
+            QVERIFY(f.partition->judgeTruncation(1, 50, leaders) ==
+                    (same ? Partition::Truncation::Allowed : Partition::Truncation::Refused));
+        }
+    }
+
+    void aFollowerStartsOverOnlyIfItsLeaderHasCompactedPastIt() {
+        const auto endAfter = [](LeaderEpoch epoch, Offset leaderEnd) {
+            Follower f(true);
             f.append("one", 3);
             f.append("two", 5);
             f.append("three", 5);
             f.partition->takeLeaderOffsets(3, 0);
             f.follow(7);
             f.take().done(Follower::about(0, [&](auto& p) {
-                p.divergingEpoch.epoch = 3;
+                p.divergingEpoch.epoch = epoch;
                 p.divergingEpoch.endOffset = leaderEnd;
                 p.highWatermark = 50;
             }));
             f.settle();
             return f.partition->log().logEndOffset();
         };
-        QCOMPARE(endAfter(true, 10), Offset{1});
-        QCOMPARE(endAfter(true, 1), Offset{3}); // the leader has written other records at these offsets
-        QCOMPARE(endAfter(false, 10), Offset{3});
+        QCOMPARE(endAfter(kCompactedPast, 0), Offset{0});
+        QCOMPARE(endAfter(3, 1), Offset{3}); // the leader has written other records at these offsets
+        QCOMPARE(endAfter(3, 10), Offset{3});
     }
 
     void aReplicaThatHandedOverAfterAnUncleanElectionFollowsItsSuccessor() {
@@ -314,7 +330,7 @@ private slots:
                              .recovering = true,
                              .elr = {kSelf},
                              .uncleanEpoch = 7});
-        QVERIFY(!f.partition->refusesTruncation(1, 1));
+        QVERIFY(f.partition->judgeTruncation(1, 1) == Partition::Truncation::Allowed);
     }
 
     /// Its own high watermark is no proof: after a crash that of a new leader may be far below what was committed.

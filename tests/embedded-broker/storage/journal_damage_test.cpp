@@ -70,6 +70,31 @@ private slots:
         }
     }
 
+    void aLostDirectoryIsDamageIfALargeBatchBypassedTheJournal() {
+        for (const int before : {0, 3}) {
+            JournaledLogs rig;
+            const auto log = rig.create("fresh", 0);
+            const auto append = [&](const Slice& batch) {
+                log->appendAsLeader(batch, 0).value();
+                rig.settle();
+            };
+            for (int i = 0; i < before; ++i)
+                append(tests::makeBatch());
+            append(tests::makeBatch({.valueBytes = 600'000}));
+            append(tests::makeBatch());
+            rig.kill();
+            QVERIFY(rig.disk.removeTree("/data/1/fresh-0"));
+            QVERIFY(rig.open());
+            if (const auto found = rig.log("fresh", 0)) {
+                QVERIFY(rig.reports("fresh-0 held"));
+                QCOMPARE(found->logStartOffset(), 0);
+                QCOMPARE(found->logEndOffset(), before);
+            } else {
+                QCOMPARE(before, 0); // The node misses it then, because the metadata says that it is in sync.
+            }
+        }
+    }
+
     void aMissingJournalIsDamage() {
         JournaledLogs rig;
         rig.append(0, 5);

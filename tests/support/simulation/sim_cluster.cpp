@@ -1,7 +1,5 @@
 #include "tests/support/simulation/sim_cluster.h"
 
-#include "embedded-broker/base/log.h"
-#include "embedded-broker/node/format.h"
 #include "embedded-broker/protocol/messages/create_topics_request.h"
 #include "embedded-broker/protocol/messages/create_topics_response.h"
 #include "embedded-broker/protocol/messages/fetch_response.h"
@@ -11,7 +9,6 @@
 #include "embedded-broker/protocol/messages/produce_response.h"
 #include "embedded-broker/protocol/record_batch.h"
 
-#include <cstdlib>
 #include <fmt/format.h>
 
 namespace tests::simulation {
@@ -20,133 +17,16 @@ using namespace broker;
 
 namespace {
 constexpr const char* kTopic = "records";
-constexpr const char* kClusterId = "simulationsimulations1";
 constexpr std::int16_t kProduceVersion = 9;
 constexpr std::int16_t kFetchVersion = 12;
 constexpr std::int16_t kMetadataVersion = 9;
 constexpr std::int16_t kCreateTopicsVersion = 7;
-
-std::uint16_t clientPort(int node) { return static_cast<std::uint16_t>(9100 + node); }
-std::uint16_t controllerPort(int node) { return static_cast<std::uint16_t>(9200 + node); }
 } // namespace
 
 SimCluster::SimCluster(std::uint64_t seed, ClusterOptions options)
-    : m_options(options), m_world(seed), m_net(m_world, options.delayMin, options.delayMax) {
-    log::setLevel(std::getenv("SAMSA_TRACE") != nullptr ? log::Level::Info : log::Level::Off);
-    for (int i = 1; i <= options.nodes; ++i)
-        m_nodes[i];
-    m_clientScheduler = std::make_unique<SimScheduler>(m_world);
-    m_clientStack = std::make_unique<SimStack>(m_net, *m_clientScheduler, 0);
-}
-
-SimCluster::~SimCluster() {
-    m_channels.clear();
-    for (auto& [id, process] : m_nodes)
-        if (process.node)
-            stopProcess(id);
-}
-
-void SimCluster::broken(std::string what) {
-    if (m_violation.empty())
-        m_violation = fmt::format("{} (at {} ms)", what, toMs(m_world.now().sinceStart));
-}
-
-void SimCluster::start(int id) {
-    Process& process = m_nodes.at(id);
-    if (process.node)
-        return;
-    std::string voters;
-    for (int i = 1; i <= m_options.nodes; ++i)
-        voters += fmt::format("{}{}@127.0.0.1:{}", i == 1 ? "" : ",", i, controllerPort(i));
-    const auto config = node::BrokerConfig::parse(fmt::format(
-        "process.roles=broker,controller\n"
-        "node.id={}\n"
-        "broker.rack=rack-{}\n"
-        "controller.quorum.voters={}\n"
-        "controller.listener.names=CONTROLLER\n"
-        "listeners=PLAINTEXT://127.0.0.1:{},CONTROLLER://127.0.0.1:{}\n"
-        "log.dirs={}\n"
-        "broker.session.timeout.ms=1500\n"
-        "broker.heartbeat.interval.ms=300\n"
-        "min.insync.replicas=2\n"
-        "default.replication.factor=3\n"
-        "{}",
-        id, id, voters, clientPort(id), controllerPort(id), m_options.logDirs,
-        m_options.settings + (m_options.durable ? "" : "samsa.durability=none\n") +
-            (m_options.snapshotBytes == 0 ? std::string()
-                                          : fmt::format("metadata.log.max.record.bytes.between.snapshots={}\n"
-                                                        "metadata.max.retention.bytes=1\n",
-                                                        m_options.snapshotBytes))));
-    if (!config)
-        return broken(config.error().message);
-    process.scheduler = std::make_unique<SimScheduler>(m_world);
-    process.random = makeSeededRandom(m_world.random().next());
-    process.pool = std::make_unique<SimPool>(m_world, *process.scheduler, m_options.diskMin, m_options.diskMax);
-    process.stack = std::make_unique<SimStack>(m_net, *process.scheduler, id);
-    process.ready = false;
-    if (const auto formatted = node::formatIfNeeded(process.disk, *process.random, process.scheduler->wallNow(), *config, kClusterId); !formatted)
-        return broken(fmt::format("node {}: {}", id, formatted.error().message));
-    process.node = std::make_unique<node::Node>(
-        *config, node::NodeSeams{*process.scheduler, *process.pool, process.disk, *process.stack, *process.random});
-    process.node->onReady([&process] { process.ready = true; });
-    process.node->onStopped([this, id](Result<void> result) {
-        broken(fmt::format("node {} ended by itself: {}", id, result ? "without an error" : result.error().message));
-    });
-    if (const auto started = process.node->start(); !started)
-        broken(fmt::format("node {} does not start: {}", id, started.error().message));
-}
-
-void SimCluster::stopProcess(int id) {
-    Process& process = m_nodes.at(id);
-    process.node.reset();
-    process.stack.reset();
-    process.pool.reset();
-    process.scheduler.reset();
-    process.random.reset();
-    process.ready = false;
-}
-
-void SimCluster::kill(int id) {
-    if (!running(id))
-        return;
-    stopProcess(id);
-    m_nodes.at(id).disk.killed();
-}
-
-void SimCluster::powerCut(int id) {
-    if (!running(id))
-        return;
-    stopProcess(id);
-    m_nodes.at(id).disk.powerOn(m_world.random());
-}
-
-void SimCluster::pause(int id) {
-    if (running(id))
-        m_nodes.at(id).scheduler->pause();
-}
-void SimCluster::resume(int id) {
-    if (running(id))
-        m_nodes.at(id).scheduler->resume();
-}
-
-void SimCluster::run(Duration time) {
-    const Instant end = m_world.now() + time;
-    while (m_violation.empty() && m_world.step(end)) {
-    }
-}
-
-bool SimCluster::runUntil(Duration limit, const std::function<bool()>& done) {
-    const Instant end = m_world.now() + limit;
-    while (m_violation.empty()) {
-        if (done())
-            return true;
-        if (!m_world.step(end))
-            return done();
-    }
-    return false;
-}
-
-// --- the client ------------------------------------------------------------------------------------------------------------
+    : SimNodes(seed, std::move(options))
+    , m_clientScheduler(std::make_unique<SimScheduler>(world()))
+    , m_clientStack(std::make_unique<SimStack>(net(), *m_clientScheduler, 0)) {}
 
 node::PeerChannel& SimCluster::channel(int id) {
     auto& channel = m_channels[id];
@@ -165,13 +45,13 @@ int SimCluster::leaderOf(int partition) const {
 }
 
 bool SimCluster::createTopic(Duration limit) {
-    const Instant end = m_world.now() + limit;
-    while (!m_topicMade && m_violation.empty() && m_world.now() < end) {
+    const Instant end = world().now() + limit;
+    while (!m_topicMade && violation().empty() && world().now() < end) {
         protocol::CreateTopicsRequest request;
         auto& topic = request.topics.emplace_back();
         topic.name = kTopic;
-        topic.numPartitions = m_options.partitions;
-        topic.replicationFactor = static_cast<std::int16_t>(std::min(m_options.nodes, 3));
+        topic.numPartitions = options().partitions;
+        topic.replicationFactor = static_cast<std::int16_t>(std::min(options().nodes, 3));
         request.timeoutMs = 2000;
         bool answered = false;
         channel(1).call<protocol::CreateTopicsResponse>(request, kCreateTopicsVersion, seconds(3), [&](Result<protocol::CreateTopicsResponse> answer) {
@@ -188,7 +68,7 @@ bool SimCluster::createTopic(Duration limit) {
 }
 
 void SimCluster::refresh() {
-    const int id = 1 + static_cast<int>(m_world.random().below(static_cast<std::uint64_t>(m_options.nodes)));
+    const int id = 1 + static_cast<int>(world().random().below(static_cast<std::uint64_t>(options().nodes)));
     protocol::MetadataRequest request;
     request.topics.emplace();
     request.topics->emplace_back().name = kTopic;
@@ -205,7 +85,7 @@ void SimCluster::refresh() {
 }
 
 void SimCluster::produce(std::size_t valueBytesMin) {
-    const int partition = static_cast<int>(m_world.random().below(static_cast<std::uint64_t>(m_options.partitions)));
+    const int partition = static_cast<int>(world().random().below(static_cast<std::uint64_t>(options().partitions)));
     const auto leader = m_leaders.find(partition);
     if (leader == m_leaders.end())
         return refresh();
@@ -214,7 +94,7 @@ void SimCluster::produce(std::size_t valueBytesMin) {
     protocol::RecordBatchBuilder builder;
     builder.append(m_clientScheduler->wallNow(), std::nullopt, asBytes(value));
     protocol::ProduceRequest request;
-    const bool all = m_world.random().below(4) != 0;
+    const bool all = world().random().below(4) != 0;
     request.acks = all ? -1 : 1; // with acks=1 nothing is promised, but what a consumer has read must stay
     request.timeoutMs = 3000;
     auto& topic = request.topicData.emplace_back();
@@ -238,7 +118,9 @@ void SimCluster::produce(std::size_t valueBytesMin) {
         });
 }
 
-bool SimCluster::everyPartitionLed() const { return m_leaders.size() == static_cast<std::size_t>(m_options.partitions); }
+bool SimCluster::everyPartitionLed() const {
+    return m_leaders.size() == static_cast<std::size_t>(options().partitions);
+}
 
 protocol::FetchRequest SimCluster::fetchRequest(int partition, Offset from, std::int32_t maxWaitMs) {
     protocol::FetchRequest request;
@@ -261,12 +143,12 @@ void SimCluster::remember(int partition, Offset offset, const std::string& value
 }
 
 void SimCluster::consume() {
-    const int partition = static_cast<int>(m_world.random().below(static_cast<std::uint64_t>(m_options.partitions)));
+    const int partition = static_cast<int>(world().random().below(static_cast<std::uint64_t>(options().partitions)));
     const auto leader = m_leaders.find(partition);
     if (leader == m_leaders.end() || !m_consuming.insert(partition).second)
         return;
     // Now and then from the start again: then the whole log is compared with what was read before.
-    const Offset from = m_world.random().below(10) == 0 ? 0 : m_consumeFrom[partition];
+    const Offset from = world().random().below(10) == 0 ? 0 : m_consumeFrom[partition];
     channel(leader->second)
         .call<protocol::FetchResponse>(fetchRequest(partition, from, 100), kFetchVersion, seconds(2), [this, partition, from](Result<protocol::FetchResponse> answer) {
             m_consuming.erase(partition);
@@ -335,11 +217,12 @@ bool SimCluster::promisedFrom(int partition, Offset from) const {
 std::string SimCluster::verify(Duration limit) {
     m_read.clear();
     m_readDone.clear();
-    for (int partition = 0; partition < m_options.partitions; ++partition)
+    for (int partition = 0; partition < options().partitions; ++partition)
         fetchPartition(partition, 0);
-    const bool read = runUntil(limit, [&] { return m_readDone.size() == static_cast<std::size_t>(m_options.partitions); });
-    if (!m_violation.empty())
-        return m_violation;
+    const bool read =
+        runUntil(limit, [&] { return m_readDone.size() == static_cast<std::size_t>(options().partitions); });
+    if (!violation().empty())
+        return violation();
     for (const auto& [where, value] : m_acknowledged) {
         const auto it = m_read.find(where);
         if (it == m_read.end() || it->second != value)

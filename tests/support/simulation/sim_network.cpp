@@ -1,5 +1,7 @@
 #include "tests/support/simulation/sim_network.h"
 
+#include "embedded-broker/protocol/crc32c.h"
+
 #include <optional>
 
 namespace tests::simulation {
@@ -40,6 +42,7 @@ public:
                 static_cast<void>(region.file->readAt(region.position, std::span(bytes).subspan(at)));
             }
         }
+        m_stack->m_net.world.note(protocol::crc32c(bytes));
         if (const auto peer = m_peer.lock())
             peer->arrive(Slice::take(std::move(bytes)));
     }
@@ -96,7 +99,7 @@ private:
         m_pumping = false;
         if (m_stack == nullptr || m_wire.empty() || !m_open)
             return;
-        if (!m_stack->m_net.connected(m_stack->m_process, m_peerProcess)) {
+        if (!m_stack->m_net.carries(m_peerProcess, m_stack->m_process)) {
             m_wire.front().first = m_stack->m_net.world.now() + milliseconds(20);
             return wake();
         }
@@ -158,10 +161,11 @@ private:
     Endpoint m_at;
 };
 
-SimStack::~SimStack() {
+void SimStack::die() {
     std::erase_if(m_net.listeners, [this](const auto& entry) { return entry.second == this; });
-    for (const auto& [number, connection] : std::map(m_connections))
-        connection->orphan();
+    // A handler that goes may take other connections along.
+    while (!m_connections.empty())
+        m_connections.extract(m_connections.begin()).mapped()->weak_from_this().lock()->orphan();
 }
 
 Result<std::unique_ptr<Listener>> SimStack::listen(const Endpoint& at, std::uint32_t, OnAccept onAccept) {

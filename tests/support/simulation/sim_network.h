@@ -20,9 +20,11 @@ class SimConnection;
 class SimNet {
 public:
     SimNet(SimWorld& virtualTime, Duration delayMin, Duration delayMax) : world(virtualTime), m_delayMin(delayMin), m_delayMax(delayMax) {}
-    void cut(int a, int b) { m_cuts.insert(std::minmax(a, b)); }
+    void cut(int a, int b) { m_cuts.insert({{a, b}, {b, a}}); }
+    void cutOneWay(int from, int to) { m_cuts.emplace(from, to); }
     void heal() { m_cuts.clear(); }
-    [[nodiscard]] bool connected(int a, int b) const { return !m_cuts.contains(std::minmax(a, b)); }
+    [[nodiscard]] bool carries(int from, int to) const { return !m_cuts.contains({from, to}); }
+    [[nodiscard]] bool connected(int a, int b) const { return carries(a, b) && carries(b, a); }
     Duration delay() {
         ++frames;
         return world.between(m_delayMin, m_delayMax);
@@ -42,7 +44,9 @@ private:
 class SimStack final : public broker::Network {
 public:
     SimStack(SimNet& net, SimScheduler& scheduler, int process) : m_net(net), m_scheduler(scheduler), m_process(process) {}
-    ~SimStack() override;
+    ~SimStack() override { die(); }
+    /// Closes everything, so that the destructors of a killed process send nothing.
+    void die();
     broker::Result<std::unique_ptr<broker::Listener>> listen(const broker::Endpoint& at, std::uint32_t frameBytesMax, OnAccept onAccept) override;
     void connect(const broker::Endpoint& to, Duration timeout, std::uint32_t frameBytesMax, OnConnect onConnect) override;
 

@@ -5,11 +5,12 @@
 #include "embedded-broker/base/random.h"
 #include "embedded-broker/base/scheduler.h"
 
+#include <bit>
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <set>
-#include <unordered_set>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -24,6 +25,7 @@ public:
     explicit SimWorld(std::uint64_t seed) : m_random(broker::makeSeededRandom(seed)) {}
 
     [[nodiscard]] Instant now() const { return m_now; }
+    [[nodiscard]] broker::WallMs wallNow() const { return 1'700'000'000'000 + broker::toMs(m_now.sinceStart); }
     [[nodiscard]] broker::Random& random() { return *m_random; }
     Duration between(Duration low, Duration high) { return Duration(m_random->between(low.count(), high.count())); }
     bool chance(std::uint64_t percent) { return m_random->below(100) < percent; }
@@ -49,24 +51,45 @@ public:
     }
     [[nodiscard]] std::uint64_t steps() const { return m_steps; }
 
+    /// Two runs that have noted the same things at the same times have the same digest.
+    void note(std::uint64_t value) {
+        constexpr std::uint64_t kPrime = 0x9e37'79b9'7f4a'7c15;
+        m_digest = (std::rotl(m_digest, 23) ^ value ^ static_cast<std::uint64_t>(m_now.sinceStart.count())) * kPrime;
+    }
+    [[nodiscard]] std::uint64_t digest() const { return m_digest; }
+
+    int process = 0; ///< The process whose task runs now.
+
 private:
     std::unique_ptr<broker::Random> m_random;
     Instant m_now{broker::seconds(1)};
     std::uint64_t m_last = 0;
     std::uint64_t m_steps = 0;
+    std::uint64_t m_digest = 0;
     std::map<std::pair<Instant, std::uint64_t>, Task> m_queue;
 };
 
 /// The loop of one node's process. A new one is made at each start.
 class SimScheduler final : public broker::Scheduler {
 public:
-    explicit SimScheduler(SimWorld& world) : m_world(world), m_alive(std::make_shared<State>()) { m_alive->self = this; }
-    ~SimScheduler() override { m_alive->self = nullptr; }
+    explicit SimScheduler(SimWorld& world, int process = 0)
+        : m_world(world)
+        , m_alive(std::make_shared<State>())
+        , m_process(process) {
+        m_alive->self = this;
+    }
+    ~SimScheduler() override { die(); }
+    /// The process is dead: its tasks are destroyed while what they refer to still exists, and no new one is kept.
+    void die() {
+        m_alive->self = nullptr;
+        const auto tasks = std::exchange(m_alive->live, {});
+    }
 
     [[nodiscard]] Instant now() const override { return m_world.now(); }
-    [[nodiscard]] broker::WallMs wallNow() const override { return 1'700'000'000'000 + broker::toMs(m_world.now().sinceStart); }
+    [[nodiscard]] broker::WallMs wallNow() const override { return m_world.wallNow() + m_skewMs; }
+    void setSkew(std::int64_t ms) { m_skewMs = ms; }
     broker::TimerId at(Instant when, Task task) override { return enqueue(when, std::move(task), true); }
-    void cancel(broker::TimerId timer) override { m_alive->live.erase(timer); }
+    void cancel(broker::TimerId timer) override { const auto task = m_alive->live.extract(timer); }
     void post(Task task) override { enqueue(m_world.now(), std::move(task), false); }
     void postFromAnyThread(Task task) override { post(std::move(task)); }
     /// Something from outside (a frame, a finished write) that reaches this process's loop.
@@ -76,50 +99,45 @@ public:
     void pause() { m_paused = true; }
     void resume() {
         m_paused = false;
-        auto frames = std::move(m_waitingFrames);
-        auto timers = std::move(m_waitingTimers);
-        m_waitingFrames.clear();
-        m_waitingTimers.clear();
-        for (auto& task : frames)
-            enqueue(m_world.now(), std::move(task), false);
-        for (auto& [id, task] : timers)
-            if (m_alive->live.contains(id)) // under its own id: one of the frames may cancel it
-                enqueueAs(id, m_world.now(), std::move(task), true);
+        for (const auto id : std::exchange(m_waitingFrames, {}))
+            schedule(id, m_world.now(), false);
+        for (const auto id : std::exchange(m_waitingTimers, {}))
+            schedule(id, m_world.now(), true);
     }
     [[nodiscard]] bool paused() const { return m_paused; }
 
 private:
     struct State {
         SimScheduler* self = nullptr;
-        std::unordered_set<broker::TimerId> live;
+        std::unordered_map<broker::TimerId, Task> live;
     };
     broker::TimerId enqueue(Instant when, Task task, bool timer) {
-        return enqueueAs(++m_lastId, when, std::move(task), timer);
+        if (m_alive->self == nullptr)
+            return 0;
+        m_alive->live.emplace(++m_lastId, std::move(task));
+        schedule(m_lastId, when, timer);
+        return m_lastId;
     }
-    broker::TimerId enqueueAs(broker::TimerId id, Instant when, Task task, bool timer) {
-        m_alive->live.insert(id);
-        m_world.at(when, [state = m_alive, id, timer, task = std::move(task)]() mutable {
-            if (state->self == nullptr || !state->live.contains(id))
-                return;
-            if (state->self->m_paused) {
-                if (timer)
-                    state->self->m_waitingTimers.emplace_back(id, std::move(task));
-                else
-                    state->self->m_waitingFrames.push_back(std::move(task));
-                return;
+    void schedule(broker::TimerId id, Instant when, bool timer) {
+        m_world.at(when, [state = m_alive, id, timer] {
+            SimScheduler* self = state->self;
+            if (self != nullptr && self->m_paused)
+                return (timer ? self->m_waitingTimers : self->m_waitingFrames).push_back(id);
+            if (auto task = state->live.extract(id)) {
+                self->m_world.process = self->m_process;
+                task.mapped()();
             }
-            state->live.erase(id);
-            task();
         });
-        return id;
     }
 
     SimWorld& m_world;
     std::shared_ptr<State> m_alive;
+    int m_process;
+    std::int64_t m_skewMs = 0;
     broker::TimerId m_lastId = 0;
     bool m_paused = false;
-    std::vector<Task> m_waitingFrames;
-    std::vector<std::pair<broker::TimerId, Task>> m_waitingTimers;
+    std::vector<broker::TimerId> m_waitingFrames;
+    std::vector<broker::TimerId> m_waitingTimers;
 };
 
 } // namespace tests::simulation

@@ -1,30 +1,26 @@
-#include "embedded-broker/lab/link.h"
+#include "embedded-broker/lab/socket_link.h"
 
 #include <poll.h>
 #include <sys/epoll.h>
 
 namespace broker::lab {
 
-Link::Link(net::EventLoop& loop, int socket)
+SocketLink::SocketLink(net::EventLoop& loop, int socket)
     : m_loop(loop)
     , m_channel(
           socket,
-          [this](const std::string& kind, const Json& body, const Reply& reply) {
-              if (const auto found = m_handlers.find(kind); found != m_handlers.end())
-                  return found->second(body, reply);
-              reply(fail(ErrorCode::Unavailable, fmt::format("the broker cannot do '{}' now", kind)));
-          },
+          [this](const std::string& kind, const Json& body, const Reply& reply) { dispatch(kind, body, reply); },
           [this] { m_loop.post([this] { flush(); }); }) {
     m_loop.watch(socket, EPOLLIN, this);
 }
 
-Link::~Link() {
+SocketLink::~SocketLink() {
     m_channel.flush();
     if (m_open)
         m_loop.forget(m_channel.socket(), this);
 }
 
-void Link::awaitBegin() {
+void SocketLink::awaitBegin() {
     bool begun = false;
     on("begin", [&begun](const Json&, const Reply&) { begun = true; });
     while (m_open && !begun) {
@@ -32,15 +28,15 @@ void Link::awaitBegin() {
         ::poll(&readable, 1, -1);
         onEvents(EPOLLIN);
     }
-    m_handlers.erase("begin");
+    forgetHandler("begin");
 }
 
-void Link::forgetHandlers() {
-    m_handlers.clear();
+void SocketLink::forgetHandlers() {
+    Link::forgetHandlers();
     m_channel.forgetAll();
 }
 
-void Link::onEvents(std::uint32_t events) {
+void SocketLink::onEvents(std::uint32_t events) {
     if ((events & EPOLLOUT) != 0)
         flush();
     if (m_channel.receive())
@@ -50,7 +46,7 @@ void Link::onEvents(std::uint32_t events) {
     m_channel.close();
 }
 
-void Link::flush() {
+void SocketLink::flush() {
     const bool full = !m_channel.flush();
     if (m_open && std::exchange(m_waitsForRoom, full) != full)
         m_loop.rewatch(m_channel.socket(), full ? EPOLLIN | EPOLLOUT : EPOLLIN, this);

@@ -1,0 +1,255 @@
+"""Kafka's guarantees hold where faults, compaction, the clock and snapshots meet."""
+import contextlib
+import pathlib
+import shutil
+
+from confluent_kafka import KafkaException, Producer
+from confluent_kafka.admin import AdminClient, NewTopic
+from pytest_samsa import SamsaError
+from rig import PATIENCE, equal, numbered, samsa, wait
+
+
+def act(rig, verb, broker):
+    samsa(verb, rig.cluster.name, str(broker))
+
+
+def node(rig, broker):
+    return rig.cluster.call("status")["nodes"][broker - 1]
+
+
+def data_of(rig, broker):
+    return pathlib.Path(node(rig, broker)["logDirectory"])
+
+
+def files_of(rig, tag):
+    return pathlib.Path(rig.cluster.call("status")["dataDirectory"]) / "snapshots" / tag
+
+
+def create_on(rig, topic, brokers, config=None):
+    """Creates one partition, which the first of the brokers leads."""
+    admin = AdminClient(rig.observer.settings)
+    admin.create_topics([NewTopic(topic, 1, replica_assignment=[brokers], config=config or {})])[topic].result(PATIENCE)
+    wait_for_leader(rig, topic, brokers[0])
+
+
+def wait_for_leader(rig, topic, broker):
+    wait(f"broker {broker} leads {topic}",
+         lambda: any(partition.leader == broker for partition in rig.observer.partitions(topic).values()))
+
+
+def let_lead(rig, topic, broker):
+    wait(f"broker {broker} is in sync",
+         lambda: any(broker in partition.isrs for partition in rig.observer.partitions(topic).values()))
+    if rig.observer.partitions(topic)[0].leader != broker:
+        rig.cluster.fault(f"move-leader {topic}:0 --to {broker}")
+    wait_for_leader(rig, topic, broker)
+
+
+def wait_for_batches(rig, topic, broker, count):
+    wait(f"broker {broker} has {count} batches of {topic}",
+         lambda: len(rig.cluster.call("batches", topic=topic, partition=0, broker=broker)["batches"]) >= count)
+
+
+def compact_past_the_retention(rig, topic):
+    """Afterwards the cleaner may have removed every tombstone, and every marker whose records are gone."""
+    rig.cluster.call("compact", topic=topic)
+    rig.cluster.call("compact", topic=topic)
+    rig.cluster.advance("2d")
+    rig.cluster.call("compact", topic=topic)
+
+
+def refusal(call):
+    """The error of a call, or None if it succeeds."""
+    try:
+        call()
+    except SamsaError as error:
+        return str(error)
+    return None
+
+
+def acknowledged_after_a_retry(rig):
+    """A record that a retry got acknowledged survives a crash, though another replica has a later leader's record."""
+    rig.start("--brokers", "5", "--set", "replica.lag.time.max.ms=600000")
+    create_on(rig, "orders", [4, 5], {"min.insync.replicas": "1"})
+    first, second = (rig.producer(name, "orders", request_timeout_ms=2000) for name in ("first", "second"))
+    first.send(["before"])
+    rig.cluster.fault("cut 4 5")
+    first.tell("send kept kept")
+    wait_for_batches(rig, "orders", 4, 2)
+    held = rig.cluster.fault("cut --client first")  # Its retry must not reach broker 5.
+    let_lead(rig, "orders", 5)
+    second.tell("send unacknowledged unacknowledged")
+    wait_for_batches(rig, "orders", 5, 2)
+    second.kill()
+    act(rig, "kill", 5)
+    wait_for_leader(rig, "orders", 4)
+    rig.cluster.heal(held)
+    equal("the answer to the retry", first.answer(), "ok 0 1")
+    equal("the log before the crash", rig.observer.values("orders"), ["before", "kept"])
+    act(rig, "kill", 4)
+    rig.cluster.heal()
+    act(rig, "restart", 5)
+    act(rig, "restart", 4)
+    for broker in (5, 4):
+        let_lead(rig, "orders", broker)
+        equal(f"the log of broker {broker}", rig.observer.values("orders"), ["before", "kept"])
+
+
+def abort_without_broker_3(rig):
+    """Returns the producer."""
+    rig.start()
+    create_on(rig, "prices", [1, 2, 3], {"cleanup.policy": "compact"})
+    producer = rig.producer("shop", "prices", transactional_id="shop")
+    producer.do("begin")
+    producer.send(["aborted"])
+    wait_for_batches(rig, "prices", 3, 1)
+    act(rig, "kill", 3)
+    producer.do("abort")
+    wait_for_batches(rig, "prices", 1, 2)
+    return producer
+
+
+def all_replicas_serve(rig, topic, values):
+    equal("what broker 1 serves", rig.observer.values(topic), values)
+    act(rig, "restart", 3)
+    let_lead(rig, topic, 3)
+    equal("what broker 3 serves", rig.observer.values(topic), values)
+
+
+def missed_abort_stays_aborted(rig):
+    """A broker that was down during an abort does not take the producer's next commit for that transaction's."""
+    producer = abort_without_broker_3(rig)
+    producer.do("begin")
+    producer.send(["committed"])
+    producer.do("commit")
+    wait_for_batches(rig, "prices", 1, 4)
+    compact_past_the_retention(rig, "prices")
+    all_replicas_serve(rig, "prices", ["committed"])
+
+
+def missed_abort_blocks_no_reader(rig):
+    """The transaction does not stay open on a broker that was down during its abort."""
+    abort_without_broker_3(rig)
+    rig.producer("plain", "prices").send(["later"])
+    for _ in range(2):
+        compact_past_the_retention(rig, "prices")
+    all_replicas_serve(rig, "prices", ["later"])
+
+
+def missed_tombstone(rig):
+    """A key that was deleted while a broker was down stays deleted when that broker leads."""
+    rig.start()
+    create_on(rig, "prices", [1, 2, 3], {"cleanup.policy": "compact"})
+    shop = rig.producer("shop", "prices")
+    shop.send(["deleted"])
+    wait_for_batches(rig, "prices", 3, 1)
+    act(rig, "kill", 3)
+    deleter, errors = Producer(rig.observer.settings), []
+    deleter.produce("prices", None, "deleted", on_delivery=lambda error, _: errors.append(error))
+    deleter.flush(PATIENCE)
+    equal("the errors of the tombstone", errors, [None])
+    shop.send(["kept"])
+    compact_past_the_retention(rig, "prices")
+    act(rig, "restart", 3)
+    let_lead(rig, "prices", 3)
+    latest = dict(rig.observer.records("prices"))
+    equal("the keys on broker 3", [key for key, value in latest.items() if value is not None], ["kept"])
+
+
+def retry_across_a_jump(rig):
+    """An idempotent producer's retry is no duplicate, however far the clock has jumped since the first attempt."""
+    rig.start()
+    create_on(rig, "orders", [1, 2, 3])
+    producer = rig.producer("shop", "orders")
+    rig.cluster.fault("error Produce REQUEST_TIMED_OUT --client shop")  # The broker appends before it answers so.
+    producer.tell("send once once")
+    wait("the first attempt is committed", lambda: rig.observer.values("orders"))
+    rig.cluster.advance("2d")
+    rig.cluster.heal()
+    answer = producer.answer()
+    equal("the log", rig.observer.values("orders"), ["once"])
+    equal("the answer to the retry", answer, "ok 0 0")
+
+
+def transaction_across_a_jump(rig):
+    """A transaction that is open during a jump of the clock is read whole."""
+    rig.start()
+    create_on(rig, "payments", [1, 2, 3])
+    producer = rig.producer("bank", "payments", transactional_id="bank")
+    producer.do("begin")
+    producer.send(["debit"])
+    rig.cluster.advance("8d")
+    producer.send(["credit"])
+    producer.do("commit")
+    equal("the transaction", wait("the commit is visible", lambda: rig.observer.values("payments")),
+          ["debit", "credit"])
+
+
+def voters_after_a_rewind(rig):
+    """Three controllers survive the death of one after a rewind to a snapshot in which a voter had no disk."""
+    rig.start()
+    samsa("upgrade", rig.cluster.name, "--feature", "kraft.version=1")
+    act(rig, "kill", 3)
+    shutil.rmtree(data_of(rig, 3))
+    rig.cluster.snapshot("two-disks")
+    act(rig, "replace-disk", 3)
+    rig.cluster.rewind("two-disks")
+    act(rig, "kill", 2)
+
+    def creates_a_topic():
+        with contextlib.suppress(KafkaException):
+            admin = AdminClient(rig.observer.settings)
+            admin.create_topics([NewTopic("orders", 1, 2)], request_timeout=5)["orders"].result()
+        return rig.observer.partitions("orders")
+
+    wait("a topic can be created", creates_a_topic)
+
+
+def damaged_snapshot(rig):
+    """A rewind and a fork refuse a snapshot with a flipped bit, and the cluster keeps its data."""
+    rig.start()
+    rig.observer.create("orders")
+    producer = rig.producer("shop", "orders")
+    values = producer.send([value.ljust(1000, "x") for value in numbered("v", 100)], "key")
+    rig.cluster.snapshot("flipped")
+    values += producer.send(["later"])
+    segment, = files_of(rig, "flipped").glob("logs/orders-0/*.log")
+    content = bytearray(segment.read_bytes())
+    content[content.index(b"v10x") + 100] ^= 1
+    segment.write_bytes(content)
+    error = refusal(lambda: rig.cluster.rewind("flipped"))
+    assert error and "damaged" in error, f"the rewind was not refused for the damage: {error}"
+    equal("the records", rig.observer.values("orders"), values)
+    error = refusal(lambda: rig.cluster.call("fork", tag="flipped", name=rig.new_name()))
+    assert error and "damaged" in error, f"the fork was not refused for the damage: {error}"
+
+
+def snapshot_without_a_partition(rig):
+    """A snapshot is refused while the only replica of a partition is on a missing disk."""
+    rig.start()
+    create_on(rig, "orders", [3], {"min.insync.replicas": "1"})
+    values = rig.producer("shop", "orders").send(numbered("v", 5))
+    act(rig, "kill", 3)
+    data = data_of(rig, 3)
+    away = data.rename(data.with_name("away"))
+    error = refusal(lambda: rig.cluster.snapshot("incomplete"))
+    assert error and "orders-0" in error, f"the snapshot was not refused for the missing partition: {error}"
+    away.rename(data)
+    rig.cluster.snapshot("complete")
+    rig.cluster.rewind("complete")
+    equal("the records", rig.observer.values("orders"), values)
+
+
+def refused_rewind(rig):
+    """A rewind that is refused heals no cut and starts no dead broker."""
+    rig.start("--brokers", "4")
+    create_on(rig, "orders", [1, 2])
+    values = rig.producer("shop", "orders").send(numbered("v", 5))
+    rig.cluster.snapshot("incomplete")
+    shutil.rmtree(files_of(rig, "incomplete") / "logs/orders-0")
+    cut = rig.cluster.fault("cut 3 4")
+    act(rig, "kill", 4)
+    assert refusal(lambda: rig.cluster.rewind("incomplete")), "the rewind was not refused"
+    equal("the faults and broker 4", ([fault["id"] for fault in rig.cluster.faults()], node(rig, 4)["state"]),
+          ([cut["id"]], "killed"))
+    equal("the records", rig.observer.values("orders"), values)

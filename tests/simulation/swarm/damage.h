@@ -1,0 +1,48 @@
+#pragma once
+// Disks that lose or change what was synced. Only one is damaged at a time, and only where docs/damage.md promises
+// that nothing is lost: another replica must be known to have all committed records.
+
+#include "tests/simulation/swarm/client.h"
+#include "tests/simulation/swarm/lab.h"
+
+namespace tests::swarm {
+
+class Damage {
+public:
+    Damage(Stage& stage, Lab& lab)
+        : m_stage(stage)
+        , m_lab(lab) {}
+
+    /// Kills the node and does to its disk what `verb` says. Returns what happened, or nothing if it must not.
+    std::optional<std::string> inflict(const std::string& verb, int node, broker::Random& random);
+    /// Keeps a copy of the disk for a later `older-disk`.
+    void copyDisk(int node);
+    /// Starts a node, on an empty disk if its own is lost.
+    void start(int node);
+    /// Does what a node that cannot start asks for. Returns false if it asks for nothing, or was not damaged.
+    bool followAdvice(int node, std::string_view failure);
+    /// A rewind has replaced all disks.
+    void forget();
+    [[nodiscard]] bool any() const { return m_any; }
+    /// A partition has lost its only replica, so the cluster must say so.
+    [[nodiscard]] bool lossIsDue() const { return m_lossIsDue; }
+
+private:
+    [[nodiscard]] bool hasRecovered(int node);
+    [[nodiscard]] bool othersHaveEverything(int node, bool mayLoseOnlyReplicas);
+    [[nodiscard]] bool votersAgree();
+
+    Stage& m_stage;
+    Lab& m_lab;
+    int m_victim = 0;
+    Instant m_victimStarted = kNever;
+    bool m_needsEmptyDisk = false;
+    bool m_any = false;
+    bool m_lossIsDue = false;
+    std::map<int, std::map<std::string, std::string>> m_copies;
+};
+
+/// The first `count` of "/data" and "/more".
+std::vector<std::string> logDirectories(int count);
+
+} // namespace tests::swarm

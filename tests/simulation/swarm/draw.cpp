@@ -1,0 +1,217 @@
+// Draws a plan from a seed. Each seed leaves out most kinds of clients and faults, and weights the rest: a few features
+// that meet often find more than all of them at once.
+
+#include "embedded-broker/base/random.h"
+#include "tests/simulation/swarm/plan.h"
+
+#include <algorithm>
+
+namespace tests::swarm {
+
+namespace {
+
+class Dice {
+public:
+    explicit Dice(std::uint64_t seed)
+        : m_random(broker::makeSeededRandom(seed ^ 0x5eed'0000'0000'0000)) {}
+    int between(int low, int high) { return static_cast<int>(m_random->between(low, high)); }
+    bool chance(int percent) { return between(0, 99) < percent; }
+    template <class T>
+    T oneOf(std::initializer_list<T> choices) {
+        return choices.begin()[m_random->below(choices.size())];
+    }
+
+private:
+    std::unique_ptr<broker::Random> m_random;
+};
+
+Line drawCluster(Dice& dice) {
+    const int brokers = dice.oneOf({1, 2, 3, 3, 3, 3, 3, 4, 5});
+    const int replicas = std::min(brokers, dice.oneOf({1, 2, 2, 3, 3, 3}));
+    Line line{"cluster", {}};
+    line.set("brokers", brokers).set("replicas", replicas);
+    const int voters = std::min(brokers, dice.oneOf({1, 3, 3, 3, 3, 5}));
+    line.set("voters", voters % 2 == 0 ? voters - 1 : voters);
+    line.set("minIsr", std::min(replicas, dice.oneOf({1, 1, 2, 2, 2, 3})));
+    line.set("partitions", dice.oneOf({1, 1, 1, 2, 2, 3, 6}));
+    line.set("directories", dice.oneOf({1, 1, 2}));
+    line.set("dynamicQuorum", dice.chance(25) ? 1 : 0);
+    line.set("segmentMs", dice.oneOf({0, 0, 100, 500, 2000}));
+    line.set("retentionMs", dice.oneOf({0, 0, 0, 0, 3000}));
+    line.set("tombstoneMs", dice.oneOf({0, 0, 2000}));
+    line.set("sweepMs", dice.oneOf({0, 300, 2000}));
+    line.set("lagMs", dice.oneOf({1000, 4000, 30'000}));
+    line.set("checkpointMs", dice.oneOf({0, 500, 3000}));
+    line.set("writeBackMs", dice.oneOf({0, 20, 1000}));
+    line.set("journalKb", dice.oneOf({8, 16, 64}));
+    line.set("hotBytes", dice.oneOf({0, 0, 300}));
+    line.set("snapshotBytes", dice.oneOf({0, 0, 300, 3000}));
+    line.set("networkMs", dice.oneOf({1, 1, 1, 1, 10, 10, 40}));
+    line.set("diskMs", dice.oneOf({2, 2, 2, 20}));
+    return line;
+}
+
+std::vector<Line> drawClients(Dice& dice) {
+    std::vector<Line> clients;
+    // Prompted clients act only at a `prompt` step, so that some leader epochs pass without a record.
+    const int prompted = dice.oneOf({0, 0, 50, 100, 100});
+    const auto add = [&](const char* kind, const char* topic) -> Line& {
+        Line& line = clients.emplace_back(Line{"client", {}});
+        line.set("kind", kind).set("topic", topic);
+        line.set("pause", dice.chance(prompted) ? 0 : dice.oneOf({40, 150, 600, 2000}));
+        return line.set("timeout", dice.oneOf({200, 1000, 3000}));
+    };
+    const auto addProducer = [&](const char* kind, const char* topic) -> Line& {
+        return add(kind, topic).set("keys", dice.oneOf({2, 5, 30})).set("bytes", dice.oneOf({10, 10, 10, 200, 3000}));
+    };
+    const auto addTopic = [&](const char* topic) {
+        const bool recreated = std::string_view(topic) == "churn";
+        for (int count = dice.between(1, 3); count > 0; --count) {
+            const int kind = dice.between(0, recreated ? 2 : 4);
+            if (kind == 0)
+                addProducer("plain", topic).set("acks", dice.oneOf({1, -1})).set("large", dice.chance(10) ? 1 : 0);
+            else if (kind <= 2)
+                addProducer("idempotent", topic).set("pipeline", dice.oneOf({1, 1, 3}));
+            else
+                addProducer("transactional", topic)
+                    .set("version", dice.oneOf({1, 2, 2}))
+                    .set("offsets", dice.between(0, 1));
+        }
+        for (int count = dice.between(0, 2); count > 0; --count)
+            add("reader", topic).set("committed", dice.between(0, 1)).set("pause", dice.oneOf({100, 500}));
+    };
+    const int topics = dice.between(0, 9);
+    if (topics < 7)
+        addTopic("log");
+    if (topics >= 5)
+        addTopic("table");
+    if (dice.chance(10))
+        addTopic("churn");
+    for (const char* kind : {"classic", "consumer"})
+        for (int count = dice.chance(15) ? dice.between(1, 3) : 0; count > 0; --count)
+            add(kind, "log");
+    if (topics < 7 && dice.chance(25))
+        for (int count = dice.between(1, 2); count > 0; --count)
+            add("queue", "log").set("pause", dice.oneOf({100, 500, 2000}));
+    return clients;
+}
+
+/// Verbs that a seed switches on together, because some need the others.
+struct Family {
+    int percent;
+    std::vector<const char*> verbs;
+};
+
+const std::vector<Family> kFamilies{
+    {60, {"kill", "kill", "start", "start"}},
+    {20, {"power-cut", "power-cut-soon", "start", "start"}},
+    {15, {"stop", "start"}},
+    {15, {"kill-all", "power-cut-all", "stop-all", "start", "start", "start", "start", "start"}},
+    {15, {"pause", "resume"}},
+    {35, {"cut", "cut", "heal"}},
+    {15, {"isolate", "cut-one-way", "cut-client", "heal", "heal"}},
+    {30, {"move-leader"}},
+    {10, {"disk-full", "disk-free", "disk-free", "start"}},
+    {10, {"fail-sync", "drop-cache", "start", "start"}},
+    {20, {"replace-disk", "lose-disk", "start", "start"}},
+    {15, {"flip-bit", "lose-journal", "lose-partition", "start", "start", "start"}},
+    {10, {"copy-disk", "older-disk", "kill-all", "start", "start", "start"}},
+    {25, {"error", "lose-response", "hold"}},
+    {15, {"rebalance", "fence", "expire-transaction", "loading", "crash-client", "crash-client"}},
+    {5, {"skew", "like-kafka"}},
+    {15, {"clock"}},
+    {25, {"compact", "compact", "clock"}},
+    {12, {"snapshot", "rewind"}},
+    {20, {"reassign", "reassign", "reassign", "cancel-reassignment", "add-broker"}},
+    {10, {"move-directory"}},
+    {8, {"delete-records"}},
+};
+
+const std::vector<Family> kElectionFamilies{
+    {100, {"kill", "kill", "start"}},  {70, {"cut"}}, {70, {"move-leader"}}, {20, {"heal"}}, {15, {"pause", "resume"}},
+    {15, {"power-cut", "start"}},
+};
+
+/// One partition whose leader changes more often than it gets a record. The replicas' logs fork only then.
+void narrowToElections(Dice& dice, Plan& plan) {
+    const int replicas = dice.oneOf({2, 2, 3});
+    plan.cluster.set("brokers", dice.between(3, 5)).set("voters", dice.oneOf({1, 3}));
+    plan.cluster.set("replicas", replicas).set("minIsr", dice.between(1, replicas - 1));
+    plan.cluster.set("partitions", 1).set("retentionMs", 0).set("lagMs", dice.oneOf({4000, 30'000}));
+    plan.clients.clear();
+    const auto add = [&](const char* kind, int pause) -> Line& {
+        Line& line = plan.clients.emplace_back(Line{"client", {}});
+        return line.set("kind", kind).set("topic", "log").set("pause", pause).set("timeout", 200);
+    };
+    for (int count = dice.between(1, 3); count > 0; --count)
+        add(dice.oneOf({"plain", "plain", "idempotent"}), 0).set("acks", dice.oneOf({1, -1}));
+    add("reader", 100);
+}
+
+std::vector<Line> drawSteps(Dice& dice, const Plan& plan, const std::vector<Family>& families) {
+    std::vector<std::string> verbs;
+    const auto add = [&](const std::vector<const char*>& family) {
+        for (int weight = dice.oneOf({1, 1, 2, 4}); weight > 0; --weight)
+            verbs.insert(verbs.end(), family.begin(), family.end());
+    };
+    while (verbs.empty())
+        for (const auto& family : families)
+            if (dice.chance(family.percent))
+                add(family.verbs);
+    std::vector<std::string> topics;
+    for (const auto& client : plan.clients) {
+        topics.push_back(client.word("topic"));
+        const auto kind = client.word("kind");
+        if (kind == "transactional" && dice.chance(50))
+            topics.emplace_back("__transaction_state");
+        if (kind == "classic" || kind == "consumer")
+            topics.emplace_back("__consumer_offsets");
+        if (kind == "queue")
+            topics.emplace_back("__share_group_state");
+    }
+    if (std::ranges::count(topics, "churn") > 0)
+        add({"recreate"});
+    const bool prompts = std::ranges::any_of(plan.clients, [](const Line& each) { return each.number("pause") == 0; });
+    const int promptPercent = prompts ? dice.oneOf({15, 30, 45}) : 0;
+    const auto anyTopic = [&] { return topics[dice.between(0, static_cast<int>(topics.size()) - 1)]; };
+
+    // Most steps aim at one partition, and at whoever leads or follows it at that moment.
+    const std::string focus = anyTopic();
+    const int focusPercent = dice.oneOf({30, 90, 100});
+    const int longestMs = dice.oneOf({100, 400, 400, 1500});
+    std::vector<Line> steps;
+    for (int count = dice.oneOf({10, 20, 40}); count > 0; --count) {
+        Line& step = steps.emplace_back();
+        step.verb = dice.chance(promptPercent) ? "prompt" : verbs[dice.between(0, static_cast<int>(verbs.size()) - 1)];
+        step.set("after", dice.between(0, dice.oneOf({10, longestMs, longestMs})));
+        if (dice.chance(8))
+            step.set("on", "change").set("after", dice.between(0, 5));
+        const bool focused = dice.chance(focusPercent);
+        step.set("topic", focused ? focus : anyTopic()).set("partition", focused ? 0 : dice.between(0, 2));
+        step.set("node", dice.oneOf({"leader", "leader", "follower", "follower", "controller", "any"}));
+        step.set("pick", dice.between(0, 999));
+    }
+    return steps;
+}
+
+} // namespace
+
+Plan Plan::draw(std::uint64_t seed) {
+    Dice dice(seed);
+    Plan plan;
+    plan.cluster = drawCluster(dice);
+    plan.cluster.set("seed", std::to_string(seed));
+    plan.cluster.set("queueFrom", dice.oneOf({"earliest", "latest"})).set("queueCommitted", dice.between(0, 1));
+    plan.clients = drawClients(dice);
+    const bool narrow = dice.chance(20);
+    if (narrow)
+        narrowToElections(dice, plan);
+    plan.steps = drawSteps(dice, plan, narrow ? kElectionFamilies : kFamilies);
+    if (narrow)
+        for (auto& step : plan.steps)
+            if (dice.chance(70))
+                step.set("node", "leader").set("after", dice.between(50, 600));
+    return plan;
+}
+
+} // namespace tests::swarm
