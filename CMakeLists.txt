@@ -36,7 +36,7 @@ target_compile_options(project_options INTERFACE -fno-omit-frame-pointer "-ffile
 target_compile_definitions(project_options INTERFACE SAMSA_VERSION="${PROJECT_VERSION}")
 # GCC collects its garbage from 128 MB on, which a precompiled header alone exceeds.
 target_compile_options(project_options INTERFACE "$<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=800000>")
-option(SAMSA_FUZZ "Build the fuzz targets under tests/fuzz (clang only)" OFF)
+option(SAMSA_FUZZ "Link the programs of tests/fuzz with libFuzzer (Clang only)" OFF)
 if(SAMSA_FUZZ)
   target_compile_options(project_options INTERFACE -fsanitize=fuzzer-no-link)
 endif()
@@ -48,8 +48,8 @@ endif()
 add_library(project_warnings INTERFACE)
 target_compile_options(project_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wnon-virtual-dtor -Woverloaded-virtual -Wcast-align -Wunused
-  -Wduplicated-cond -Wlogical-op -Wimplicit-fallthrough
-  -Wno-maybe-uninitialized) # GCC 12 believes that the value of a std::expected is read before it is asked whether there is one
+  "$<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond;-Wlogical-op>" -Wimplicit-fallthrough
+  $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>) # GCC 12 believes that the value of a std::expected is read before it is asked whether there is one
 if(NOT SAMSA_UNITY) # files that are compiled together see each other's names
   target_compile_options(project_warnings INTERFACE -Wshadow)
 endif()
