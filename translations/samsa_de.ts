@@ -5026,6 +5026,8 @@
     <translation>Epoche %1</translation></message>
   <message><source>errors cannot be injected into '%1'; choose %2</source>
     <translation>in „%1“ lassen sich keine Fehler einschleusen; wählen Sie %2</translation></message>
+  <message><source>every in-sync replica of %1 is damaged; delete the topic, or rewind to an earlier snapshot</source>
+    <translation>jedes synchrone Replikat von %1 ist beschädigt; löschen Sie das Topic oder spulen Sie zu einem früheren Snapshot zurück</translation></message>
   <message><source>every request</source>
     <translation>jede Anfrage</translation></message>
   <message><source>exchange %1 was dropped to make room for newer ones</source>
@@ -5264,6 +5266,8 @@
     <translation>der Snapshot „%1“ ist beschädigt oder stammt von einem neueren Samsa; löschen Sie ihn oder wählen Sie einen anderen</translation></message>
   <message><source>the snapshot has no metadata log</source>
     <translation>der Snapshot hat kein Metadaten-Log</translation></message>
+  <message><source>the snapshot is damaged: %1 is missing or has changed; delete it or choose another</source>
+    <translation>der Snapshot ist beschädigt: %1 fehlt oder wurde verändert; löschen Sie ihn oder wählen Sie einen anderen</translation></message>
   <message><source>the snapshot is damaged: it lacks records of %1</source>
     <translation>der Snapshot ist beschädigt: Ihm fehlen Records von %1</translation></message>
   <message><source>the snapshot's description cannot be read: %1</source>

@@ -5026,6 +5026,8 @@
     <translation>纪元 %1</translation></message>
   <message><source>errors cannot be injected into '%1'; choose %2</source>
     <translation>无法向“%1”注入错误；请选择 %2</translation></message>
+  <message><source>every in-sync replica of %1 is damaged; delete the topic, or rewind to an earlier snapshot</source>
+    <translation>%1 的所有已同步副本均已损坏；请删除该主题，或回退到更早的快照</translation></message>
   <message><source>every request</source>
     <translation>每个请求</translation></message>
   <message><source>exchange %1 was dropped to make room for newer ones</source>
@@ -5264,6 +5266,8 @@
     <translation>快照“%1”已损坏，或由更新版本的 Samsa 创建；请将其删除或另选一个</translation></message>
   <message><source>the snapshot has no metadata log</source>
     <translation>快照没有元数据日志</translation></message>
+  <message><source>the snapshot is damaged: %1 is missing or has changed; delete it or choose another</source>
+    <translation>快照已损坏：%1 缺失或已被更改；请删除该快照或另选一个</translation></message>
   <message><source>the snapshot is damaged: it lacks records of %1</source>
     <translation>快照已损坏：缺少 %1 的记录</translation></message>
   <message><source>the snapshot's description cannot be read: %1</source>

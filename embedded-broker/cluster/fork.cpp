@@ -76,6 +76,7 @@ Result<Fork> Fork::open(const ClusterSpec& spec) {
                     fmt::format("'{}' cannot be forked, because its dynamic quorum stores the original's addresses",
                                 spec.from));
     TRY(checkNameIsFree(spec.name));
+    TRY(checkSnapshotFiles(fork.m_snapshot, original));
     fork.m_given = fork.m_spec = spec;
     fork.m_spec.brokers = static_cast<int>(original.nodes.size());
     fork.m_spec.secure = original.secure;
@@ -105,7 +106,8 @@ Result<void> Fork::fill(const ClusterFile& file, const ClusterPaths& paths) cons
         TRY(copyFile(m_snapshot.paths.registryIds(), paths.registryIds()));
     const std::string work = paths.directory + "/forking";
     TRY(makeOneDirectory(work));
-    TRY(stageSnapshot(m_snapshot, file, work, nullptr));
+    const auto settled = TRY(settledForm(m_snapshot, m_original, work));
+    TRY(stageSnapshot(settled, file, work, nullptr));
     TRY(syncForCluster(file, work));
     for (const auto& node : file.nodes)
         TRY(movePath(ClusterPaths{work + "/new"}.node(node.id), paths.node(node.id)));

@@ -270,8 +270,9 @@ bool hasDataToKeep(const SnapshotTarget& target) {
 }
 
 /// Lays out what rewind_commit.h describes.
-Result<void> prepareRewind(const SnapshotTarget& target, const Snapshot& snapshot, const SnapshotWork& work) {
-    TRY(stageSnapshot(snapshot, target.file, work.directory(), &target.paths));
+Result<void> prepareRewind(const SnapshotTarget& target, const Snapshot& snapshot, const std::string& settled,
+                           const SnapshotWork& work) {
+    TRY(stageSnapshot(settled, target.file, work.directory(), &target.paths));
     const ClusterPaths staged{work.directory() + "/new"};
     Snapshot kept{.tag = kBeforeRewindTag, .paths = {staged.directory + "/old"}, .atMs = wallMs()};
     kept.dynamicQuorum = snapshot.dynamicQuorum;
@@ -289,6 +290,13 @@ Result<void> prepareRewind(const SnapshotTarget& target, const Snapshot& snapsho
     return syncForCluster(target.file, work.directory());
 }
 
+template <class T>
+Result<T> orKeepData(Result<T> result) {
+    if (!result)
+        result.error().message += ". The cluster keeps its data";
+    return result;
+}
+
 Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     const auto tag = TRY(textArgument(arguments, "tag"));
     const bool dryRun = arguments.value("dryRun", false);
@@ -296,8 +304,9 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     TRY(checkSnapshotsPossible(target.file));
     const auto lock = TRY(lockSnapshots(target.paths, dryRun));
     auto snapshot = TRY(findSnapshot(target.paths, lab.cluster(), tag));
-    TRY(clusterOfSnapshot(snapshot, lab.cluster()));
+    const auto then = TRY(clusterOfSnapshot(snapshot, lab.cluster()));
     TRY(checkDataIsMovable(target));
+    TRY(orKeepData(checkSnapshotFiles(snapshot, then)));
     Json result{{"snapshot", snapshotJson(snapshot)}, {"restart", Json::array()}};
     if (hasDataToKeep(target))
         result["kept"] = kBeforeRewindTag;
@@ -307,12 +316,12 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
         return result;
 
     const auto work = TRY(SnapshotWork::create(target.paths));
+    const auto settled = TRY(orKeepData(settledForm(snapshot, then, work.directory())));
     BrokerHold hold(lab, target);
     if (hold.isRunning())
         healWhatPreventsAStart(lab);
     TRY(hold.take(true));
-    if (const auto prepared = prepareRewind(target, snapshot, work); !prepared)
-        return fail(prepared.error().code, prepared.error().message + ". The cluster keeps its data");
+    TRY(orKeepData(prepareRewind(target, snapshot, settled, work)));
     if (hold.isRunning()) {
         TRY(hold.release({{"rewind", work.name()}, {"tag", tag}}));
     } else {

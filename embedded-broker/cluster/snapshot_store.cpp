@@ -88,15 +88,9 @@ Json nodesForJob(const ClusterFile& file, const ClusterPaths& paths) {
     return nodes;
 }
 
-/// Returns the directory that has logs/ and layout.json. Settling is deterministic, so every restore gets the same.
-Result<std::string> settledForm(const Snapshot& snapshot, const ClusterFile& then, const std::string& work) {
-    if (!pathExists(snapshot.paths.node(then.nodes.front().id)))
-        return snapshot.paths.directory;
-    const ClusterPaths copy{work + "/copy"};
-    TRY(makeOneDirectory(copy.directory));
-    TRY(NodeCopy(snapshot.paths, copy).finish(then));
-    TRY(settleCopy(then, copy, copy.directory));
-    return copy.directory;
+/// "before-rewind" is not: it has the nodes' directories as they were.
+bool isSettled(const Snapshot& snapshot, const ClusterFile& then) {
+    return !pathExists(snapshot.paths.node(then.nodes.front().id));
 }
 
 } // namespace
@@ -228,10 +222,26 @@ Result<bool> settleCopy(const ClusterFile& file, const ClusterPaths& copy, const
     return result.value("dynamicQuorum", false);
 }
 
-Result<void> stageSnapshot(const Snapshot& snapshot, const ClusterFile& file, const std::string& work,
+Result<void> checkSnapshotFiles(const Snapshot& snapshot, const ClusterFile& then) {
+    if (isSettled(snapshot, then))
+        TRY(runSnapshotJob({{"job", "check"}, {"snapshot", snapshot.paths.directory}}));
+    return {};
+}
+
+Result<std::string> settledForm(const Snapshot& snapshot, const ClusterFile& then, const std::string& work) {
+    if (isSettled(snapshot, then))
+        return snapshot.paths.directory;
+    const ClusterPaths copy{work + "/copy"};
+    const std::string settled = work + "/settled";
+    TRY(makeOneDirectory(copy.directory));
+    TRY(makeOneDirectory(settled));
+    TRY(NodeCopy(snapshot.paths, copy).finish(then));
+    TRY(settleCopy(then, copy, settled));
+    return settled;
+}
+
+Result<void> stageSnapshot(const std::string& settled, const ClusterFile& file, const std::string& work,
                            const ClusterPaths* rewound) {
-    const auto then = TRY(clusterOfSnapshot(snapshot, file.name));
-    const auto settled = TRY(settledForm(snapshot, then, work));
     const ClusterPaths staged{work + "/new"};
     TRY(makeOneDirectory(staged.directory));
     for (const auto& node : file.nodes)

@@ -4,7 +4,8 @@
 //   snapshots/TAG/snapshot.json      version, atMs, bytes, dynamicQuorum
 //                 cluster.json, security/, registry-ids.json    as they were
 //                 logs/, layout.json one replica of each partition (lab/snapshot_job.h)
-//                 node-N/data...     in place of those two in "before-rewind": the abandoned directories themselves
+//                 checksums.json     the size and CRC of each file above, except snapshot.json; older versions lack it
+//                 node-N/data...     in place of those three in "before-rewind": the abandoned directories themselves
 //   snapshots/.work-*, .trash-*      unfinished or removed; the next change deletes them
 //
 // A snapshot never changes after it has its name.
@@ -70,9 +71,15 @@ Result<void> syncForCluster(const ClusterFile& file, const std::string& director
 /// Turns the copied directories of nodes in `copy` into logs/ and layout.json in `into`. Returns whether the quorum is
 /// dynamic.
 Result<bool> settleCopy(const ClusterFile& file, const ClusterPaths& copy, const std::string& into);
-/// Makes the log directories of the nodes of `file` in `work`/new. With `rewound`, the paths of a cluster whose brokers
-/// do not run, counters move past that cluster's, and its marks are raised.
-Result<void> stageSnapshot(const Snapshot& snapshot, const ClusterFile& file, const std::string& work,
+/// Reads the whole snapshot, and refuses it if a file is missing or has changed. `then` is its clusterOfSnapshot().
+/// Damage in "before-rewind" is found by settledForm() instead.
+Result<void> checkSnapshotFiles(const Snapshot& snapshot, const ClusterFile& then);
+/// Returns the directory that has logs/ and layout.json: the snapshot's own, or one that it makes in `work`. Settling
+/// is deterministic, so every restore gets the same.
+Result<std::string> settledForm(const Snapshot& snapshot, const ClusterFile& then, const std::string& work);
+/// Makes the log directories of the nodes of `file` in `work`/new, from a settledForm(). With `rewound`, the paths of a
+/// cluster whose brokers do not run, counters move past that cluster's, and its marks are raised.
+Result<void> stageSnapshot(const std::string& settled, const ClusterFile& file, const std::string& work,
                            const ClusterPaths* rewound);
 
 } // namespace broker::cluster

@@ -6,7 +6,6 @@
 #include "embedded-broker/control/channel.h"
 #include "embedded-broker/lab/snapshot_logs.h"
 #include "embedded-broker/metadata/bootstrap.h"
-#include "embedded-broker/protocol/record_batch.h"
 #include "embedded-broker/replication/log_comparison.h"
 
 #include <algorithm>
@@ -33,6 +32,7 @@ struct RecoveredCluster {
     std::map<std::string, StoredOffsets> offsets; ///< By log directory.
     StoredMetadata metadata;                      ///< From the log that would win an election.
     std::string metadataDirectory;
+    std::set<std::pair<NodeId, TopicPartition>> shortLogs; ///< Recovery found that these lack committed records.
     Json layout = Json::object();
 };
 
@@ -53,6 +53,8 @@ Result<void> recoverNode(const SnapshotSeams& seams, NodeId node, const std::vec
     {
         OfflineLogs open(seams, formatted);
         TRY(open.logs.open());
+        for (const auto& partition : open.logs.shortLogs())
+            cluster.shortLogs.emplace(node, partition);
         for (const auto& log : open.logs.logs()) {
             const auto& root = log->rootDirectory();
             cluster.replicas[log->topicPartition()].push_back(
@@ -79,55 +81,14 @@ bool hadAllCommittedRecords(const metadata::PartitionState& state, NodeId node) 
     return state.inIsr(node) || std::ranges::count(state.elr, node) > 0;
 }
 
-/// A gap is damage unless the replica fetched records that its leader had compacted.
-enum class ReplicaHealth : std::uint8_t { Whole, Gap, Damaged };
-
-/// Reads every batch, because recovery trusts what was once synced. `next` is the offset that should follow.
-Result<ReplicaHealth> checkStoredSegment(Disk& disk, const std::string& path, Offset& next) {
-    const auto file = TRY(disk.open(path, OpenMode::Read));
-    const auto size = TRY(file->size());
-    auto health = ReplicaHealth::Whole;
-    std::vector<std::byte> buffer;
-    for (std::uint64_t at = 0; at < size;) {
-        constexpr std::uint64_t kCheckedBytesAtOnce = 1U << 20;
-        buffer.resize(std::min(size - at, std::max<std::uint64_t>(buffer.size(), kCheckedBytesAtOnce)));
-        TRY(file->readAt(at, buffer));
-        protocol::BatchWalker walker(buffer);
-        while (const auto batch = walker.next()) {
-            if (!batch->crcValid())
-                return ReplicaHealth::Damaged;
-            if (batch->baseOffset() > next)
-                health = ReplicaHealth::Gap;
-            next = std::max(next, batch->nextOffset());
-        }
-        at += walker.position();
-        if (walker.position() > 0)
-            continue;
-        const auto claimed = protocol::RecordBatchView::claimedSize(buffer).value_or(0);
-        if (claimed <= buffer.size() || claimed > size - at)
-            return ReplicaHealth::Damaged;
-        buffer.resize(claimed);
-    }
-    return health;
-}
-
 ReplicaHealth checkReplica(Disk& disk, const RecoveredCluster& cluster, const TopicPartition& partition,
                            const RecoveredReplica& replica) {
-    const std::string directory = replica.logDirectory + '/' + storage::directoryName(partition);
-    const auto entries = disk.list(directory);
-    if (!entries)
+    if (cluster.shortLogs.contains({replica.node, partition}))
         return ReplicaHealth::Damaged;
-    std::set<std::string> segments;
-    for (const auto& entry : *entries)
-        if (entry.name.ends_with(".log"))
-            segments.insert(directory + '/' + entry.name);
     const auto& cleaned = cluster.offsets.at(replica.logDirectory).cleaned;
     const auto compacted = cleaned.find(partition);
     Offset next = std::max(replica.position.start, compacted == cleaned.end() ? Offset{0} : compacted->second);
-    auto health = ReplicaHealth::Whole;
-    for (const auto& path : segments)
-        health = std::max(health, checkStoredSegment(disk, path, next).value_or(ReplicaHealth::Damaged));
-    return health;
+    return checkStoredLog(disk, replica.logDirectory + '/' + storage::directoryName(partition), next);
 }
 
 /// Of logs that end alike, the leader's is taken: a replica that is down may have missed a deletion of records.
@@ -146,8 +107,8 @@ const RecoveredReplica* takeFurthestReplica(std::vector<const RecoveredReplica*>
 
 /// Every in-sync or eligible replica had all committed records, so the one that is ahead of the others has them,
 /// unless its files are damaged. A restore would copy that damage to all replicas.
-const RecoveredReplica* bestReplica(Disk& disk, RecoveredCluster& cluster, const TopicPartition& partition,
-                                    const Uuid& topicId, const metadata::PartitionState& state) {
+Result<const RecoveredReplica*> bestReplica(Disk& disk, RecoveredCluster& cluster, const TopicPartition& partition,
+                                            const Uuid& topicId, const metadata::PartitionState& state) {
     std::vector<const RecoveredReplica*> candidates;
     for (const auto& replica : cluster.replicas[partition])
         if (replica.topicId == topicId && state.hasReplica(replica.node))
@@ -156,7 +117,7 @@ const RecoveredReplica* bestReplica(Disk& disk, RecoveredCluster& cluster, const
     if (std::ranges::any_of(candidates, isComplete))
         std::erase_if(candidates, std::not_fn(isComplete));
     const auto* best = takeFurthestReplica(candidates, state.leader);
-    auto health = candidates.empty() ? ReplicaHealth::Whole : checkReplica(disk, cluster, partition, *best);
+    auto health = best == nullptr ? ReplicaHealth::Whole : checkReplica(disk, cluster, partition, *best);
     while (health != ReplicaHealth::Whole && !candidates.empty()) {
         const auto* other = takeFurthestReplica(candidates, state.leader);
         if (health == ReplicaHealth::Gap && best->position.aheadOf(other->position))
@@ -166,6 +127,11 @@ const RecoveredReplica* bestReplica(Disk& disk, RecoveredCluster& cluster, const
             health = found;
         }
     }
+    if (health == ReplicaHealth::Damaged)
+        return fail(
+            ErrorCode::Corrupt,
+            fmt::format("every in-sync replica of {} is damaged; delete the topic, or rewind to an earlier snapshot",
+                        storage::directoryName(partition)));
     return best;
 }
 
@@ -197,6 +163,8 @@ Result<std::optional<UnreadableNode>> recoverNodes(const SnapshotSeams& seams, c
 Result<Json> dispatchSnapshotJob(std::string_view text, const SnapshotSeams& seams) {
     try {
         const Json job = Json::parse(text);
+        if (job.at("job") == "check")
+            return checkSnapshot(job, seams);
         return job.at("job") == "settle" ? settleSnapshot(job, seams) : restoreSnapshot(job, seams);
     } catch (const Json::exception& error) {
         return fail(ErrorCode::Corrupt, fmt::format("the snapshot's description cannot be read: {}", error.what()));
@@ -220,7 +188,7 @@ Result<Json> settleSnapshot(const Json& job, const SnapshotSeams& seams) {
         for (std::size_t index = 0; index < topic->partitions.size(); ++index) {
             const TopicPartition partition{name, static_cast<PartitionIndex>(index)};
             const auto& state = *topic->partitions[index];
-            const auto* best = bestReplica(disk, cluster, partition, topic->id, state);
+            const auto* best = TRY(bestReplica(disk, cluster, partition, topic->id, state));
             if (unreadable && state.hasReplica(unreadable->id) &&
                 (best == nullptr || !hadAllCommittedRecords(state, best->node)))
                 return std::unexpected(unreadable->why);
@@ -239,6 +207,7 @@ Result<Json> settleSnapshot(const Json& job, const SnapshotSeams& seams) {
             TRY(disk.rename(cluster.metadataDirectory + name, logs + name));
     TRY(offsets.write(disk, logs, -1));
     TRY(writeFileAtomically(disk, into + "/layout.json", control::toText(cluster.layout) + '\n'));
+    TRY(writeSnapshotChecksums(disk, into));
     return Json{{"dynamicQuorum", !cluster.metadata.voters.empty()}};
 }
 

@@ -5,9 +5,12 @@
 //
 // "settle" takes `nodes`, each with `id` and `directories`, which are copies that it uses up. It recovers them as a
 // start would, and keeps the best replica of each partition in `into`/logs, a cleanly stopped log directory.
-// `into`/layout.json says where each node had its replicas. It returns `dynamicQuorum`.
+// `into`/layout.json says where each node had its replicas, and `into`/checksums.json covers all that is in `into`.
+// It returns `dynamicQuorum`, and fails if it has no sound copy of a partition.
 //
-// "restore" takes such a `snapshot`, a directory to `work` in, a `clusterId`, and `nodes`, each with `id`,
+// "check" takes such a `snapshot`, and fails if one of its files is missing or has changed.
+//
+// "restore" takes a checked `snapshot`, a directory to `work` in, a `clusterId`, and `nodes`, each with `id`,
 // `controller`, `listeners` and the `directories` to create. Every replica gets the same files, so the brokers start
 // in sync. For a rewind it also takes `marks` and the `abandoned` nodes, and returns the new marks.
 

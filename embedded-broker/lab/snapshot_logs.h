@@ -105,6 +105,15 @@ struct StoredOffsets {
 /// generations rise above them, and the mark rises with them.
 Result<void> endSessions(OfflineLogs& open, LeaderEpoch epoch, RewindMarks* marks);
 
+/// A gap is damage unless the replica fetched records that its leader had compacted.
+enum class ReplicaHealth : std::uint8_t { Whole, Gap, Damaged };
+
+/// Reads every batch of a partition's directory. `next` is the first offset to expect, and becomes the log's end.
+ReplicaHealth checkStoredLog(Disk& disk, const std::string& directory, Offset& next);
+/// Lists the size and the checksum of every file that is in the snapshot's directory now.
+Result<void> writeSnapshotChecksums(Disk& disk, const std::string& snapshot);
+
+Result<nlohmann::json> checkSnapshot(const nlohmann::json& job, const SnapshotSeams& seams);
 Result<nlohmann::json> settleSnapshot(const nlohmann::json& job, const SnapshotSeams& seams);
 Result<nlohmann::json> restoreSnapshot(const nlohmann::json& job, const SnapshotSeams& seams);
 

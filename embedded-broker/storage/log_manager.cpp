@@ -337,6 +337,10 @@ bool LogManager::metadataDamaged() const {
     return m_impl->m_metadataDamaged;
 }
 
+const std::set<TopicPartition>& LogManager::shortLogs() const {
+    return m_impl->m_shortLogs;
+}
+
 void LogManager::rememberBrokerEpoch(BrokerEpoch epoch) {
     if (m_impl->m_options.durability == Durability::None)
         return;

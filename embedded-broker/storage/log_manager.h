@@ -21,6 +21,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -116,6 +117,8 @@ public:
     [[nodiscard]] bool damaged() const;
     /// The quorum's log lost records that were on this disk: this voter may have helped to commit them.
     [[nodiscard]] bool metadataDamaged() const;
+    /// The logs that open() found missing, or without some of their committed records.
+    [[nodiscard]] const std::set<TopicPartition>& shortLogs() const;
     /// After each registration, before anything is acknowledged under it; durable in its own time. Nothing with Durability::None.
     void rememberBrokerEpoch(BrokerEpoch epoch);
     /// Blocking: after a failed sync nobody may rely on these directories.

@@ -90,6 +90,7 @@ public:
     bool m_clean = true;
     BrokerEpoch m_previousEpoch = -1;
     bool m_damaged = false; ///< a log is missing, or shorter than what was committed in it
+    std::set<TopicPartition> m_shortLogs; ///< Those logs.
     bool m_syncsDoubted =
         false; ///< after a crash: a sync may have failed before it, and the page cache may have what the disk has not
     std::vector<std::pair<std::string, LogConfig>> m_configs; ///< while logs are loaded

@@ -337,6 +337,7 @@ Result<void> LogManager::Impl::takeIn(Found& found) {
                report.damaged) {
         log::notice("storage", "{} held [{}, {}) at the start, though records up to {} were committed. {}",
                     core.directory, core.logStart, core.logEnd, committed, kConsequence);
+        m_shortLogs.insert(core.tp);
         m_damaged = true;
     }
     if (report.cutBytes > 0 || report.replayed > 0)
@@ -362,6 +363,7 @@ void LogManager::Impl::findMissingLogs() {
         for (const auto& [tp, offset] : expected) {
             if (offset <= 0 || tp.topic == kMetadataTopic || m_logs.contains(tp))
                 continue;
+            m_shortLogs.insert(tp);
             if (++missing <= kNamed)
                 log::notice(
                     "storage",

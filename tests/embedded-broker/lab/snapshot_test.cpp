@@ -63,6 +63,16 @@ class SnapshotTest : public QObject {
         return hashes;
     }
 
+    /// Flips one bit where the file has `text`, or flips it back. Returns the text that is there afterwards.
+    static std::string flipBit(const std::string& path, std::string text) {
+        const auto at = broker::cluster::readFile(path, 1U << 20).value_or("").find(text);
+        text.front() = static_cast<char>(text.front() ^ 1);
+        std::fstream(path, std::ios::binary | std::ios::in | std::ios::out).seekp(static_cast<std::streamoff>(at))
+            << text;
+        return text;
+    }
+    [[nodiscard]] std::string firstSegment() const { return '/' + m_tp.topic + "-0/00000000000000000000.log"; }
+
     /// What a consumer that has read records of `epoch` learns about where they end.
     broker::Result<broker::Offset> endOfEpoch(broker::LeaderEpoch epoch) {
         broker::protocol::OffsetForLeaderEpochRequest request;
@@ -363,6 +373,58 @@ private slots:
         QCOMPARE(values(), "fragile,last");
     }
 
+    void aDamagedSnapshotIsRefusedBeforeAnythingChanges() {
+        LAB_OK(write("fragile"));
+        LAB_OK(snapshot("flipped"));
+        LAB_OK(write("later"));
+        const auto pid = LAB_VALUE(m_rig->status()).nodes.at(0).pid;
+        const auto directory = broker::cluster::snapshotPaths(paths(), "flipped").directory;
+        const auto isRefused = [this](const std::string& file) {
+            const nlohmann::json fork{{"tag", "flipped"}, {"name", "new"}, {"dryRun", true}};
+            return refusal(rewind("flipped")).contains(file) && refusal(m_rig->call("fork", fork)).contains(file);
+        };
+        const std::map<std::string, std::string> places{{"logs" + firstSegment(), "fragile"},
+                                                        {"logs/recovery-point-offset-checkpoint", m_tp.topic},
+                                                        {"layout.json", "partitions"}};
+        for (const auto& [file, text] : places) {
+            const auto path = std::filesystem::path(directory) / file;
+            const auto flipped = flipBit(path, text);
+            QVERIFY2(isRefused(file), file.c_str());
+            flipBit(path, flipped);
+        }
+
+        // Earlier versions wrote no checksums.
+        QVERIFY(std::filesystem::remove(directory + "/checksums.json"));
+        const auto segment = directory + "/logs" + firstSegment();
+        const auto bytes = LAB_VALUE(broker::cluster::readFile(segment, 1U << 20));
+        flipBit(segment, "fragile");
+        QVERIFY(isRefused(m_tp.topic));
+        std::filesystem::resize_file(segment, 0);
+        QVERIFY(isRefused(m_tp.topic));
+        QCOMPARE(LAB_VALUE(m_rig->status()).nodes.at(0).pid, pid);
+        QCOMPARE(values(), "fragile,later");
+        std::ofstream(segment, std::ios::binary) << bytes;
+        LAB_OK(rewind("flipped"));
+        QCOMPARE(values(), "fragile");
+    }
+
+    void aDamagedLoneReplicaIsNotStored() {
+        m_tp.topic += "-lone";
+        LAB_OK(m_rig->client().createTopic(m_tp.topic, {.settings = {{"min.insync.replicas", "1"}}, .replicas = {3}}));
+        LAB_OK(write("fragile"));
+        LAB_OK(m_rig->act(Action::StopNode, 3));
+        const auto segment = paths().logDirectory(3) + firstSegment();
+        const auto bytes = LAB_VALUE(broker::cluster::readFile(segment, 1U << 20));
+        flipBit(segment, "fragile");
+        const auto flipped = refusal(snapshot("lone"));
+        std::filesystem::resize_file(segment, 0);
+        const auto shortened = refusal(snapshot("lone"));
+        std::ofstream(segment, std::ios::binary) << bytes;
+        LAB_OK(m_rig->act(Action::StartNode, 3));
+        QVERIFY2(flipped.contains(m_tp.topic + "-0 is damaged"), flipped.c_str());
+        QVERIFY2(shortened.contains(m_tp.topic + "-0 is damaged"), shortened.c_str());
+    }
+
     void aKilledCallerLeavesOldOrNew() {
         LAB_OK(write("a"));
         LAB_OK(snapshot("killed"));
@@ -394,7 +456,7 @@ private slots:
             const auto file = LAB_VALUE(cluster::loadCluster(live, m_rig->name()));
             const auto source = LAB_VALUE(cluster::findSnapshot(live, file.name, "stopped"));
             const auto work = LAB_VALUE(cluster::SnapshotWork::create(live));
-            LAB_OK(cluster::stageSnapshot(source, file, work.directory(), &live));
+            LAB_OK(cluster::stageSnapshot(source.paths.directory, file, work.directory(), &live));
             LAB_OK(broker::copyFile(source.paths.file(), work.directory() + "/new/cluster.json"));
             for (const auto& node : file.nodes)
                 LAB_OK(

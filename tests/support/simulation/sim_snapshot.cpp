@@ -101,6 +101,7 @@ Result<void> rewind(const SimSnapshot& snapshot, std::span<const SimNodeFiles> n
                     SimRewindMarks& marks, Random& random, WallMs now) {
     FakeDisk scratch;
     TRY(writeTree(scratch, "/snapshot", snapshot));
+    TRY(runJob({{"job", "check"}, {"snapshot", "/snapshot"}}, scratch, random, now));
     TRY(copyNodes(nodes, scratch, "/old"));
     const Json kept{
         {"leaderEpoch", marks.leaderEpoch}, {"nextProducerId", marks.nextProducerId}, {"generation", marks.generation}};
