@@ -5218,6 +5218,8 @@
     <translation>die Störung ist beendet und Broker %1 wurde gestartet, ist aber noch nicht bereit; möglicherweise wartet er auf andere Broker</translation></message>
   <message><source>the fault was healed before it was complete</source>
     <translation>die Störung wurde behoben, bevor sie abgeschlossen war</translation></message>
+  <message><source>the files of %1 are missing from %2, and no other replica is in sync; restore them, or delete the topic</source>
+    <translation>die Dateien von %1 fehlen auf %2, und kein anderes Replikat ist synchron; stellen Sie sie wieder her oder löschen Sie das Topic</translation></message>
   <message><source>the fork '%1' was created, but did not start: %2</source>
     <translation>der Abzweig „%1“ wurde erstellt, ist aber nicht gestartet: %2</translation></message>
   <message><source>the group '%1' has no member '%2'; %3</source>
@@ -5238,6 +5240,8 @@
     <translation>die Metadaten sind wiederhergestellt, dieser Controller darf wieder abstimmen</translation></message>
   <message><source>the metadata has been restored: this controller can vote again; %1</source>
     <translation>die Metadaten sind wiederhergestellt, dieser Controller darf wieder abstimmen; %1</translation></message>
+  <message><source>the metadata log is missing or incomplete on %1, so the latest changes may be lost; restore a disk first</source>
+    <translation>das Metadaten-Log fehlt auf %1 oder ist dort unvollständig, daher können die letzten Änderungen verloren sein; stellen Sie zuerst einen Datenträger wieder her</translation></message>
   <message><source>the name '%1' is taken, and a fork needs a new one; the clusters are: %2</source>
     <translation>der Name „%1“ ist vergeben, und ein Abzweig braucht einen neuen; die Cluster heißen: %2</translation></message>
   <message><source>the original records could not be read</source>

@@ -5218,6 +5218,8 @@
     <translation>故障已结束，Broker %1 也已启动，但尚未提供服务；可能正在等待其他 Broker</translation></message>
   <message><source>the fault was healed before it was complete</source>
     <translation>故障在完成之前已被修复</translation></message>
+  <message><source>the files of %1 are missing from %2, and no other replica is in sync; restore them, or delete the topic</source>
+    <translation>%1 的文件在 %2 上缺失，且没有其他已同步副本；请恢复这些文件，或删除该主题</translation></message>
   <message><source>the fork '%1' was created, but did not start: %2</source>
     <translation>分叉“%1”已创建，但未能启动：%2</translation></message>
   <message><source>the group '%1' has no member '%2'; %3</source>
@@ -5238,6 +5240,8 @@
     <translation>元数据已恢复，此控制器可以再次投票</translation></message>
   <message><source>the metadata has been restored: this controller can vote again; %1</source>
     <translation>元数据已恢复，此控制器可以再次投票；%1</translation></message>
+  <message><source>the metadata log is missing or incomplete on %1, so the latest changes may be lost; restore a disk first</source>
+    <translation>%1 上的元数据日志缺失或不完整，最新的更改可能已丢失；请先恢复一块磁盘</translation></message>
   <message><source>the name '%1' is taken, and a fork needs a new one; the clusters are: %2</source>
     <translation>名称“%1”已被占用，分叉需要新名称；现有集群：%2</translation></message>
   <message><source>the original records could not be read</source>

@@ -4,6 +4,7 @@
 #include "embedded-broker/base/file_copy.h"
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/control/channel.h"
+#include "embedded-broker/faults/describe.h"
 #include "embedded-broker/lab/snapshot_logs.h"
 #include "embedded-broker/metadata/bootstrap.h"
 #include "embedded-broker/replication/log_comparison.h"
@@ -33,6 +34,8 @@ struct RecoveredCluster {
     StoredMetadata metadata;                      ///< From the log that would win an election.
     std::string metadataDirectory;
     std::set<std::pair<NodeId, TopicPartition>> shortLogs; ///< Recovery found that these lack committed records.
+    std::map<NodeId, std::set<Uuid>> directoryIds;         ///< Of the nodes that have all their log directories.
+    std::set<NodeId> withMetadata; ///< The nodes that still have the metadata records that they acknowledged.
     Json layout = Json::object();
 };
 
@@ -42,17 +45,22 @@ Result<void> recoverNode(const SnapshotSeams& seams, NodeId node, const std::vec
     Json& layout = cluster.layout[std::to_string(node)];
     layout = {{"directoryIds", Json::array()}, {"partitions", Json::object()}};
     std::vector<std::string> formatted;
+    std::set<Uuid> directoryIds;
     for (const auto& directory : directories) {
         const auto properties = TRY(storage::readMetaProperties(disk, directory));
         layout["directoryIds"].push_back(properties ? properties->directoryId.toString() : Uuid().toString());
-        if (properties)
-            formatted.push_back(directory);
+        if (!properties)
+            continue;
+        formatted.push_back(directory);
+        directoryIds.insert(properties->directoryId);
     }
     if (formatted.empty())
         return {}; // Its disk is lost, or it has never started.
+    bool metadataLost = disk.exists(directories.front() + "/samsa.emptied");
     {
         OfflineLogs open(seams, formatted);
         TRY(open.logs.open());
+        metadataLost = metadataLost || open.logs.metadataDamaged();
         for (const auto& partition : open.logs.shortLogs())
             cluster.shortLogs.emplace(node, partition);
         for (const auto& log : open.logs.logs()) {
@@ -66,9 +74,13 @@ Result<void> recoverNode(const SnapshotSeams& seams, NodeId node, const std::vec
     }
     for (const auto& directory : formatted)
         cluster.offsets.emplace(directory, StoredOffsets::read(disk, directory));
+    if (formatted.size() == directories.size())
+        cluster.directoryIds.emplace(node, std::move(directoryIds));
     if (!disk.exists(directories.front() + kMetadataDirectory))
         return {};
     auto stored = TRY(readStoredMetadata(disk, directories.front() + kMetadataDirectory, false));
+    if (!metadataLost)
+        cluster.withMetadata.insert(node);
     const auto reach = [](const metadata::ImagePtr& image) { return std::pair(image->epoch(), image->offset()); };
     if (!cluster.metadata.image || reach(stored.image) > reach(cluster.metadata.image)) {
         cluster.metadata = std::move(stored);
@@ -135,6 +147,53 @@ Result<const RecoveredReplica*> bestReplica(Disk& disk, RecoveredCluster& cluste
     return best;
 }
 
+/// Whether the node has the log directories with which it registered, and not new ones in their place.
+bool hasRegisteredDisks(const RecoveredCluster& cluster, NodeId node) {
+    const auto found = cluster.directoryIds.find(node);
+    const auto* broker = cluster.metadata.image->broker(node);
+    return found != cluster.directoryIds.end() && broker != nullptr &&
+           std::ranges::all_of(broker->directories, [&found](const Uuid& id) { return found->second.contains(id); });
+}
+
+/// Fails unless a replica that had all committed records is present, or the partition is too new to have any. It counts
+/// as new if such a broker has its disks but has not created the log, and no checkpoint shows that there was one.
+Result<void> checkPartitionIsPresent(RecoveredCluster& cluster, const TopicPartition& partition, const Uuid& topicId,
+                                     const metadata::PartitionState& state) {
+    std::vector<NodeId> holders = state.isr;
+    holders.insert(holders.end(), state.elr.begin(), state.elr.end());
+    if (holders.empty())
+        holders = state.lastKnownElr.empty() ? state.replicas : state.lastKnownElr;
+    const auto isHeld = [&holders, &topicId](const RecoveredReplica& replica) {
+        return replica.topicId == topicId && std::ranges::count(holders, replica.node) > 0;
+    };
+    const auto lostIt = [&cluster, &partition](NodeId node) { return cluster.shortLogs.contains({node, partition}); };
+    const auto hasDisks = [&cluster](NodeId node) { return hasRegisteredDisks(cluster, node); };
+    if (std::ranges::any_of(cluster.replicas[partition], isHeld) ||
+        (std::ranges::any_of(holders, hasDisks) && std::ranges::none_of(holders, lostIt)))
+        return {};
+    std::ranges::sort(holders);
+    return fail(ErrorCode::Unavailable,
+                fmt::format("the files of {} are missing from {}, and no other replica is in sync; restore them, or "
+                            "delete the topic",
+                            storage::directoryName(partition), faults::brokersText(holders)));
+}
+
+/// A committed record is on a majority of the voters, so the logs of a minority may all lack it.
+Result<void> checkMetadataIsPresent(const RecoveredCluster& cluster, const Json& nodes) {
+    auto voters = raft::voterIds(cluster.metadata.voters);
+    for (const auto& node : nodes)
+        if (cluster.metadata.voters.empty() && node.at("controller").get<bool>())
+            voters.push_back(node.at("id").get<NodeId>());
+    auto missing = voters;
+    std::erase_if(missing, [&cluster](NodeId node) { return cluster.withMetadata.contains(node); });
+    if (missing.size() <= voters.size() / 2)
+        return {};
+    return fail(ErrorCode::Unavailable,
+                fmt::format("the metadata log is missing or incomplete on {}, so the latest changes may be lost; "
+                            "restore a disk first",
+                            faults::brokersText(missing)));
+}
+
 struct UnreadableNode {
     NodeId id = kNoNode;
     Error why;
@@ -179,6 +238,7 @@ Result<Json> settleSnapshot(const Json& job, const SnapshotSeams& seams) {
     const auto unreadable = TRY(recoverNodes(seams, job.at("nodes"), cluster));
     if (!cluster.metadata.image || cluster.metadata.image->features().empty())
         return fail(ErrorCode::InvalidArgument, "the cluster has no data yet; start it first");
+    TRY(checkMetadataIsPresent(cluster, job.at("nodes")));
 
     const auto into = job.at("into").get<std::string>();
     const std::string logs = into + "/logs";
@@ -192,6 +252,7 @@ Result<Json> settleSnapshot(const Json& job, const SnapshotSeams& seams) {
             if (unreadable && state.hasReplica(unreadable->id) &&
                 (best == nullptr || !hadAllCommittedRecords(state, best->node)))
                 return std::unexpected(unreadable->why);
+            TRY(checkPartitionIsPresent(cluster, partition, topic->id, state));
             if (best == nullptr)
                 continue; // It was just created. A restore makes it an empty log.
             const std::string directory = '/' + storage::directoryName(partition);

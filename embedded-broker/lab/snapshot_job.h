@@ -6,7 +6,7 @@
 // "settle" takes `nodes`, each with `id` and `directories`, which are copies that it uses up. It recovers them as a
 // start would, and keeps the best replica of each partition in `into`/logs, a cleanly stopped log directory.
 // `into`/layout.json says where each node had its replicas, and `into`/checksums.json covers all that is in `into`.
-// It returns `dynamicQuorum`, and fails if it has no sound copy of a partition.
+// It returns `dynamicQuorum`, and fails if it has no sound and complete copy of a partition or of the metadata.
 //
 // "check" takes such a `snapshot`, and fails if one of its files is missing or has changed.
 //

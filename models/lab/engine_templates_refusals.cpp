@@ -175,6 +175,14 @@ std::span<const EngineTemplate> refusalTemplates() {
          {QT_TRANSLATE_NOOP(
              "Engine", "every in-sync replica of %1 is damaged; delete the topic, or rewind to an earlier snapshot")},
          {Word}},
+        {Refusal,
+         {QT_TRANSLATE_NOOP("Engine", "the files of %1 are missing from %2, and no other replica is in sync; restore "
+                                      "them, or delete the topic")},
+         {Word, Brokers}},
+        {Refusal,
+         {QT_TRANSLATE_NOOP("Engine", "the metadata log is missing or incomplete on %1, so the latest changes may be "
+                                      "lost; restore a disk first")},
+         {Brokers}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "%1 is damaged: %2")}, {Name, Damage}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "%1 lacks its records below offset %2")}, {Name, Number}},
         {Refusal,

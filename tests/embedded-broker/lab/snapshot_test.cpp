@@ -425,6 +425,43 @@ private slots:
         QVERIFY2(shortened.contains(m_tp.topic + "-0 is damaged"), shortened.c_str());
     }
 
+    void aSnapshotIsRefusedWhileDataIsMissing() {
+        m_tp.topic += "-lone";
+        LAB_OK(m_rig->client().createTopic(m_tp.topic, {.settings = {{"min.insync.replicas", "1"}}, .replicas = {3}}));
+        LAB_OK(write("a"));
+        LAB_OK(m_rig->stop());
+        const auto refusalWithout = [this](const std::vector<std::string>& directories) {
+            for (const auto& each : directories)
+                std::filesystem::rename(each, each + "-stray");
+            auto refused = refusal(snapshot("complete"));
+            for (const auto& each : directories)
+                std::filesystem::rename(each + "-stray", each);
+            return refused;
+        };
+        const auto withoutDisk = refusalWithout({paths().logDirectory(3)});
+        const auto withoutLog = refusalWithout({paths().logDirectory(3) + '/' + m_tp.topic + "-0"});
+        const auto withoutMajority = refusalWithout({paths().logDirectory(1), paths().logDirectory(2)});
+        const auto withoutOneCopy = refusalWithout({paths().logDirectory(1)});
+        LAB_OK(m_rig->start());
+        QVERIFY2(withoutDisk.contains("-lone-0 are missing from broker 3"), withoutDisk.c_str());
+        QVERIFY2(withoutLog.contains(m_tp.topic + "-0 are missing from broker 3"), withoutLog.c_str());
+        QVERIFY2(withoutMajority.contains("metadata log is missing or incomplete on brokers 1 and 2"),
+                 withoutMajority.c_str());
+        QCOMPARE(withoutOneCopy, "accepted");
+        LAB_OK(rewind("complete"));
+        QCOMPARE(values(), "a");
+    }
+
+    void aPartitionThatItsBrokerHasNotCreatedYetIsStoredAsEmpty() {
+        m_tp.topic += "-new";
+        LAB_OK(m_rig->client().createTopic(m_tp.topic, {.settings = {{"min.insync.replicas", "1"}}, .replicas = {3}}));
+        LAB_OK(m_rig->act(Action::KillNode, 3));
+        LAB_OK(broker::cluster::removeTree(paths().logDirectory(3) + '/' + m_tp.topic + "-0"));
+        LAB_OK(snapshot("created"));
+        LAB_OK(rewind("created"));
+        QCOMPARE(LAB_VALUE(write("a")), 0);
+    }
+
     void aKilledCallerLeavesOldOrNew() {
         LAB_OK(write("a"));
         LAB_OK(snapshot("killed"));
