@@ -315,6 +315,13 @@ void Faults::heal(const std::function<bool(const Fault&)>& chosen, Healed done) 
     begun({});
 }
 
+void Faults::healWhatPreventsAStart() {
+    heal([](const Fault& fault) {
+        const faults::Rule& rule = fault.rule;
+        return rule.verb == faults::Verb::Disk || (rule.verb == faults::Verb::Cut && !rule.nodes.empty());
+    });
+}
+
 void Faults::finishHealing(const std::vector<FaultPtr>& chosen, const Healed& done) {
     std::vector<FaultPtr> healed;
     for (const auto& fault : chosen) {

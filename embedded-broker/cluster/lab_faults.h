@@ -64,6 +64,10 @@ public:
     /// Ends the chosen faults and takes them off the list. `done` gets those that were still in force, once the brokers
     /// that they had killed or paused serve again.
     void heal(const std::function<bool(const Fault&)>& chosen, Healed done = {});
+    /// Heals cuts between brokers and disk faults, under which no broker can start.
+    void healWhatPreventsAStart();
+    /// While this is on, disk faults stay listed but the brokers do not apply them, so that they can stop cleanly.
+    void suspendDiskFaults(bool on);
     /// Starts observing, so that the check-up sees what faults cause.
     void observe(std::function<void()> done);
 
@@ -117,6 +121,7 @@ private:
     int m_happening = 0; ///< Faults that happen once and are under way.
     bool m_likeKafka = false;
     bool m_stopping = false;
+    bool m_diskFaultsSuspended = false;
     std::map<std::int64_t, Wait> m_waits;
     std::int64_t m_lastWait = 0;
 };

@@ -88,11 +88,18 @@ void Faults::setLikeKafka(bool on, FaultDone done) {
     enforceRules(std::move(done));
 }
 
+void Faults::suspendDiskFaults(bool on) {
+    m_diskFaultsSuspended = on;
+    if (!m_faults.empty())
+        sendRules();
+}
+
 void Faults::sendRules() {
     for (const auto& node : m_hub.host().file.nodes) {
         Json rules = Json::array();
         for (const auto& [id, fault] : m_faults)
-            if (!m_stopping && fault->phase != Fault::Phase::Ended && faults::isKeptByBrokers(fault->rule))
+            if (!m_stopping && fault->phase != Fault::Phase::Ended && faults::isKeptByBrokers(fault->rule) &&
+                !(m_diskFaultsSuspended && fault->rule.verb == faults::Verb::Disk))
                 rules.push_back({{"id", id},
                                  {"words", fault->rule.words},
                                  {"peers", peersOf(fault->rule)},

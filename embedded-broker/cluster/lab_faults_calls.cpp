@@ -121,7 +121,7 @@ Json Faults::toJson(const Fault& fault) const {
     return result;
 }
 
-void addFaults(LabHub& hub) {
+Faults& addFaults(LabHub& hub) {
     Faults& faults = hub.keep<Faults>();
     const ScriptControl script = addScripts(hub, faults);
     using control::Reply;
@@ -160,6 +160,7 @@ void addFaults(LabHub& hub) {
             reply(result ? Result<Json>(Json{{"likeKafka", faults.likeKafka()}}) : std::unexpected(result.error()));
         });
     });
+    return faults;
 }
 
 } // namespace broker::cluster

@@ -14,6 +14,8 @@ namespace broker::cluster {
 
 using control::Json;
 
+class Faults;
+
 /// What the hub needs of the supervisor.
 struct LabHost {
     const ClusterPaths& paths;
@@ -118,7 +120,7 @@ private:
 
 // The parts. Each is implemented in the lab_*.cpp that has its name.
 void addEndpoints(LabHub& hub);
-void addFaults(LabHub& hub);
+Faults& addFaults(LabHub& hub);
 void addInspectors(LabHub& hub);
 void addClock(LabHub& hub);
 

@@ -235,16 +235,6 @@ void findClientsToRestart(LabClient& lab, const SnapshotTarget& target, const Sn
         addUnseenProducers(lab, clients, result["restart"]);
 }
 
-/// No broker can start while it is cut off from the others or its disk fails.
-void healWhatPreventsAStart(LabClient& lab) {
-    const Json answer = lab.askSupervisor("faults", Json::object(), kSnapshotStepTimeout).value_or(Json::object());
-    for (const auto& fault : answer.value("faults", Json::array())) {
-        const auto verb = fault.value("verb", std::string());
-        if (verb == "disk" || (verb == "cut" && !fault.value("peers", Json::array()).empty()))
-            static_cast<void>(lab.askSupervisor("heal", {{"id", fault.at("id")}}, kSnapshotStepTimeout));
-    }
-}
-
 /// A rewind swaps directories by renaming them, which cannot replace a link or a mounted disk.
 Result<void> checkDataIsMovable(const SnapshotTarget& target) {
     struct stat home{};
@@ -318,8 +308,6 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     const auto work = TRY(SnapshotWork::create(target.paths));
     const auto settled = TRY(orKeepData(settledForm(snapshot, then, work.directory())));
     BrokerHold hold(lab, target);
-    if (hold.isRunning())
-        healWhatPreventsAStart(lab);
     TRY(hold.take(true));
     TRY(orKeepData(prepareRewind(target, snapshot, settled, work)));
     if (hold.isRunning()) {

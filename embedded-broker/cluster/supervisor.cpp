@@ -31,7 +31,7 @@ Supervisor::Supervisor(ClusterPaths paths, ClusterFile file, UniqueFd lock, int 
     m_lab = std::make_unique<LabHub>(
         LabHost{m_paths, m_file, [this] { return status(); }, std::bind_front(&Supervisor::act, this)});
     addEndpoints(*m_lab); // Rules that cut links need the endpoints, so these are sent first.
-    addFaults(*m_lab);
+    m_faults = &addFaults(*m_lab);
     addInspectors(*m_lab);
     addClock(*m_lab);
     addSnapshotCalls();

@@ -13,6 +13,7 @@
 
 namespace broker::cluster {
 
+class Faults;
 class LabHub;
 
 class Supervisor {
@@ -112,7 +113,7 @@ private:
     void freezeNodes();
     void stopForRewind();
     void settleHold();
-    /// Does nothing if there is no hold. `done` runs when the brokers serve again.
+    /// Does nothing if there is no hold. After a committed rewind, `done` runs when the brokers serve again.
     void releaseHold(std::function<void(Result<void>)> done = {});
     /// Finishes a rewind that was committed, here or before a crash.
     Result<void> completeRewind();
@@ -144,6 +145,7 @@ private:
     RegistryChild m_registry;
     std::vector<Waiting> m_waiting;
     std::unique_ptr<LabHub> m_lab;
+    Faults* m_faults = nullptr; ///< It belongs to the lab.
     /// The lab's requests that are waiting for an answer. They have negative numbers in place of a descriptor.
     std::map<int, std::function<void(Result<void>)>> m_labRequests;
     int m_lastLabRequest = -1;

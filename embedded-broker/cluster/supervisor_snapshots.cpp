@@ -2,11 +2,11 @@
 // (snapshot_calls.cpp). A hold ends when its client goes away or takes too long. Requests for nodes wait meanwhile.
 //
 //   hold-brokers     Freezes them, or with `stop` stops them and the registry. Answers when none can write.
-//   release-brokers  Thaws them, or starts all of them and answers when they serve. With `rewind`, the name of the
-//                    directory in which one was prepared, and `tag`, it commits that first.
+//   release-brokers  Thaws them, or starts those that it had stopped. With `rewind`, the name of the directory in which
+//                    one was prepared, and `tag`, it commits that, starts all nodes, and answers when they serve.
 //   note-snapshot    Puts the snapshot `tag` on the timeline.
 //   transactional-ids  Answers `ids`: those that the coordinators know.
-#include "embedded-broker/cluster/lab_hub.h"
+#include "embedded-broker/cluster/lab_faults.h"
 #include "embedded-broker/cluster/rewind_commit.h"
 #include "embedded-broker/cluster/supervisor.h"
 
@@ -30,6 +30,8 @@ struct Supervisor::Hold {
     control::Reply reply; ///< Empty once the client has been answered.
     LabHub::Timer timer = 0;
     bool signalled = false;
+    std::set<NodeId> stopped = {}; ///< The nodes that would be running without this hold.
+    bool rewound = false;
 };
 
 void Supervisor::addSnapshotCalls() {
@@ -54,7 +56,8 @@ void Supervisor::addSnapshotCalls() {
                       const auto tag = arguments.value("tag", std::string());
                       const bool rewinds = !work.empty() && m_heldStopped && !m_hold->reply;
                       const auto committed = rewinds ? commitRewind(m_paths, work) : Result<void>();
-                      if (rewinds && committed)
+                      m_hold->rewound = rewinds && committed;
+                      if (m_hold->rewound)
                           m_lab->record({{"kind", "snapshot"},
                                          {"text", fmt::format("Rewound to the snapshot {}", tag)},
                                          {"tag", tag},
@@ -104,10 +107,13 @@ void Supervisor::freezeNodes() {
 
 void Supervisor::stopForRewind() {
     m_heldStopped = m_hold->signalled = true;
+    m_faults->suspendDiskFaults(true);
     stopRegistry();
     for (auto& one : m_nodes) {
-        one->startAgain = false;
-        if (one->pid != 0 && one->state != NodeState::Stopping)
+        const bool runs = one->pid != 0 && one->state != NodeState::Stopping;
+        if (std::exchange(one->startAgain, false) || (runs && !one->killWanted))
+            m_hold->stopped.insert(one->plan.id);
+        if (runs)
             stopNode(*one);
     }
     settleHold();
@@ -132,10 +138,21 @@ void Supervisor::releaseHold(std::function<void(Result<void>)> done) {
         hold->reply(fail(ErrorCode::Unavailable, "the brokers could not be held still; nothing changed"));
     if (!done)
         done = [](const Result<void>&) {};
-    if (std::exchange(m_heldStopped, false)) {
-        for (auto& one : m_nodes)
-            one->startAgain = one->pid != 0 && !m_stopping; // It is still stopping.
+    const bool stopped = std::exchange(m_heldStopped, false);
+    if (stopped)
+        m_faults->suspendDiskFaults(false);
+    if (hold->rewound) {
+        m_faults->healWhatPreventsAStart();
         act({.action = Action::Start}, std::move(done));
+    } else if (stopped) {
+        // Nobody waits for these nodes, because a fault may keep them from serving.
+        for (auto& one : m_nodes) {
+            one->startAgain = hold->stopped.contains(one->plan.id) && !m_stopping;
+            startAgainIfWanted(*one);
+        }
+        if (!m_stopping)
+            tryRegistry();
+        done({});
     } else {
         m_lab->tellAll("thaw", Json::object());
         m_lab->tellAll("begin", Json::object());

@@ -462,6 +462,30 @@ private slots:
         QCOMPARE(LAB_VALUE(write("a")), 0);
     }
 
+    void onlyARewindThatSucceedsHealsCutsAndStartsDeadBrokers() {
+        LAB_OK(write("a"));
+        LAB_OK(snapshot("blocked"));
+        LAB_OK(write("b"));
+        LAB_OK(m_rig->act(Action::KillNode, 3));
+        LAB_OK(m_rig->fault("cut 2 3"));
+        LAB_OK(m_rig->fault("disk 3 full"));
+        const auto faults = [this] { return m_rig->call("faults").value_or(nlohmann::json())["faults"].size(); };
+        // A rewind writes this file after it has stopped the brokers.
+        const auto obstacle = paths().directory + '/' + broker::cluster::kRewindMarksFile + ".new";
+        LAB_OK(broker::makeOneDirectory(obstacle));
+        const auto refused = refusal(rewind("blocked"));
+        LAB_OK(broker::cluster::removeTree(obstacle));
+        QVERIFY2(refused.contains("keeps its data"), refused.c_str());
+        QCOMPARE(faults(), 2U);
+        QVERIFY(LAB_VALUE(m_rig->status()).nodes.at(2).state == broker::cluster::NodeState::Killed);
+        QCOMPARE(values(), "a,b");
+
+        LAB_OK(rewind("blocked"));
+        QCOMPARE(faults(), 0U);
+        QVERIFY(LAB_VALUE(m_rig->status()).serving());
+        QCOMPARE(values(), "a");
+    }
+
     void aKilledCallerLeavesOldOrNew() {
         LAB_OK(write("a"));
         LAB_OK(snapshot("killed"));
