@@ -109,10 +109,10 @@ Result<void> saveNewCluster(const ClusterFile& file, const ClusterPaths& paths, 
 /// Returns the connection to the new cluster's supervisor. That of a temporary cluster or a fork starts first, and
 /// removes the directory if this process fails or is killed before it has written everything.
 Result<UniqueFd> createCluster(const ClusterSpec& spec, const ClusterPaths& paths, UniqueFd allClusters,
-                               const Fork* fork) {
+                               const Fork* fork, PortReservations& reservations) {
     if (fork != nullptr)
         TRY(checkNameIsFree(spec.name));
-    auto file = TRY(planNewCluster(fork != nullptr ? fork->spec() : spec, paths));
+    auto file = TRY(planNewCluster(fork != nullptr ? fork->spec() : spec, paths, reservations));
     if (fork != nullptr)
         fork->adjust(file);
     TRY(makePrivateDirectory(paths.directory));
@@ -154,7 +154,8 @@ ClusterClient::ClusterClient(ClusterClient&& other) noexcept
     , m_ended(other.m_ended)
     , m_lease(other.m_lease)
     , m_in(std::move(other.m_in))
-    , m_pending(std::move(other.m_pending)) {}
+    , m_pending(std::move(other.m_pending))
+    , m_portReservations(std::move(other.m_portReservations)) {}
 
 ClusterClient& ClusterClient::operator=(ClusterClient&& other) noexcept {
     std::swap(m_fd, other.m_fd);
@@ -163,6 +164,7 @@ ClusterClient& ClusterClient::operator=(ClusterClient&& other) noexcept {
     m_lease = other.m_lease;
     m_in.swap(other.m_in);
     m_pending.swap(other.m_pending);
+    m_portReservations.swap(other.m_portReservations);
     return *this;
 }
 
@@ -199,10 +201,11 @@ Result<ClusterClient> ClusterClient::start(const ClusterSpec& spec) {
     if (!existing && existing.error().code != ErrorCode::NoSuchCluster)
         return std::unexpected(existing.error());
     auto running = connectSocket(paths, spec.name);
+    PortReservations reservations;
     if (!existing || fork) {
-        running = createCluster(spec, paths, std::move(all), fork ? &*fork : nullptr);
+        running = createCluster(spec, paths, std::move(all), fork ? &*fork : nullptr, reservations);
     } else {
-        TRY(reconcile(spec, paths, std::move(*existing), running.has_value()));
+        TRY(reconcile(spec, paths, std::move(*existing), running.has_value(), reservations));
         if (!running)
             running = launchSupervisor(paths);
     }
@@ -210,6 +213,7 @@ Result<ClusterClient> ClusterClient::start(const ClusterSpec& spec) {
         return std::unexpected(running.error());
     ClusterClient client(running->release());
     client.m_lease = spec.lease;
+    client.m_portReservations = std::move(reservations);
     return client;
 }
 
@@ -236,6 +240,7 @@ Result<void> ClusterClient::readAvailable() {
             break;
         if (n <= 0) {
             m_ended = true;
+            m_portReservations.clear();
             break;
         }
         m_in.append(buffer, static_cast<std::size_t>(n));

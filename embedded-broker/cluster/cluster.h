@@ -25,6 +25,8 @@
 
 namespace broker::cluster {
 
+class UniqueFd;
+
 inline constexpr const char* kDefaultClusterName = "local";
 inline constexpr int kBrokersMax = 9;
 inline constexpr int kBrokersDefault = 3;
@@ -247,6 +249,7 @@ private:
     bool m_lease = false;
     std::string m_in; ///< bytes of a line that is not whole yet
     std::vector<Message> m_pending;
+    std::vector<UniqueFd> m_portReservations; ///< See preflight.h. They end with the connection.
 };
 
 /// Where all state lives: $SAMSA_HOME, else $XDG_DATA_HOME/samsa, else ~/.local/share/samsa.

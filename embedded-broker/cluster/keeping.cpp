@@ -94,7 +94,8 @@ Result<void> changeCluster(const ClusterSpec& spec) {
     const auto all = TRY(lockAllClusters()); // until the end
     auto file = TRY(loadCluster(paths, spec.name));
     const auto down = lockFile(paths.lock(), false);
-    return reconcile(spec, paths, std::move(file), !down);
+    PortReservations reservations;
+    return reconcile(spec, paths, std::move(file), !down, reservations);
 }
 
 Result<void> resetCluster(const std::string& name) {

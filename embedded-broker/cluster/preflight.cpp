@@ -11,9 +11,12 @@
 #include "embedded-broker/cluster/settings_check.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <netinet/in.h>
 #include <set>
+#include <sys/socket.h>
 
 namespace broker::cluster {
 
@@ -47,10 +50,24 @@ std::set<std::uint16_t> claimedPorts() {
     return claimed;
 }
 
+/// Binds the UDP port that has the number of a block's first port. Returns nothing if another process has done so.
+std::optional<UniqueFd> reservePorts(std::uint16_t first) {
+    UniqueFd reservation(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_port = htons(first);
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    // Where UDP is forbidden, clusters start without a reservation.
+    if (::bind(reservation.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 &&
+        errno == EADDRINUSE)
+        return {};
+    return reservation;
+}
+
 /// The client ports must be free of every cluster's claim and of every program that listens now, at `address` too.
-/// Named clusters get the lowest block. Those of one run begin anywhere: two jobs of different users, who do not see
-/// each other's claims, may be choosing at this very moment. So do forks, which listen only after their copy.
-Result<std::uint16_t> choosePorts(const std::set<std::uint16_t>& claimed, bool anywhere,
+/// Named clusters get the lowest block. Temporary ones and forks begin anywhere, which leaves the low blocks to the
+/// stopped clusters of other state directories. A block is reserved before it is probed, because a probe listens.
+Result<std::uint16_t> choosePorts(const std::set<std::uint16_t>& claimed, bool anywhere, PortReservations& reservations,
                                   const std::string& address = "127.0.0.1") {
     constexpr int blocks = (kLastSearchedPort - kFirstPort) / kPortBlock;
     const int start = anywhere ? static_cast<int>(makeSystemRandom()->next() % blocks) : 0;
@@ -59,9 +76,12 @@ Result<std::uint16_t> choosePorts(const std::set<std::uint16_t>& claimed, bool a
         const auto ports = portsOfBlock(static_cast<std::uint16_t>(first));
         if (std::ranges::any_of(ports, [&](std::uint16_t port) { return claimed.contains(port); }))
             continue;
+        auto reservation = reservePorts(static_cast<std::uint16_t>(first));
         const auto taken = [&](std::uint16_t port) { return !checkPortFree(address, port); };
-        if (std::ranges::none_of(ports, taken))
-            return static_cast<std::uint16_t>(first);
+        if (!reservation || std::ranges::any_of(ports, taken))
+            continue;
+        reservations.push_back(std::move(*reservation));
+        return static_cast<std::uint16_t>(first);
     }
     return fail(ErrorCode::Busy,
                 fmt::format("there is no block of free ports from {} to {}; specify a port with --port", kFirstPort,
@@ -69,7 +89,8 @@ Result<std::uint16_t> choosePorts(const std::set<std::uint16_t>& claimed, bool a
 }
 
 /// The listeners that were asked for, with their ports: those that `file` has already stay where they are.
-Result<void> placeListeners(std::vector<ExtraListener> wanted, ClusterFile& file, bool anywhere) {
+Result<void> placeListeners(std::vector<ExtraListener> wanted, ClusterFile& file, bool anywhere,
+                            PortReservations& reservations) {
     auto claimed = claimedPorts();
     for (const auto port : portsOfBlock(file.nodes.front().port))
         claimed.insert(port);
@@ -86,7 +107,7 @@ Result<void> placeListeners(std::vector<ExtraListener> wanted, ClusterFile& file
                             fmt::format("--listen: {}{}{}", there.error().message,
                                         addresses.empty() ? "" : "; available addresses: ", addresses));
             }
-            const auto chosen = TRY(choosePorts(claimed, anywhere, listener.address));
+            const auto chosen = TRY(choosePorts(claimed, anywhere, reservations, listener.address));
             listener.port = chosen;
         } else if (listener.port + kBrokersMax > 65536) {
             return fail(ErrorCode::InvalidArgument,
@@ -114,13 +135,14 @@ Result<void> checkConfirmed(const ClusterSpec& spec, const ClusterFile& file, co
 
 } // namespace
 
-Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& paths) {
+Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& paths, PortReservations& reservations) {
     TRY(checkEngine(spec.engine.value_or(Engine::Samsa), spec.kafkaHome));
     std::uint16_t first = 0;
     if (spec.firstPort) {
         first = *spec.firstPort;
+        reservations.push_back(reservePorts(first).value_or(UniqueFd()));
     } else {
-        const auto chosen = TRY(choosePorts(claimedPorts(), spec.ephemeral || !spec.from.empty()));
+        const auto chosen = TRY(choosePorts(claimedPorts(), spec.ephemeral || !spec.from.empty(), reservations));
         first = chosen;
     }
     const auto random = makeSystemRandom();
@@ -134,14 +156,15 @@ Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& 
     }
     if (spec.listen) {
         auto wanted = TRY(parseListen(*spec.listen));
-        TRY(placeListeners(std::move(wanted), file, spec.ephemeral));
+        TRY(placeListeners(std::move(wanted), file, spec.ephemeral, reservations));
     }
     TRY(checkConfirmed(spec, file, nullptr));
     TRY(checkSettings(file, paths));
     return file;
 }
 
-Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, ClusterFile file, bool running) {
+Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, ClusterFile file, bool running,
+                       PortReservations& reservations) {
     const auto differs = [&](std::string what) {
         return fail(ErrorCode::AlreadyExists,
                     fmt::format("the cluster '{0}' exists and {1}; remove it with 'samsa cluster down {0} --delete', "
@@ -188,7 +211,7 @@ Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, Clust
     }
     if (spec.listen) {
         auto wanted = TRY(parseListen(*spec.listen));
-        TRY(placeListeners(std::move(wanted), file, false));
+        TRY(placeListeners(std::move(wanted), file, false, reservations));
         changed = changed || file.listeners != before.listeners;
     }
     // The supervisor of a running cluster does this itself, and leaves the brokers alone.
@@ -205,8 +228,10 @@ Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, Clust
             ErrorCode::Busy,
             fmt::format("the cluster '{0}' is running with different settings; run 'samsa cluster down {0}' first",
                         spec.name));
-    if (!running)
+    if (!running) {
+        reservations.push_back(reservePorts(file.nodes.front().port).value_or(UniqueFd()));
         TRY(noteChangedSettings(spec, before, file, paths));
+    }
     return changed ? saveCluster(paths, file) : Result<void>{};
 }
 

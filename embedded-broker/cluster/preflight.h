@@ -4,13 +4,19 @@
 
 #include "embedded-broker/cluster/cluster.h"
 #include "embedded-broker/cluster/cluster_file.h"
+#include "embedded-broker/cluster/files.h"
 
 namespace broker::cluster {
 
+/// While these sockets are open, no other process chooses the same blocks of ports, whatever its user or state
+/// directory. Keep them until the brokers listen.
+using PortReservations = std::vector<UniqueFd>;
+
 /// Checks a new cluster and chooses its ports. It writes nothing. The caller holds the lock of all clusters until it
 /// has saved the result.
-Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& paths);
+Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& paths, PortReservations& reservations);
 /// Of a cluster that exists: is this still it? Settings may be given anew while it is down.
-Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, ClusterFile file, bool running);
+Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, ClusterFile file, bool running,
+                       PortReservations& reservations);
 
 } // namespace broker::cluster

@@ -52,6 +52,7 @@ EXPERIMENTS = [
     (isolation.other_user, ONE, ONE),
     (isolation.no_password_in_captures, ALL, NATIVE),
     (isolation.killed_suites, ONE, ONE),
+    (isolation.simultaneous_starts, ONE, ()),
     (reports.duplicates_after_timeouts, ONE, ()),
     (reports.lost_in_a_leader_change, ("java",), ()),
     (reports.unknown_member, ONE, ()),

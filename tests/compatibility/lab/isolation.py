@@ -9,7 +9,7 @@ import subprocess
 import sys
 import tempfile
 
-from rig import Observer, equal, wait
+from rig import PATIENCE, Observer, equal, wait
 
 ASK_SUPERVISOR = """
 import socket, sys
@@ -104,3 +104,16 @@ def killed_suites(rig):
         suite.stdin.close()  # It ends the shell, which is the suite's own process and not Samsa's.
     wait("no process is left", lambda: not processes_in(home))
     equal("the directories that are left", [path.name for path in clusters.iterdir() if path.is_dir()], [])
+
+
+def simultaneous_starts(rig):
+    """Clusters that start at the same time in different state directories get different ports."""
+    command, starts = [os.environ["SAMSA"], "cluster"], []
+    for _ in range(6):
+        environment = {**os.environ, "SAMSA_HOME": rig.enter_context(tempfile.TemporaryDirectory())}
+        rig.callback(subprocess.run, [*command, "down", "--all", "--delete"], env=environment, capture_output=True)
+        starts.append(subprocess.Popen([*command, "up", "--brokers", "1", "--json"], env=environment, text=True,
+                                       stdout=subprocess.PIPE, stderr=subprocess.STDOUT))
+    outputs = [start.communicate(timeout=PATIENCE)[0] for start in starts]
+    equal("the failures", [output for start, output in zip(starts, outputs, strict=True) if start.returncode], [])
+    equal("the number of addresses", len({json.loads(output)["bootstrapServers"] for output in outputs}), len(starts))

@@ -396,6 +396,21 @@ private slots:
         QVERIFY(clusterStatus("c").error().code == ErrorCode::NoSuchCluster);
     }
 
+    void twoHomesChooseDifferentPortsBeforeAnyBrokerListens() {
+        auto spec = specOf("c", 1, true);
+        spec.firstPort.reset();
+        const ClusterHome firstHome;
+        auto first = ClusterClient::start(spec);
+        const ClusterHome secondHome;
+        auto second = ClusterClient::start(spec);
+        QVERIFY(first && second);
+        for (auto* client : {&*first, &*second}) {
+            const auto up = client->call({.action = Action::Start}, kLimit);
+            QVERIFY2(up.has_value(), up ? "" : up.error().message.c_str());
+        }
+        QVERIFY(first->call({.action = Action::Stop}, kLimit) && first->waitForEnd(kLimit));
+    }
+
     void anEphemeralClusterLeavesNoDirectory() {
         ClusterHome home;
         auto spec = specOf("run-1", 2, true);
