@@ -4980,6 +4980,8 @@
     <translation>Broker %1 hat kein synchrones Replikat von %2; wählen Sie %3</translation></message>
   <message><source>broker %1 has the only in-sync replica of %2, so no other can lead</source>
     <translation>Broker %1 hat das einzige synchrone Replikat von %2, daher kann kein anderer Leader werden</translation></message>
+  <message><source>broker %1 has yet to rejoin the quorum with its new disk; let it run for a moment, and try again</source>
+    <translation>Broker %1 muss dem Quorum mit seinem neuen Datenträger erst wieder beitreten; lassen Sie ihn einen Moment laufen und versuchen Sie es erneut</translation></message>
   <message><source>broker %1 is %2</source><comment>%2 is a state</comment>
     <translation>Broker %1 ist %2</translation></message>
   <message><source>broker %1 is already %2</source>

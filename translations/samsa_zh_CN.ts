@@ -4980,6 +4980,8 @@
     <translation>Broker %1 没有 %2 的已同步副本；请选择 %3</translation></message>
   <message><source>broker %1 has the only in-sync replica of %2, so no other can lead</source>
     <translation>%2 唯一的已同步副本在 Broker %1 上，因此其他 Broker 无法成为 Leader</translation></message>
+  <message><source>broker %1 has yet to rejoin the quorum with its new disk; let it run for a moment, and try again</source>
+    <translation>Broker %1 尚未使用新磁盘重新加入仲裁；请让其运行片刻后重试</translation></message>
   <message><source>broker %1 is %2</source><comment>%2 is a state</comment>
     <translation>Broker %1 %2</translation></message>
   <message><source>broker %1 is already %2</source>

@@ -36,6 +36,7 @@ struct RecoveredCluster {
     std::set<std::pair<NodeId, TopicPartition>> shortLogs; ///< Recovery found that these lack committed records.
     std::map<NodeId, std::set<Uuid>> directoryIds;         ///< Of the nodes that have all their log directories.
     std::set<NodeId> withMetadata; ///< The nodes that still have the metadata records that they acknowledged.
+    std::set<NodeId> rejoining;    ///< The nodes that are replacing their lost directory among the voters.
     Json layout = Json::object();
 };
 
@@ -56,7 +57,10 @@ Result<void> recoverNode(const SnapshotSeams& seams, NodeId node, const std::vec
     }
     if (formatted.empty())
         return {}; // Its disk is lost, or it has never started.
-    bool metadataLost = disk.exists(directories.front() + "/samsa.emptied");
+    const auto emptied = readWholeFile(disk, directories.front() + "/samsa.emptied");
+    bool metadataLost = emptied.has_value();
+    if (emptied && !emptied->empty())
+        cluster.rejoining.insert(node);
     {
         OfflineLogs open(seams, formatted);
         TRY(open.logs.open());
@@ -184,6 +188,12 @@ Result<void> checkMetadataIsPresent(const RecoveredCluster& cluster, const Json&
     for (const auto& node : nodes)
         if (cluster.metadata.voters.empty() && node.at("controller").get<bool>())
             voters.push_back(node.at("id").get<NodeId>());
+    for (const NodeId node : cluster.rejoining)
+        if (std::ranges::count(voters, node) == 0)
+            return fail(ErrorCode::Unavailable,
+                        fmt::format("broker {} has yet to rejoin the quorum with its new disk; let it run for a moment, "
+                                    "and try again",
+                                    node));
     auto missing = voters;
     std::erase_if(missing, [&cluster](NodeId node) { return cluster.withMetadata.contains(node); });
     if (missing.size() <= voters.size() / 2)

@@ -125,7 +125,7 @@ void Node::Impl::reportEmptiedPartitions(const replication::MetadataChanges& all
     // A missing log proves nothing by itself: a crash may have come before it was created.
     if (wasReplaced(m_config, m_seams.disk))
         forgetInPool(forgetReplaced);
-    else if (!m_logs->damaged())
+    else if (m_logs->shortLogs().empty())
         return;
     std::vector<TopicPartition> lost;
     std::vector<TopicPartition> endangered;

@@ -329,10 +329,6 @@ Result<void> LogManager::open() { return m_impl->open(); }
 bool LogManager::wasCleanStop() const { return m_impl->m_clean; }
 BrokerEpoch LogManager::previousBrokerEpoch() const { return m_impl->m_previousEpoch; }
 
-bool LogManager::damaged() const {
-    return m_impl->m_damaged;
-}
-
 bool LogManager::metadataDamaged() const {
     return m_impl->m_metadataDamaged;
 }

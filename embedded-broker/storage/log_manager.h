@@ -113,8 +113,6 @@ public:
     /// was remembered. -1 = records that were acknowledged may be missing: never registered, a failed sync, a log that is shorter than what
     /// was committed in it, or Durability::None.
     [[nodiscard]] BrokerEpoch previousBrokerEpoch() const;
-    /// The start has found a partition's log missing or cut short, or a journal damaged.
-    [[nodiscard]] bool damaged() const;
     /// The quorum's log lost records that were on this disk: this voter may have helped to commit them.
     [[nodiscard]] bool metadataDamaged() const;
     /// The logs that open() found missing, or without some of their committed records.

@@ -183,6 +183,10 @@ std::span<const EngineTemplate> refusalTemplates() {
          {QT_TRANSLATE_NOOP("Engine", "the metadata log is missing or incomplete on %1, so the latest changes may be "
                                       "lost; restore a disk first")},
          {Brokers}},
+        {Refusal,
+         {QT_TRANSLATE_NOOP("Engine", "broker %1 has yet to rejoin the quorum with its new disk; let it run for a "
+                                      "moment, and try again")},
+         {Number}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "%1 is damaged: %2")}, {Name, Damage}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "%1 lacks its records below offset %2")}, {Name, Number}},
         {Refusal,
