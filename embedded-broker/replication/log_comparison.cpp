@@ -45,7 +45,7 @@ LogComparison::Decision LogComparison::decide(const PartitionFacts& facts, const
             down = node;
         }
     }
-    if (anySilent && !overdue && (strict || !anyHeard))
+    if (anySilent && (overdue ? needsAll && !lossAccepted : strict || !anyHeard))
         return {Step::Wait};
     // This comes before a handover, because a successor that has not restarted would lead without comparing.
     if (needsAll && !lossAccepted && down != kNoNode)
@@ -54,7 +54,7 @@ LogComparison::Decision LogComparison::decide(const PartitionFacts& facts, const
         return {Step::HandOver, best};
     if (!strict || lossAccepted || (anyHeard && !needsAll))
         return {Step::Lead};
-    if (anySilent && !facts.recovering)
+    if (anySilent)
         return {Step::Wait};
     return down == kNoNode ? Decision{Step::Lead} : Decision{Step::Resign, down};
 }

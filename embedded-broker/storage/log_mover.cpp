@@ -22,8 +22,9 @@ bool filesOnlyGrow(const LogCore& log) {
         return std::holds_alternative<MakeLogOp>(op) || std::holds_alternative<BarrierOp>(op) ||
                std::holds_alternative<TruncateOp>(op);
     };
-    // Without durability, `progress` does not tell what a running job does.
-    const bool jobMayReshape = log.laneJob && (!log.context.synced || log.progress.createPending());
+    // A log's first job makes its directory. Without durability, `progress` does not tell what a running job does.
+    const bool jobMayReshape =
+        log.laneJob && (!log.context.synced || log.progress.createPending() || log.progress.written() == 0);
     return !log.swap && !log.progress.barrierNeeded() && !jobMayReshape && std::ranges::none_of(log.pending, reshapes);
 }
 

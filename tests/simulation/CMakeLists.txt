@@ -23,6 +23,7 @@ add_test(NAME swarm_seeds COMMAND swarm --seeds 1..600)
 add_test(NAME swarm_repeats COMMAND swarm --seeds 1..40 --twice)
 set(cases
   damaged_metadata_snapshot
+  empty_leader_cut_off_from_the_records
   killed_after_a_creation
   killed_during_the_first_compaction
   killed_while_replacing_a_voter
@@ -31,6 +32,7 @@ set(cases
   lost_disk_during_a_reassignment
   missed_abort
   missed_tombstone
+  move_of_a_new_partition
   power_cut_after_a_creation
   retention_before_the_metadata
   retry_across_a_jump

@@ -93,6 +93,17 @@ private slots:
         QVERIFY(one.decides(Step::HandOver, 2));
     }
 
+    void theLastKnownLeaderWaitsForAReplicaThatIsCutOff() {
+        Elected one;
+        one.facts.isr = {1};
+        one.facts.recovering = one.facts.lossless = one.logs.overdue = true;
+        QVERIFY(one.decides(Step::Wait));
+        one.logs.heard[3] = {4, 0, 110};
+        QVERIFY(one.decides(Step::Wait));
+        one.facts.lossless = false;
+        QVERIFY(one.decides(Step::HandOver, 3));
+    }
+
     void aLaterEpochOnAnotherBranchWinsOnlyInSync() {
         Elected one;
         one.logs.heard = {{2, {5, 0, 100, true}}, {3, {4, 0, 10}}};
