@@ -190,10 +190,11 @@ Result<void> checkMetadataIsPresent(const RecoveredCluster& cluster, const Json&
             voters.push_back(node.at("id").get<NodeId>());
     for (const NodeId node : cluster.rejoining)
         if (std::ranges::count(voters, node) == 0)
-            return fail(ErrorCode::Unavailable,
-                        fmt::format("broker {} has yet to rejoin the quorum with its new disk; let it run for a moment, "
-                                    "and try again",
-                                    node));
+            return fail(
+                ErrorCode::Unavailable,
+                fmt::format("broker {} has yet to rejoin the quorum with its new disk; let it run for a moment, "
+                            "and try again",
+                            node));
     auto missing = voters;
     std::erase_if(missing, [&cluster](NodeId node) { return cluster.withMetadata.contains(node); });
     if (missing.size() <= voters.size() / 2)

@@ -222,7 +222,8 @@ void LogCore::allowGaps() {
 
 void LogCore::expectGap() {
     allowGaps();
-    // A start could not tell a gap in the journal from batches that a torn segment lost, so the segment itself is synced.
+    // A start could not tell a gap in the journal from batches that a torn segment lost, so the segment itself is
+    // synced.
     progress.barrier();
     if (laneJob)
         laneJob->clearsBarrier = false;

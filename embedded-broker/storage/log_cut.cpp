@@ -104,7 +104,7 @@ Result<void> Log::truncateTo(Offset offset) {
         }
     }
     const auto whole = std::exchange(segment->size, position); // nothing behind it is read any more
-    segment->offsets.truncate(cut - segment->base, position);   // An entry behind it would look like damage.
+    segment->offsets.truncate(cut - segment->base, position);  // An entry behind it would look like damage.
     const auto producers = core.rebuildProducers(cut);
     if (!producers) {
         segment->size = whole;

@@ -89,7 +89,7 @@ public:
     std::string m_clusterId;
     bool m_clean = true;
     BrokerEpoch m_previousEpoch = -1;
-    bool m_damaged = false; ///< a log is missing, or shorter than what was committed in it
+    bool m_damaged = false;               ///< a log is missing, or shorter than what was committed in it
     std::set<TopicPartition> m_shortLogs; ///< Those logs.
     bool m_syncsDoubted =
         false; ///< after a crash: a sync may have failed before it, and the page cache may have what the disk has not

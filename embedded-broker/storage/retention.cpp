@@ -16,7 +16,8 @@ Offset endOf(const LogCore& core, std::map<Offset, std::unique_ptr<Segment>>::co
 Offset startBeforeOpenTransactions(LogCore& core, Offset start) {
     const auto producers = core.producersAt(start);
     if (!producers)
-        log::warning("storage", "{}: retention ignores the clock's jump: {}", core.directory, producers.error().message);
+        log::warning("storage", "{}: retention ignores the clock's jump: {}", core.directory,
+                     producers.error().message);
     return producers ? std::min(start, producers->firstUnstableOffset().value_or(start)) : core.logStart;
 }
 

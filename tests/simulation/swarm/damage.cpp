@@ -116,7 +116,9 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
                 (alone && (!mayLoseOnlyReplicas || name.starts_with("__"))))
                 return false;
             // A reassignment that is about to complete may leave this replica alone at any moment.
-            const auto stays = [&](int replica) { return std::ranges::count(partition.removingReplicas, replica) == 0; };
+            const auto stays = [&](int replica) {
+                return std::ranges::count(partition.removingReplicas, replica) == 0;
+            };
             if (!alone && partition.reassigning() && stays(node) &&
                 std::ranges::none_of(partition.isr, [&](int replica) { return isOther(replica) && stays(replica); }))
                 return false;

@@ -128,7 +128,7 @@ const std::vector<Family> kFamilies{
 };
 
 const std::vector<Family> kElectionFamilies{
-    {100, {"kill", "kill", "start"}},  {70, {"cut"}}, {70, {"move-leader"}}, {20, {"heal"}}, {15, {"pause", "resume"}},
+    {100, {"kill", "kill", "start"}}, {70, {"cut"}}, {70, {"move-leader"}}, {20, {"heal"}}, {15, {"pause", "resume"}},
     {15, {"power-cut", "start"}},
 };
 
