@@ -96,8 +96,7 @@ Offset startOf(LogCore& core, const LoadInput& input) {
 /// Where a log without any segment goes on: where the journal does, else at its start.
 Offset firstBase(const LoadInput& input) {
     const auto start = std::max<Offset>(input.logStart, 0);
-    // A log only moves its start once its directory is durable. A journal that begins later lacks what was in there.
-    if (!input.journaled || input.journaled->batches.empty() || input.journaled->incomplete || input.recreated)
+    if (!input.journaled || input.journaled->batches.empty() || input.journaled->incomplete)
         return start;
     const auto first = parseBatchHeader(input.journaled->batches.front().bytes());
     Offset end = 0;

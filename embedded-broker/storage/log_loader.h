@@ -14,7 +14,6 @@ struct LoadInput {
     const JournaledPartition* journaled = nullptr; ///< what the journal adds; may be null
     bool abortedIndexed = true; ///< each N.txnindex is complete, and none means no aborted transaction
     bool checkAll = false;      ///< the first attempt ran into damage below the recovery point
-    bool recreated = false;     ///< Its directory was missing, so only the journal can have its records.
 };
 
 struct LoadReport {

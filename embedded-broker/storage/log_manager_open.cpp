@@ -314,7 +314,6 @@ Result<void> LogManager::Impl::recreate(Found& found, const Uuid& id, const Jour
     auto& core = *found.core;
     core.topicId = id;
     found.input.journaled = &journaled;
-    found.input.recreated = !found.nameless;
     std::vector<DiskOp> make;
     make.emplace_back(MakeLogOp{encodePartitionMetadata(id)});
     TRY(core.lane->run(make, false).result);

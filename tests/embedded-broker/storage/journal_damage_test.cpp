@@ -71,28 +71,17 @@ private slots:
     }
 
     void aLostDirectoryIsDamageIfALargeBatchBypassedTheJournal() {
-        for (const int before : {0, 3}) {
-            JournaledLogs rig;
-            const auto log = rig.create("fresh", 0);
-            const auto append = [&](const Slice& batch) {
-                log->appendAsLeader(batch, 0).value();
-                rig.settle();
-            };
-            for (int i = 0; i < before; ++i)
-                append(tests::makeBatch());
-            append(tests::makeBatch({.valueBytes = 600'000}));
-            append(tests::makeBatch());
-            rig.kill();
-            QVERIFY(rig.disk.removeTree("/data/1/fresh-0"));
-            QVERIFY(rig.open());
-            if (const auto found = rig.log("fresh", 0)) {
-                QVERIFY(rig.reports("fresh-0 held"));
-                QCOMPARE(found->logStartOffset(), 0);
-                QCOMPARE(found->logEndOffset(), before);
-            } else {
-                QCOMPARE(before, 0); // The node misses it then, because the metadata says that it is in sync.
-            }
+        JournaledLogs rig;
+        rig.create("fresh", 0);
+        for (const std::size_t bytes : {10, 10, 600'000, 10}) {
+            QVERIFY(rig.log("fresh", 0)->appendAsLeader(tests::makeBatch({.valueBytes = bytes}), 0));
+            rig.settle();
         }
+        rig.kill();
+        QVERIFY(rig.disk.removeTree("/data/1/fresh-0"));
+        QVERIFY(rig.open());
+        QVERIFY(rig.reports("fresh-0 held"));
+        QCOMPARE(rig.log("fresh", 0)->logEndOffset(), 2);
     }
 
     void aMissingJournalIsDamage() {

@@ -26,8 +26,9 @@ static void loadLabTranslations() {
 static const QString kWholeFiles =
     u"inspect/checkup* inspect/frame_text inspect/traffic inspect/captured_frame inspect/segment_reader faults/rule "
     "faults/script faults/words faults/error_table cluster/lab_* cluster/snapshot_* cluster/supervisor_snapshots "
-    "cluster/fork cluster/rewind_commit control/channel lab/client_tap* lab/cluster_faults* lab/link lab/snapshot_* "
-    "lab/sweeps metadata/partition_timeline metadata/controller_faults node/share_partition_dead_letters"_s;
+    "cluster/fork cluster/rewind_commit control/channel lab/client_tap* lab/cluster_faults* lab/socket_link "
+    "lab/link.h lab/snapshot_* lab/sweeps metadata/partition_timeline metadata/controller_faults "
+    "node/share_partition_dead_letters"_s;
 /// Some sentences in these do.
 static const QString kOtherFiles =
     u"inspect/delivery_ledger faults/* cluster/wire lab/client_gate groups/rebalance_cause metadata/controller_* "
@@ -46,7 +47,8 @@ class EngineSentencesTest : public QObject {
         QStringList all;
         for (const QString& glob : globs.split(u' ')) {
             const QDir folder(QString::fromUtf8(SAMSA_ENGINE_DIR) + u'/' + glob.section(u'/', 0, 0));
-            const QStringList names = folder.entryList({glob.section(u'/', 1) + u".cpp"_s});
+            const QStringList names =
+                folder.entryList({glob.section(u'/', 1) + (glob.endsWith(u".h") ? u""_s : u".cpp"_s)});
             if (names.isEmpty())
                 qFatal("the engine has no %s", qPrintable(glob));
             for (const QString& name : names) {
