@@ -232,7 +232,7 @@ Result<std::string> settledForm(const Snapshot& snapshot, const ClusterFile& the
     if (isSettled(snapshot, then))
         return snapshot.paths.directory;
     const ClusterPaths copy{work + "/copy"};
-    const std::string settled = work + "/settled";
+    std::string settled = work + "/settled";
     TRY(makeOneDirectory(copy.directory));
     TRY(makeOneDirectory(settled));
     TRY(NodeCopy(snapshot.paths, copy).finish(then));

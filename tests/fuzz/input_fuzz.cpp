@@ -134,8 +134,8 @@ bool parseConnection(std::string_view input) {
 
 Seeds connectionSeeds() {
     return {"SASL_SSL://a.example.org:9093,[::1]:9093",
-            "bootstrap.servers=example.org:9093\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config="
-            "org.apache.kafka.common.security.plain.PlainLoginModule required username='a' password='b';\n",
+            ("bootstrap.servers=example.org:9093\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config="
+             "org.apache.kafka.common.security.plain.PlainLoginModule required username='a' password='b';\n"),
             "Endpoint=sb://shop.example.org/;SharedAccessKeyName=a;SharedAccessKey=b",
             "socks5://me:p%40ss@example.org:1080",
             "ssh://me@example.org",
