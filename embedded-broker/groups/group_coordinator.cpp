@@ -258,10 +258,12 @@ void GroupCoordinator::deleteGroup(const std::string& groupId, std::move_only_fu
 
 void GroupCoordinator::deleteOffsets(const std::string& groupId, std::vector<TopicPartition> items,
     std::move_only_function<void(GroupError, std::vector<GroupError>)> reply) {
+    if (groupId.empty())
+        return reply(GroupError::InvalidGroupId, {});
     const auto [shard, error] = shardOf(groupId);
     if (shard)
         return shard->deleteOffsets(groupId, std::move(items), std::move(reply));
-    reply(groupId.empty() ? GroupError::InvalidGroupId : error, {});
+    reply(error, {});
 }
 
 GroupDescription GroupCoordinator::describe(const std::string& groupId) const {

@@ -100,7 +100,7 @@ void GroupShard::apply(const GroupEntry& entry) {
 
 /// Who may commit for the group now. `entry` is the group, made where a simple consumer commits for the first time.
 GroupError GroupShard::checkCommitter(const CommitRequest& request, Entry*& entry, bool transactional) {
-    if (request.groupId.empty() && request.generationId >= 0)
+    if (transactional && request.groupId.empty() && request.generationId >= 0)
         return GroupError::InvalidGroupId;
     if (const GroupKind* kind = m_store.kindOf(request.groupId)) {
         const GroupError error = kind->checkCommitter(request, transactional);

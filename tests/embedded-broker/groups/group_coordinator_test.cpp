@@ -580,6 +580,17 @@ private slots:
         QVERIFY(bench.coordinator->list().groups.empty());
     }
 
+    void anEmptyGroupIdIsInvalidForOffsetDeleteButNotForOffsetCommit() {
+        Bench bench;
+        std::vector<GroupError> errors;
+        bench.coordinator->commit({"", 1, "m", {}, {{{"t", 0}, {}, GroupError::None}}},
+                                  [&](auto each) { errors = std::move(each); });
+        SAME(errors, std::vector{GroupError::IllegalGeneration});
+        GroupError deleted = GroupError::None;
+        bench.coordinator->deleteOffsets("", {{"t", 0}}, [&](GroupError error, const auto&) { deleted = error; });
+        SAME(deleted, GroupError::InvalidGroupId);
+    }
+
     /// Simple consumers may commit for it.
     void theGroupWithoutANameCanBeDeleted() {
         Bench bench;
