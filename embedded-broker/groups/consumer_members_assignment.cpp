@@ -20,17 +20,22 @@ bool ConsumerMembers::updateMember(const std::string& groupId, const std::string
     // A member's first regular expression, if it is new to the group, counts once it matches a topic.
     bool bump =
         topicsChanged || (regexChanged && (!before.regex.empty() || group.regexTopics.contains(metadata.regex)));
+    const auto& assignors = m_config.consumer.assignors;
+    const auto oldAssignor =
+        before.assignor == metadata.assignor ? std::nullopt : std::optional(group.assignor(assignors));
     if (!known || before != metadata)
         m_seams.store.stage(memberMetadataRecord(groupId, memberId, metadata));
+    const bool assignorChanged = oldAssignor && *oldAssignor != group.assignor(assignors);
+    bump |= assignorChanged;
     if (regexChanged)
         dropUnusedRegexes(groupId);
     if (mayDescribe)
         bump |= resolveRegexes(groupId, metadata.regex, *mayDescribe);
     if (bump)
         recordTrigger(groupId, memberId,
-                      !known                          ? RebalanceCause::Joined
-                      : topicsChanged || regexChanged ? RebalanceCause::Subscription
-                                                      : RebalanceCause::Metadata);
+                      !known                                             ? RebalanceCause::Joined
+                      : topicsChanged || regexChanged || assignorChanged ? RebalanceCause::Subscription
+                                                                         : RebalanceCause::Metadata);
     updateGroupEpoch(groupId, bump);
     return topicsChanged || regexChanged;
 }

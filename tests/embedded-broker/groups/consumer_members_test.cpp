@@ -52,6 +52,20 @@ private Q_SLOTS:
         brief.connection = 2;
         QVERIFY(f.send(brief)->assignment == missed);
     }
+    void theEpochRisesWhenMostMembersWantAnotherAssignor() {
+        ConsumerFixture f;
+        const auto choose = [&f](const char* memberId, const char* assignor) {
+            auto request = f.request(memberId);
+            request.assignor = assignor;
+            return f.send(request) ? f.group().epoch : -1;
+        };
+        choose("a", "uniform");
+        choose("b", "uniform");
+        const auto epoch = choose("c", "uniform");
+        QCOMPARE(choose("a", "range"), epoch);
+        QCOMPARE(choose("b", "range"), epoch + 1);
+        QCOMPARE(choose("c", "range"), epoch + 1);
+    }
     void sessionsRestartAfterAReload() {
         ConsumerFixture f;
         QVERIFY(f.send(f.request("a")));
