@@ -106,7 +106,7 @@ GroupError ConsumerMembers::admitClassic(const JoinRequest& request) const {
 
 void ConsumerMembers::classicJoin(const JoinRequest& request, JoinReply reply) {
     if (const auto error = admitClassic(request); error != GroupError::None)
-        return reply(joinError(error, request.memberId));
+        return reply(joinError(error, {}));
     const std::string& groupId = request.groupId;
     const bool isNew = request.memberId.empty();
     const std::string memberId = isNew ? Uuid::random(m_seams.random).toString() : request.memberId;
@@ -114,7 +114,7 @@ void ConsumerMembers::classicJoin(const JoinRequest& request, JoinReply reply) {
         return reply(joinError(GroupError::MemberIdRequired, memberId));
     const auto subscription = readSubscription(request.protocols.front().metadata, m_seams.cluster);
     if (!subscription)
-        return reply(joinError(GroupError::UnknownServerError, request.memberId)); // as in Kafka
+        return reply(joinError(GroupError::UnknownServerError, {})); // as in Kafka
     if (isNew)
         replaceStaticMember(groupId, {memberId, request.groupInstanceId});
 

@@ -66,6 +66,13 @@ private Q_SLOTS:
         QCOMPARE(choose("b", "range"), epoch + 1);
         QCOMPARE(choose("c", "range"), epoch + 1);
     }
+    void aRefusedClassicJoinNamesNoMember() {
+        ConsumerFixture f({.maxSize = 1});
+        QVERIFY(f.send(f.request("a")));
+        const auto refused = f.joinClassic("b");
+        QVERIFY(refused.error == GroupError::GroupMaxSizeReached);
+        QCOMPARE(refused.memberId, "");
+    }
     void sessionsRestartAfterAReload() {
         ConsumerFixture f;
         QVERIFY(f.send(f.request("a")));
