@@ -133,6 +133,7 @@ ConsumerStatus ShareMembers::serve(const ShareHeartbeat& request) {
 
     const bool subscriptionChanged = after.topics != before.topics;
     const auto topics = assignable(groupId);
+    const std::int32_t oldEpoch = group.epoch;
     if (subscriptionChanged)
         raiseEpoch(groupId,
                    {joins ? RebalanceCause::Joined : RebalanceCause::Subscription, memberId, request.clientId});
@@ -140,7 +141,7 @@ ConsumerStatus ShareMembers::serve(const ShareHeartbeat& request) {
              (group.assignmentEpoch >= group.epoch && hasUnassignedPartitions(group, topics)))
         raiseEpoch(groupId, {RebalanceCause::Metadata});
     updateTargets(groupId, topics);
-    const bool assignmentChanged = reconcile(groupId, memberId, subscriptionChanged);
+    const bool assignmentChanged = reconcile(groupId, memberId, group.epoch != oldEpoch);
     renewSession(groupId, memberId);
 
     const ShareAssignment& current = group.members.at(memberId).current;
@@ -189,10 +190,10 @@ void ShareMembers::updateTargets(const std::string& groupId, const std::map<std:
     recordStable(groupId, group.epoch, group.members.size());
 }
 
-bool ShareMembers::reconcile(const std::string& groupId, const std::string& memberId, bool subscriptionChanged) {
+bool ShareMembers::reconcile(const std::string& groupId, const std::string& memberId, bool epochRaised) {
     const ShareGroup& group = groupOf(groupId);
     const ShareMember& member = group.members.at(memberId);
-    if (member.current.epoch == group.assignmentEpoch && !subscriptionChanged)
+    if (member.current.epoch == group.assignmentEpoch && !epochRaised)
         return false;
     ShareAssignment next = member.current;
     if (next.epoch != group.assignmentEpoch)

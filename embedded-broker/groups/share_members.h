@@ -92,8 +92,9 @@ private:
     [[nodiscard]] std::map<std::string, PartitionSet> assignable(const std::string& groupId) const;
     void raiseEpoch(const std::string& groupId, const RebalanceTrigger& trigger);
     void updateTargets(const std::string& groupId, const std::map<std::string, PartitionSet>& topics);
-    /// Returns whether the member's partitions changed.
-    bool reconcile(const std::string& groupId, const std::string& memberId, bool subscriptionChanged);
+    /// Returns whether the member's partitions changed. If its heartbeat raised the group's epoch, the member loses
+    /// deleted and unsubscribed topics without waiting for the next assignment.
+    bool reconcile(const std::string& groupId, const std::string& memberId, bool epochRaised);
     void removeMember(const std::string& groupId, const std::string& memberId, RebalanceCause cause);
 
     void enqueue(const std::string& groupId, StateChange change, StateReply reply);

@@ -18,6 +18,10 @@ public:
         m_topics[name] += count;
         ++m_version;
     }
+    void deleteTopic(const std::string& name) {
+        m_topics.erase(name);
+        ++m_version;
+    }
 
     [[nodiscard]] std::optional<TopicFacts> topic(std::string_view name) const override {
         const auto found = m_topics.find(name);

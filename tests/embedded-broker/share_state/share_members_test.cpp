@@ -131,6 +131,16 @@ private slots:
         }
     }
 
+    void aDeletedTopicLeavesAnAssignmentBeforeTheNextOneIsDue() {
+        ShareRig rig;
+        QVERIFY(rig.beat("a"));
+        QCOMPARE(rig.partitionsAfter(seconds(1), "a"), 4U);
+        const auto epoch = rig.stored()->assignmentEpoch;
+        rig.cluster->deleteTopic("t");
+        QCOMPARE(rig.partitionsAfter(milliseconds(1), "a"), 0U);
+        QCOMPARE(rig.stored()->assignmentEpoch, epoch);
+    }
+
     void aPartitionIsAssignedOnlyOnceItsStateExists() {
         ShareRig rig;
         rig.statesFail = true;
