@@ -44,14 +44,16 @@ Topic topicError(KafkaError error, std::optional<std::string> name, const Uuid& 
 /// The partitions of a response, from facts that no longer change: any thread may fill them in.
 class PartitionFiller {
 public:
-    PartitionFiller(const BrokerContext& broker, const std::string& listener)
-        : m_image(broker.image) {
+    PartitionFiller(const BrokerContext& broker, const std::string& listener, std::int16_t version)
+        : m_image(broker.image)
+        , m_version(version) {
         for (const auto& [id, registered] : m_image->brokers()) {
             const bool dead = knownDead(broker, id);
             const bool listens = aliveEndpoint(*m_image, id, listener) != nullptr;
             const auto asLeader = dead || registered->fenced ? KafkaError::LeaderNotAvailable
                                   : listens                  ? KafkaError::None
-                                                             : KafkaError::ListenerNotFound;
+                                  : version >= 6             ? KafkaError::ListenerNotFound
+                                                             : KafkaError::LeaderNotAvailable;
             m_brokers.emplace(id, BrokerState{listens, asLeader});
         }
     }
@@ -95,9 +97,17 @@ private:
         for (const NodeId replica : state.replicas)
             if (!stateOf(replica).listens)
                 partition.offlineReplicas.push_back(replica);
+        if (m_version == 0 && !partition.offlineReplicas.empty()) { // Its clients expect an address for every replica.
+            const auto offline = [this](NodeId replica) { return !stateOf(replica).listens; };
+            std::erase_if(partition.replicaNodes, offline);
+            std::erase_if(partition.isrNodes, offline);
+            if (error == KafkaError::None)
+                partition.errorCode = protocol::code(KafkaError::ReplicaNotAvailable);
+        }
     }
 
     metadata::ImagePtr m_image; ///< owns the topics
+    std::int16_t m_version;
     std::map<NodeId, BrokerState> m_brokers;
     std::vector<std::pair<std::size_t, const metadata::TopicImage*>> m_topics;
     std::size_t m_partitions = 0;
@@ -184,7 +194,7 @@ public:
         if (m_request->includeClusterAuthorizedOperations)
             response.clusterAuthorizedOperations =
                 m_access.cluster(Operation::Describe) ? m_access.operations(security::ResourceType::Cluster, security::kClusterName) : 0;
-        PartitionFiller filler(m_broker, listener);
+        PartitionFiller filler(m_broker, listener, m_request.version());
         if (m_all) {
             for (const auto& [name, topic] : m_broker.image->topics())
                 if (m_access.topic(Operation::Describe, name))

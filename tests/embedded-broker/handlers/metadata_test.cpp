@@ -228,6 +228,27 @@ private slots:
         QCOMPARE(answer.topics[0].partitions[0].leaderId, -1);
     }
 
+    void olderVersionsGetTheErrorsThatTheyKnow() {
+        House house;
+        house.change([](metadata::MetadataDelta& delta) {
+            protocol::RegisterBrokerRecord withoutListeners;
+            withoutListeners.brokerId = 3;
+            withoutListeners.fenced = false;
+            delta.apply(withoutListeners);
+        });
+        const auto partition = [&house](std::size_t index, std::int16_t version) {
+            house.ask(naming({"a"}), version);
+            return house.answer<protocol::MetadataResponse>(version).topics.at(0).partitions.at(index);
+        };
+        QCOMPARE(partition(0, 0).errorCode, protocol::code(KafkaError::ReplicaNotAvailable));
+        QCOMPARE(partition(0, 0).leaderId, 1);
+        QCOMPARE(partition(0, 0).replicaNodes, (std::vector{1, 2}));
+        QCOMPARE(partition(0, 0).isrNodes, (std::vector{1, 2}));
+        QCOMPARE(partition(0, 1).errorCode, protocol::code(KafkaError::None));
+        QCOMPARE(partition(2, 5).errorCode, protocol::code(KafkaError::LeaderNotAvailable));
+        QCOMPARE(partition(2, 6).errorCode, protocol::code(KafkaError::ListenerNotFound));
+    }
+
     void waitsForTheElectionWhenTheLeaderIsDead() {
         House house;
         house.peers.dead = {2};
