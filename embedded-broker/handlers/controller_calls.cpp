@@ -261,7 +261,10 @@ void handleDeleteTopics(BrokerContext& broker, Request<protocol::DeleteTopicsReq
     });
     call<protocol::DeleteTopicsRequest, Response>(
         broker, request, message, &QuorumController::deleteTopics,
-        [refused](Response& response) {
+        [refused, version = request.version()](Response& response) {
+            for (auto& result : response.responses) // Clients know this error from version 3 on.
+                if (version < 3 && result.errorCode == protocol::code(KafkaError::TopicDeletionDisabled))
+                    result.errorCode = protocol::code(KafkaError::InvalidRequest);
             for (const auto& [name, id] : refused) {
                 auto& result = response.responses.emplace_back();
                 result.name = name;
