@@ -12,6 +12,9 @@
 #include "embedded-broker/protocol/messages/offset_fetch_request.h"
 #include "embedded-broker/protocol/messages/offset_fetch_response.h"
 
+#include <algorithm>
+#include <iterator>
+
 namespace broker::handlers {
 namespace {
 
@@ -177,12 +180,14 @@ void answer(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& 
             continue;
         }
         OffsetRepeats repeats;
+        decltype(group.topics) refused; // As in Kafka, these come last.
         for (const auto& topic : *asked.topics) {
-            auto& each = group.topics.emplace_back();
             const metadata::TopicImage* image = byId ? broker.image->topic(topic.topicId) : nullptr;
-            each.name = byId && image != nullptr ? image->name : topic.name;
+            const std::string& name = image != nullptr ? image->name : topic.name;
+            const bool mine = (!byId || image != nullptr) && access.topic(Operation::Describe, name);
+            auto& each = (mine ? group.topics : refused).emplace_back();
+            each.name = name;
             each.topicId = topic.topicId;
-            const bool mine = (byId && image == nullptr) || access.topic(Operation::Describe, each.name);
             for (const auto index : topic.partitionIndexes) {
                 auto& partition = each.partitions.emplace_back();
                 fillOrRefuse(partition, index, fetched, each.name, mine, repeats);
@@ -190,6 +195,7 @@ void answer(BrokerContext& broker, const Request<protocol::OffsetFetchRequest>& 
                     partition.errorCode = errorCode(groups::GroupError::UnknownTopicId);
             }
         }
+        std::ranges::move(refused, std::back_inserter(group.topics));
     }
     for (auto& group : response.groups)
         injectPartitionErrors(request, group.groupId, group.topics);
