@@ -71,6 +71,8 @@ std::optional<std::string> quotaEntityProblem(const QuotaEntity& entity) {
     for (const auto& [type, name] : entity) {
         if (!isQuotaEntityType(type))
             return fmt::format("There are no quotas for entities of type '{}'.", type);
+        if (name && name->empty())
+            return fmt::format("The name of the {} is empty. Give a name, or choose the default.", type);
         if (type == kIpEntity && entity.size() > 1)
             return "A quota for an IP address cannot also name a user or a client id.";
         if (type == kIpEntity && name && !parseAddress(*name))

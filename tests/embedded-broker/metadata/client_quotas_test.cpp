@@ -29,6 +29,14 @@ private slots:
         }
     }
 
+    void anEntityHasANameOrIsTheDefault() {
+        for (const char* type : {kUserEntity, kClientIdEntity}) {
+            QVERIFY(quotaEntityProblem({{type, ""}}));
+            QVERIFY(!quotaEntityProblem({{type, "a"}}));
+            QVERIFY(!quotaEntityProblem({{type, std::nullopt}}));
+        }
+    }
+
     void anAddressMatchesInAnySpelling() {
         ClientQuotas quotas;
         quotas[{{"ip", "0:0:0:0:0:0:0:1"}}]["connection_creation_rate"] = 1;
