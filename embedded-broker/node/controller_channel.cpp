@@ -83,6 +83,11 @@ handlers::ControllerGate::NewTopic autoCreatedTopic(const std::string& name, con
         topic.configs["min.insync.replicas"] = std::to_string(settings.shareTopicMinIsr);
         topic.configs["retention.ms"] = "-1";
         topic.configs["segment.bytes"] = std::to_string(settings.shareTopicSegmentBytes);
+    } else { // As in Kafka, a broker's own defaults outrank the controller's.
+        if (settings.staticConfig.contains("num.partitions"))
+            topic.partitions = settings.numPartitions;
+        if (settings.staticConfig.contains("default.replication.factor"))
+            topic.replicationFactor = settings.defaultReplicationFactor;
     }
     return topic;
 }

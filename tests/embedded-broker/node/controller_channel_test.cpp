@@ -4,6 +4,8 @@
 #include "embedded-broker/node/controller_channel.h"
 #include "embedded-broker/protocol/messages/broker_heartbeat_request.h"
 #include "embedded-broker/protocol/messages/broker_heartbeat_response.h"
+#include "embedded-broker/protocol/messages/create_topics_request.h"
+#include "embedded-broker/protocol/messages/envelope_request.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -24,6 +26,7 @@ struct House {
     std::map<NodeId, std::unique_ptr<Listener>> listeners;
     std::map<NodeId, std::shared_ptr<Connection>> connections;
     std::map<NodeId, std::vector<std::int32_t>> asked;
+    Slice lastFrame;
     std::unique_ptr<ControllerChannel> channel;
     std::vector<Result<protocol::BrokerHeartbeatResponse>> answers;
 
@@ -35,6 +38,7 @@ struct House {
             listeners[id] = *network.listen({"127.0.0.1", 0}, 1 << 20, [this, id](const std::shared_ptr<Connection>& connection) {
                 connections[id] = connection;
                 connection->setHandler({[this, id](const Slice& frame) {
+                                            lastFrame = frame;
                                             protocol::Reader reader(frame);
                                             asked[id].push_back(protocol::decodeRequestHead(reader)->correlationId);
                                         },
@@ -61,6 +65,13 @@ struct House {
     }
 };
 
+template <class Request>
+Request requestIn(const Slice& frame) {
+    protocol::Reader reader(frame);
+    const auto version = protocol::decodeRequestHead(reader).value().apiVersion;
+    return Request::decode(reader, version).value();
+}
+
 } // namespace
 
 class ControllerChannelTest : public QObject {
@@ -75,6 +86,19 @@ private slots:
         house.answer(1, KafkaError::None);
         QVERIFY(house.until([&] { return house.answers.size() == 1; }));
         QVERIFY(house.answers[0].has_value());
+    }
+
+    void anAutoCreatedTopicGetsTheDefaultsThatThisBrokerWasGiven() {
+        House house;
+        house.context->settings.numPartitions = 4;
+        house.context->settings.staticConfig["num.partitions"] = "4";
+        house.channel->setController(1);
+        house.channel->createTopics({"t"});
+        QVERIFY(house.until([&] { return house.asked[1].size() == 1; }));
+        const auto envelope = requestIn<protocol::EnvelopeRequest>(house.lastFrame);
+        const auto topic = requestIn<protocol::CreateTopicsRequest>(envelope.requestData).topics.at(0);
+        QCOMPARE(topic.numPartitions, 4);
+        QCOMPARE(topic.replicationFactor, std::int16_t{-1});
     }
 
     void asksAgainWhenItWasNotTheController() {
