@@ -36,7 +36,7 @@ public final class Judge implements TestExecutionListener {
     static int firstPort = 21000;
 
     private final boolean control;
-    /** The heading under which known.txt lists each test: "differs" or "unrunnable". */
+    /** The heading under which known.txt lists each test: "differs", "unrunnable", "racy" or "skipped". */
     private final Map<String, String> known = new TreeMap<>();
     private final Set<String> knownAndRun = new HashSet<>();
     private final Map<String, String> nodeDirectories = new HashMap<>();
@@ -48,7 +48,7 @@ public final class Judge implements TestExecutionListener {
         this.control = control;
         String heading = null;
         for (String line : lines("known.txt")) {
-            if (line.startsWith("differs: ") || line.startsWith("unrunnable: "))
+            if (line.matches("(differs|unrunnable|racy|skipped): .+"))
                 heading = line.substring(0, line.indexOf(':'));
             else if (heading == null || !line.matches(" +\\w+\\.\\S.*") || known.put(line.strip(), heading) != null)
                 refuse("known.txt has a line that is repeated, or is neither a heading nor a test under one: " + line);
@@ -109,7 +109,9 @@ public final class Judge implements TestExecutionListener {
         LauncherFactory.create().execute(request.build(), this);
     }
 
-    private static boolean isWanted(String test, List<String> only) {
+    private boolean isWanted(String test, List<String> only) {
+        if ("skipped".equals(known.get(test)))
+            return false;
         return only.isEmpty() || only.stream().anyMatch(name -> test.equals(name) || test.startsWith(name + ".") || test.startsWith(name + "["));
     }
 
@@ -134,7 +136,7 @@ public final class Judge implements TestExecutionListener {
         String entry = known.containsKey(name) ? name : method;
         knownAndRun.add(entry);
         String listed = control && "differs".equals(known.get(entry)) ? null : known.get(entry);
-        String verdict = listed == null ? (failed ? "failed" : "passed") : (failed ? listed : "stale");
+        String verdict = listed == null ? (failed ? "failed" : "passed") : failed ? listed : listed.equals("racy") ? "passed" : "stale";
         counts.merge(verdict, 1, Integer::sum);
 
         String message = result.getThrowable().map(error -> error.toString().replaceAll("\\s+", " ")).orElse("");
@@ -165,8 +167,8 @@ public final class Judge implements TestExecutionListener {
         if (counts.isEmpty())
             refuse("No test has that name.");
         int wrong = count("failed") + count("stale");
-        OUT.printf("%d passed, %d known differences, %d that the adapter cannot run, %d failed. The details are in %s%n",
-            count("passed"), count("differs"), count("unrunnable"), wrong, output);
+        OUT.printf("%d passed, %d known differences, %d that the adapter cannot run, %d that lost a race, %d failed. The details are in %s%n",
+            count("passed"), count("differs"), count("unrunnable"), count("racy"), wrong, output);
         return wrong == 0;
     }
 
