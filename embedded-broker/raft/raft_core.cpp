@@ -43,6 +43,9 @@ RaftCore::RaftCore(RaftOptions options, const RaftLogView& log, const VoterHisto
         m_leader = kNoNode;
         m_voted = m_options.nodeId;
     }
+    // No checksum covers the file, and an observer has no election that would end its wait for a leader that never was.
+    if (!m_options.controller && std::ranges::count(m_voters, m_leader) == 0)
+        m_leader = kNoNode;
     m_epochLeader = m_leader;
     if (m_leader == kNoNode && m_voted == m_options.nodeId && m_log.lastEpoch() == m_epoch)
         m_epochLeader = m_options.nodeId; // it won that epoch: its first record was durable before the file

@@ -33,6 +33,7 @@ set(cases
   missed_abort
   missed_tombstone
   move_of_a_new_partition
+  observer_with_an_unknown_leader
   power_cut_after_a_creation
   retention_before_the_metadata
   retry_across_a_jump
