@@ -112,7 +112,9 @@ void TransactionShard::settled(const std::string& id) {
 void TransactionShard::park(Entry& entry, const std::string& id, Instant deadline, std::move_only_function<void(bool)> resume) {
     auto waiting = std::make_shared<Waiting>();
     waiting->resume = std::move(resume);
-    waiting->timer = m_seams.scheduler.at(deadline, [this, id, waiting] {
+    waiting->timer = m_seams.scheduler.at(deadline, [this, alive = m_alive, id, waiting] {
+        if (!*alive)
+            return; // The entry had expired, so the destructor did not know this timer.
         if (Entry* of = find(id))
             std::erase(of->waiting, waiting);
         waiting->resume(true);

@@ -24,6 +24,7 @@ add_test(NAME swarm_repeats COMMAND swarm --seeds 1..40 --twice)
 set(cases
   damaged_metadata_snapshot
   empty_leader_cut_off_from_the_records
+  expired_id_with_a_waiting_request
   killed_after_a_creation
   killed_during_the_first_compaction
   killed_while_replacing_a_voter
