@@ -326,7 +326,7 @@ Result<ProducerStates> LogCore::producersAt(Offset end) {
     bool complete = false;
     for (auto at = snapshots.upper_bound(end); at != snapshots.begin() && !complete;) {
         --at;
-        if (*at < first && partial)
+        if (*at < first) // It may have an open transaction whose marker retention has deleted since.
             break;
         ProducerStates found;
         const auto decoded = snapshotAt(*at, found);

@@ -36,6 +36,7 @@ set(cases
   move_of_a_new_partition
   observer_with_an_unknown_leader
   power_cut_after_a_creation
+  power_cut_after_retention
   retention_before_the_metadata
   retry_across_a_jump
   snapshot_while_replacing_a_voter
