@@ -259,8 +259,9 @@ std::vector<std::string> Scenario::run(const Command& command) {
                                                          {"acls", &Scenario::listAcls},
                                                          {"try", &Scenario::tryApi}};
     m_expected = command.expected.empty() ? "" : command.expected.front();
-    m_deadline = std::chrono::steady_clock::now() + kCommandTime;
     const std::string& verb = command.words.at(0);
+    // Kafka's log cleaner pauses for 15 seconds between its rounds.
+    m_deadline = std::chrono::steady_clock::now() + kCommandTime * (verb == "compacted" ? 3 : 1);
     if (verb == "set")
         return alterConfig(command, 0);
     if (verb == "unset")
