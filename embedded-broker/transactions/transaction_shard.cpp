@@ -66,10 +66,7 @@ void TransactionShard::resign() {
     auto entries = std::exchange(m_entries, {});
     for (auto& [id, entry] : entries) {
         m_seams.scheduler.cancel(entry->timer);
-        for (auto& waiting : std::exchange(entry->waiting, {})) {
-            m_seams.scheduler.cancel(waiting->timer);
-            waiting->resume(true);
-        }
+        wake(std::exchange(entry->waiting, {}), true);
     }
 }
 
@@ -103,18 +100,20 @@ void TransactionShard::settled(const std::string& id) {
     Entry* entry = find(id);
     if (entry == nullptr || entry->busy())
         return;
-    for (auto& waiting : std::exchange(entry->waiting, {})) {
+    wake(std::exchange(entry->waiting, {}), false);
+}
+
+void TransactionShard::wake(const std::deque<std::shared_ptr<Waiting>>& all, bool late) {
+    for (const auto& waiting : all)
         m_seams.scheduler.cancel(waiting->timer);
-        waiting->resume(false);
-    }
+    for (const auto& waiting : all)
+        waiting->resume(late);
 }
 
 void TransactionShard::park(Entry& entry, const std::string& id, Instant deadline, std::move_only_function<void(bool)> resume) {
     auto waiting = std::make_shared<Waiting>();
     waiting->resume = std::move(resume);
-    waiting->timer = m_seams.scheduler.at(deadline, [this, alive = m_alive, id, waiting] {
-        if (!*alive)
-            return; // The entry had expired, so the destructor did not know this timer.
+    waiting->timer = m_seams.scheduler.at(deadline, [this, id, waiting] {
         if (Entry* of = find(id))
             std::erase(of->waiting, waiting);
         waiting->resume(true);
@@ -352,10 +351,12 @@ void TransactionShard::expire(const std::shared_ptr<void>& held) {
                            [this, alive = m_alive, id, held](TransactionError error) {
                                if (!*alive)
                                    return;
+                               Entry* entry = find(id);
+                               entry->pending = false;
+                               auto waiting = std::exchange(entry->waiting, {});
                                if (error == TransactionError::None)
                                    m_entries.erase(id);
-                               else
-                                   find(id)->pending = false;
+                               wake(waiting, false);
                            });
     }
 }

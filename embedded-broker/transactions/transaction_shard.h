@@ -101,6 +101,7 @@ private:
     void abort(const std::string& id, ErrorReply then);
     void abortWith(const std::string& id, ProducerId fresh, ErrorReply then);
     void settled(const std::string& id);
+    void wake(const std::deque<std::shared_ptr<Waiting>>& all, bool late);
     void park(Entry& entry, const std::string& id, Instant deadline, std::move_only_function<void(bool)> resume);
     void arm(const std::string& id, Entry& entry);
     void timedOut(const std::string& id);

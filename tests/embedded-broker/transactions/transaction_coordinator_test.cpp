@@ -380,6 +380,29 @@ private slots:
         QVERIFY(!bench.coordinator->describe("tx").has_value());
     }
 
+    void aRequestThatWaitsForAnExpiryIsAnsweredWithIt_data() {
+        QTest::addColumn<bool>("written");
+        QTest::newRow("the tombstone is written") << true;
+        QTest::newRow("the write fails") << false;
+    }
+    void aRequestThatWaitsForAnExpiryIsAnsweredWithIt() {
+        QFETCH(bool, written);
+        Bench bench;
+        bench.config.expirationMs = 1000;
+        bench.config.expirationCheckMs = 4000;
+        bench.restart();
+        const auto producer = bench.init()->producer;
+        bench.log.hold = true;
+        bench.scheduler.advance(seconds(4));
+        const auto waiting = bench.add(producer, {kOrders});
+        QVERIFY(!waiting->error);
+        bench.log.nextError = written ? TransactionError::None : TransactionError::CoordinatorNotAvailable;
+        bench.log.release();
+        bench.scheduler.run();
+        SAME(waiting->error,
+             written ? TransactionError::InvalidProducerIdMapping : TransactionError::CoordinatorNotAvailable);
+    }
+
     void theTimeoutOutlivesTheCoordinator() {
         Bench bench;
         const auto producer = bench.init({}, 5000)->producer;
