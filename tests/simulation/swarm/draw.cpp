@@ -148,6 +148,23 @@ void narrowToElections(Dice& dice, Plan& plan) {
     add("reader", 100);
 }
 
+const std::vector<Family> kCompactionFamilies{
+    {100, {"compact", "compact", "clock"}}, {80, {"kill"}},        {50, {"start"}},
+    {30, {"cut", "cut", "heal"}},           {20, {"move-leader"}}, {10, {"power-cut", "replace-disk", "reassign"}},
+};
+
+/// One compacted partition that goes on while a replica is away, so that the replica misses tombstones and markers.
+void narrowToCompaction(Dice& dice, Plan& plan) {
+    plan.cluster.set("brokers", 3).set("voters", 3).set("replicas", 3).set("minIsr", dice.between(1, 2));
+    plan.cluster.set("partitions", 1).set("lagMs", 1000).set("networkMs", 1);
+    plan.clients.clear();
+    for (int count = dice.between(1, 2); count > 0; --count) {
+        Line& line = plan.clients.emplace_back(Line{"client", {}});
+        line.set("kind", dice.oneOf({"idempotent", "transactional"})).set("topic", "table").set("timeout", 1000);
+        line.set("pause", dice.oneOf({150, 600})).set("keys", dice.oneOf({5, 30})).set("version", dice.between(1, 2));
+    }
+}
+
 std::vector<Line> drawSteps(Dice& dice, const Plan& plan, const std::vector<Family>& families) {
     std::vector<std::string> verbs;
     const auto add = [&](const std::vector<const char*>& family) {
@@ -203,14 +220,23 @@ Plan Plan::draw(std::uint64_t seed) {
     plan.cluster.set("seed", std::to_string(seed));
     plan.cluster.set("queueFrom", dice.oneOf({"earliest", "latest"})).set("queueCommitted", dice.between(0, 1));
     plan.clients = drawClients(dice);
-    const bool narrow = dice.chance(20);
-    if (narrow)
+    const int mode = dice.between(0, 99);
+    if (mode < 20) {
         narrowToElections(dice, plan);
-    plan.steps = drawSteps(dice, plan, narrow ? kElectionFamilies : kFamilies);
-    if (narrow)
+        plan.steps = drawSteps(dice, plan, kElectionFamilies);
         for (auto& step : plan.steps)
             if (dice.chance(70))
                 step.set("node", "leader").set("after", dice.between(50, 600));
+    } else if (mode < 26) {
+        narrowToCompaction(dice, plan);
+        plan.steps = drawSteps(dice, plan, kCompactionFamilies);
+        // The first fault takes a follower away after it has copied some records.
+        plan.steps.front().verb = "kill";
+        plan.steps.front().set("node", "follower").set("after", dice.between(1000, 4000));
+        plan.steps.at(1).set("after", dice.between(1000, 5000));
+    } else {
+        plan.steps = drawSteps(dice, plan, kFamilies);
+    }
     return plan;
 }
 
