@@ -143,6 +143,7 @@ void ProducerStates::apply(const BatchHeader& header, const std::optional<EndMar
         entry.batches.clear();
     }
     entry.lastTimestamp = header.maxTimestamp;
+    entry.silentSince.reset();
     if (marker) {
         if (const auto watched = m_watched.extract(header.producerId); !watched.empty())
             watched.mapped()->goesOn = false;
@@ -232,9 +233,12 @@ std::vector<AbortedTransaction> ProducerStates::abortedIn(Offset from, Offset to
 void ProducerStates::expire(WallMs now, std::int64_t expirationMs, const DataClock& clock) {
     // Clients keep real time, and by default give a batch up after two to five minutes.
     constexpr std::int64_t kRetriesMs = 15 * 60'000;
+    // A producer chooses its timestamps, so they do not say when it wrote.
+    for (auto& [id, entry] : m_producers)
+        entry.silentSince = entry.silentSince.value_or(now);
     std::erase_if(m_producers, [&](const auto& item) {
         const WallMs last = item.second.lastTimestamp;
-        const WallMs aged = last < now - kRetriesMs ? clock.aged(last) : last;
+        const WallMs aged = item.second.silentSince < now - kRetriesMs ? clock.aged(last) : last;
         return item.second.currentTxnFirstOffset < 0 && aged < now - expirationMs;
     });
 }

@@ -34,6 +34,7 @@ struct ProducerEntry {
     std::int32_t coordinatorEpoch = -1;
     WallMs lastTimestamp = -1;
     Offset currentTxnFirstOffset = kNoOffset;
+    std::optional<WallMs> silentSince; ///< The first look for expired producers after its last batch. It is not stored.
     bool operator==(const ProducerEntry&) const = default;
 
     [[nodiscard]] std::int32_t lastSequence() const { return batches.empty() ? -1 : batches.back().lastSequence; }

@@ -1,6 +1,7 @@
 // What a log manager tidies up: deleted partitions, old segments. None of it may take a broker down, whatever the disk
 // answers.
 #include "embedded-broker/storage/checkpoint_files.h"
+#include "embedded-broker/storage/producer_state.h"
 #include "tests/embedded-broker/storage/storage_rig.h"
 #include "tests/support/test_registry.h"
 
@@ -32,6 +33,22 @@ std::vector<std::string> directoriesWith(StorageRig& rig, std::string_view part)
 class HousekeepingTest : public QObject {
     Q_OBJECT
 private slots:
+    void aJumpKeepsAProducerThatHasJustWrittenAnOldTimestamp() {
+        constexpr WallMs kNow = 1'700'000'000'000;
+        constexpr std::int64_t kHourMs = 3'600'000;
+        constexpr std::int64_t kDayMs = 24 * kHourMs;
+        ProducerStates states;
+        BatchHeader header{};
+        header.producerId = 7;
+        header.maxTimestamp = kNow - kHourMs;
+        states.apply(header, {});
+        const DataClock clock{{{kNow, 2 * kDayMs}}};
+        states.expire(kNow, kDayMs, clock);
+        QVERIFY(!states.empty());
+        states.expire(kNow + kHourMs, kDayMs, clock);
+        QVERIFY(states.empty());
+    }
+
     void retiredNamesKeepWhatTellsThemApart() {
         const std::string id(32, 'a');
         QCOMPARE(retiredDirectoryName({"orders", 3}, id, "-delete"), "orders-3." + id + "-delete");
