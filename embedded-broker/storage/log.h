@@ -128,7 +128,7 @@ struct ActiveProducer {
     Offset currentTxnFirstOffset = kNoOffset;
 };
 
-class LogCore; // state and queue towards the disk; log_core.h
+struct LogCore; // state and queue towards the disk; log_core.h
 
 class Log {
 public:

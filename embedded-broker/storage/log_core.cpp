@@ -415,7 +415,9 @@ void Log::onChecked(std::function<void()> watcher) {
 }
 
 void Log::setHighWatermark(Offset offset) {
-    m_core->highWatermark = std::clamp(offset, m_core->logStart, m_core->logEnd);
+    const auto before = std::exchange(m_core->highWatermark, std::clamp(offset, m_core->logStart, m_core->logEnd));
+    if (before == 0 && m_core->highWatermark > 0 && !m_core->metadataLog())
+        m_core->context.onFirstCommit();
     m_core->producers.onHighWatermark(m_core->highWatermark);
 }
 

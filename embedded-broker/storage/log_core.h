@@ -85,6 +85,7 @@ struct LogContext {
     std::uint64_t retired = 0;     ///< how many logs were deleted or set aside
     std::uint64_t lanes = 0; ///< how many there were: keys of the pool that are the same in every run of one history
     ColdReads cold{scheduler};
+    std::function<void()> onFirstCommit = [] {}; ///< A log's high watermark has left zero.
 };
 
 struct LogCore : std::enable_shared_from_this<LogCore> {

@@ -50,6 +50,7 @@ LogManager::Impl::Impl(LogManagerSeams seams, LogManagerOptions options)
     m_context.hotTailBytes = m_options.hotTailBytes;
     m_context.hotBytesAllMax = m_options.hotBytesAll;
     m_context.synced = m_options.durability == Durability::Synced;
+    m_context.onFirstCommit = [this] { storeOffsetsSoon(); };
     m_flusher.setContext(m_context);
     m_cleaner = std::make_unique<Cleaner>(seams.disk, seams.scheduler, m_flusher, m_options.cleaner, [this] {
         std::vector<std::shared_ptr<LogCore>> cores;
@@ -73,6 +74,7 @@ LogManager::Impl::~Impl() {
     *m_alive = nullptr;
     m_seams.scheduler.cancel(m_checkpointTimer);
     m_seams.scheduler.cancel(m_retentionTimer);
+    m_seams.scheduler.cancel(m_offsetsTimer);
     m_cleaner.reset();
     m_checker.stop();
     m_flusher.abandon();
@@ -96,6 +98,8 @@ Result<std::shared_ptr<Log>> LogManager::Impl::create(const TopicPartition& tp, 
     }
     if (directoryName(tp).size() > kDirectoryNameMax)
         return fail(ErrorCode::InvalidArgument, fmt::format("the name of {} is too long", tp.topic));
+    if (m_shortLogs.contains(tp))
+        storeOffsetsSoon(); // The checkpoints still describe the lost log, so the new one would look damaged.
     if (const auto preferred = m_preferredDirectories.extract(tp))
         directoryId = preferred.mapped();
     LogRoot* root = nullptr;
@@ -223,15 +227,32 @@ void LogManager::Impl::collectCheckpoints(LogRoot& root, OffsetMap& recovery, Of
             continue; // the quorum's log is not in them, as with Kafka
         // They come in the order of the maps.
         recovery.emplace_hint(recovery.end(), tp, core.progress.checkpointable());
-        high.emplace_hint(high.end(), tp, core.highWatermark);
+        // A follower learns of committed records before it has synced them. A crash may take those without any damage.
+        high.emplace_hint(high.end(), tp,
+                          m_context.synced ? std::min(core.highWatermark, core.progress.durable())
+                                           : core.highWatermark);
         if (core.logStart > core.segments.begin()->first)
             starts.emplace_hint(starts.end(), tp, core.logStart);
     }
 }
 
 void LogManager::Impl::storeCheckpoints() {
-    if (!std::exchange(m_checkpointWanted, false))
+    if (std::exchange(m_checkpointWanted, false))
+        storeOffsets();
+}
+
+/// Only the checkpoint files show that a missing directory had records, so a log's first records do not wait for the
+/// next regular checkpoint. The pause grows with the files.
+void LogManager::Impl::storeOffsetsSoon() {
+    if (!m_open || m_offsetsTimer != 0)
         return;
+    m_offsetsTimer = m_seams.scheduler.after(milliseconds(100 + std::ssize(m_logs) / 4), [this] {
+        m_offsetsTimer = 0;
+        storeOffsets();
+    });
+}
+
+void LogManager::Impl::storeOffsets() {
     for (const auto& root : m_roots) {
         struct Work {
             OffsetMap maps[3];
@@ -264,6 +285,7 @@ Result<void> LogManager::Impl::shutdown(BrokerEpoch brokerEpoch) {
     m_open = false;
     m_seams.scheduler.cancel(std::exchange(m_checkpointTimer, 0));
     m_seams.scheduler.cancel(std::exchange(m_retentionTimer, 0));
+    m_seams.scheduler.cancel(std::exchange(m_offsetsTimer, 0));
     m_checkpointWanted = false;
     m_cleaner->stop();
     m_mover.stop();

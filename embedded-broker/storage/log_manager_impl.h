@@ -53,6 +53,8 @@ public:
     /// Of up to so many logs more; when all have had their turn the offsets are written.
     void checkpoint(std::size_t logsMax);
     void storeCheckpoints();
+    void storeOffsets();
+    void storeOffsetsSoon();
     void collectCheckpoints(LogRoot& root, OffsetMap& recovery, OffsetMap& high, OffsetMap& starts);
     Result<void> shutdown(BrokerEpoch brokerEpoch);
     void armCheckpoint();
@@ -101,6 +103,7 @@ public:
     std::uint64_t m_checkpointFreed = 0;
     TimerId m_checkpointTimer = 0;
     TimerId m_retentionTimer = 0;
+    TimerId m_offsetsTimer = 0;
     std::shared_ptr<Impl*> m_alive = std::make_shared<Impl*>(this);
 };
 

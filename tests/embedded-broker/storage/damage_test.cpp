@@ -74,6 +74,32 @@ private slots:
         QCOMPARE(rig.manager->previousBrokerEpoch(), BrokerEpoch{9});
     }
 
+    void aLogIsMissedSoonAfterItsFirstRecords() {
+        StorageRig rig(withoutJournal());
+        QVERIFY(rig.open());
+        QVERIFY(rig.create("precious", 0)->appendAsLeader(makeBatch({.records = 5}), 0));
+        rig.advance(milliseconds(60));
+        rig.manager->logs().front()->setHighWatermark(5);
+        rig.advance(milliseconds(200));
+        rig.kill();
+        QVERIFY(rig.disk.removeTree("/data/1/precious-0"));
+        QVERIFY(rig.open());
+        QCOMPARE(rig.manager->shortLogs().size(), std::size_t{1});
+    }
+
+    void theCheckpointClaimsNoRecordsThatAreNotSynced() {
+        StorageRig rig(withoutJournal());
+        QVERIFY(rig.open());
+        const auto log = rig.create("precious", 0);
+        QVERIFY(log->appendAsLeader(makeBatch({.records = 5}), 0));
+        rig.advance(milliseconds(60));
+        QVERIFY(log->appendAsLeader(makeBatch({.records = 5}), 0));
+        log->setHighWatermark(10);
+        rig.scheduler->advance(milliseconds(200)); // The disk has not run yet.
+        rig.settle();
+        QCOMPARE(*rig.disk.content("/data/1/replication-offset-checkpoint"), std::string("0\n1\nprecious 0 5\n"));
+    }
+
     void anEmptiedDirectoryIsDamage() {
         StorageRig rig(withoutJournal());
         QVERIFY(rig.open());
