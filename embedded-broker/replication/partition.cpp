@@ -352,9 +352,11 @@ FetchOutcome Partition::read(const FetchParams& params, const FetchEntry& entry,
         const bool atEndOfEpoch = ours.epoch < entry.lastFetchedEpoch || ours.endOffset <= entry.offset;
         if (params.fromFollower() && atEndOfEpoch && m_log->mayHaveGaps() && entry.offset > m_log->logStartOffset() &&
             entry.offset < m_log->logEndOffset()) {
-            const auto last = m_log->read(entry.offset - 1, 1, m_log->logEndOffset());
+            // A batch of a later epoch below the follower's end proves that the logs differ, and is no gap.
+            const Offset probe = std::clamp(ours.endOffset, m_log->logStartOffset(), entry.offset - 1);
+            const auto last = m_log->read(probe, 1, m_log->logEndOffset());
             if (!last)
-                log::warning(kLog, "{}-{}: cannot read at {}: {}", m_tp.topic, m_tp.partition, entry.offset - 1,
+                log::warning(kLog, "{}-{}: cannot read at {}: {}", m_tp.topic, m_tp.partition, probe,
                              last.error().message);
             if (!last || last->checking) {
                 outcome.error = ReplicaError::NotLeaderOrFollower; // The follower asks again in a moment.

@@ -317,6 +317,25 @@ private slots:
         QCOMPARE(endAfter(3, 10), Offset{3});
     }
 
+    void aLeaderTellsOtherRecordsFromAGap() {
+        const auto answerTo = [](Offset followersEnd) {
+            Follower f(true);
+            f.append("zero", 3);
+            for (const Offset offset : {4, 10}) {
+                protocol::RecordBatchBuilder builder({.baseOffset = offset, .partitionLeaderEpoch = 5});
+                builder.append(1'700'000'000'000, asBytes("key"), asBytes("value"));
+                f.partition->log().appendAsFollower(builder.build()).value();
+            }
+            f.settle();
+            f.partition->lead(
+                {.leader = kSelf, .leaderEpoch = 6, .partitionEpoch = 7, .replicas = {1, kSelf}, .isr = {kSelf}});
+            const FetchEntry entry{.tp = {}, .topicId = {}, .offset = followersEnd, .lastFetchedEpoch = 3};
+            return f.partition->read({.replica = 1}, entry, 1000, true).diverging.value().epoch;
+        };
+        QCOMPARE(answerTo(4), kCompactedPast);
+        QCOMPARE(answerTo(7), LeaderEpoch{3}); // Offset 4 is of another epoch there.
+    }
+
     void aReplicaThatHandedOverAfterAnUncleanElectionFollowsItsSuccessor() {
         Follower f;
         for (const char* value : {"one", "two", "three"})
