@@ -31,13 +31,15 @@ struct CostlyList {
     std::uint64_t entryBytes;
 };
 
-/// Lists whose entries take more than kListEntryBytes. broker_request_cost_test reports a list that is missing here.
+/// Lists whose entries take more than kListEntryBytes, or much less. broker_request_cost_test reports a weight that is
+/// too low.
 constexpr auto kCostlyLists = [] {
     using enum protocol::ApiKey;
     return std::to_array<CostlyList>({{Produce, "topic_data", 1024},
                                       {Produce, "partition_data", 1536},
                                       {Fetch, "partitions", 1536},
                                       {OffsetCommit, "partitions", 1280},
+                                      {OffsetFetch, "partition_indexes", 96},
                                       {LeaveGroup, "members", 1280},
                                       {DescribeGroups, "groups", 768},
                                       {CreateTopics, "topics", 5632},
