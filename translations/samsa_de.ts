@@ -5272,8 +5272,12 @@
     <translation>der Snapshot „%1“ ist beschädigt oder stammt von einem neueren Samsa; löschen Sie ihn oder wählen Sie einen anderen</translation></message>
   <message><source>the snapshot has no metadata log</source>
     <translation>der Snapshot hat kein Metadaten-Log</translation></message>
-  <message><source>the snapshot is damaged: %1 is missing or has changed; delete it or choose another</source>
-    <translation>der Snapshot ist beschädigt: %1 fehlt oder wurde verändert; löschen Sie ihn oder wählen Sie einen anderen</translation></message>
+  <message><source>the snapshot is damaged: %1 is missing, new or changed; choose another snapshot</source>
+    <translation>der Snapshot ist beschädigt: %1 fehlt, ist neu oder wurde verändert; wählen Sie einen anderen Snapshot</translation></message>
+  <message><source>%1 cannot be restored, because the cluster was damaged when it was saved (%2); choose another snapshot</source>
+    <translation>%1 lässt sich nicht wiederherstellen, weil der Cluster beim Speichern beschädigt war (%2); wählen Sie einen anderen Snapshot</translation></message>
+  <message><source>the replicas of %1 differ, and none is in sync; start all brokers, wait until it has a leader, and try again</source>
+    <translation>die Replikate von %1 unterscheiden sich, und keines ist synchron; starten Sie alle Broker, warten Sie, bis die Partition einen Leader hat, und versuchen Sie es erneut</translation></message>
   <message><source>the snapshot is damaged: it lacks records of %1</source>
     <translation>der Snapshot ist beschädigt: Ihm fehlen Records von %1</translation></message>
   <message><source>the snapshot's description cannot be read: %1</source>
@@ -7462,6 +7466,8 @@
     <translation>höchstens 1h ist möglich</translation></message>
   <message><source>it exists; delete it, or choose another tag</source>
     <translation>er existiert bereits; löschen Sie ihn, oder wählen Sie ein anderes Tag</translation></message>
+  <message><source>these partitions had lost their files, and are empty: %1</source>
+    <translation>diese Partitionen hatten ihre Dateien verloren und sind leer: %1</translation></message>
   <message><source>it is not complete on %1</source>
     <translation>es ist auf %1 nicht vollständig</translation></message>
   <message><source>its replicas went from %1 to %2</source>

@@ -5272,8 +5272,12 @@
     <translation>快照“%1”已损坏，或由更新版本的 Samsa 创建；请将其删除或另选一个</translation></message>
   <message><source>the snapshot has no metadata log</source>
     <translation>快照没有元数据日志</translation></message>
-  <message><source>the snapshot is damaged: %1 is missing or has changed; delete it or choose another</source>
-    <translation>快照已损坏：%1 缺失或已被更改；请删除该快照或另选一个</translation></message>
+  <message><source>the snapshot is damaged: %1 is missing, new or changed; choose another snapshot</source>
+    <translation>快照已损坏：%1 缺失、多余或已被更改；请另选一个快照</translation></message>
+  <message><source>%1 cannot be restored, because the cluster was damaged when it was saved (%2); choose another snapshot</source>
+    <translation>无法恢复 %1，因为保存时集群已损坏（%2）；请另选一个快照</translation></message>
+  <message><source>the replicas of %1 differ, and none is in sync; start all brokers, wait until it has a leader, and try again</source>
+    <translation>%1 的各副本不一致，且没有已同步的副本；请启动所有 Broker，等待该分区有 Leader 后重试</translation></message>
   <message><source>the snapshot is damaged: it lacks records of %1</source>
     <translation>快照已损坏：缺少 %1 的记录</translation></message>
   <message><source>the snapshot's description cannot be read: %1</source>
@@ -7462,6 +7466,8 @@
     <translation>最多为 1h</translation></message>
   <message><source>it exists; delete it, or choose another tag</source>
     <translation>它已存在；请将其删除，或选择其他标签</translation></message>
+  <message><source>these partitions had lost their files, and are empty: %1</source>
+    <translation>以下分区的文件已丢失，现在为空：%1</translation></message>
   <message><source>it is not complete on %1</source>
     <translation>在 %1 上不完整</translation></message>
   <message><source>its replicas went from %1 to %2</source>

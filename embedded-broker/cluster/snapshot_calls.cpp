@@ -283,7 +283,8 @@ Result<void> prepareRewind(const SnapshotTarget& target, const Snapshot& snapsho
 template <class T>
 Result<T> orKeepData(Result<T> result) {
     if (!result)
-        result.error().message += ". The cluster keeps its data";
+        result.error().message +=
+            result.error().message.ends_with('.') ? " The cluster keeps its data" : ". The cluster keeps its data";
     return result;
 }
 
@@ -305,9 +306,13 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     if (dryRun)
         return result;
 
-    const auto work = TRY(SnapshotWork::create(target.paths));
-    const auto settled = TRY(orKeepData(settledForm(snapshot, then, work.directory())));
+    // If the disk fills up, the work has to go before the hold ends, or the brokers have no room to start.
     BrokerHold hold(lab, target);
+    const auto work = TRY(SnapshotWork::create(target.paths));
+    std::vector<std::string> emptied;
+    const auto settled = TRY(orKeepData(settledForm(snapshot, then, work.directory(), &emptied)));
+    if (!emptied.empty())
+        result["emptied"] = emptied;
     TRY(hold.take(true));
     TRY(orKeepData(prepareRewind(target, snapshot, settled, work)));
     if (hold.isRunning()) {

@@ -217,8 +217,12 @@ Result<void> syncForCluster(const ClusterFile& file, const std::string& director
     return {};
 }
 
-Result<bool> settleCopy(const ClusterFile& file, const ClusterPaths& copy, const std::string& into) {
-    const Json result = TRY(runSnapshotJob({{"job", "settle"}, {"nodes", nodesForJob(file, copy)}, {"into", into}}));
+Result<bool> settleCopy(const ClusterFile& file, const ClusterPaths& copy, const std::string& into,
+                        std::vector<std::string>* emptied) {
+    const Json result = TRY(runSnapshotJob(
+        {{"job", "settle"}, {"nodes", nodesForJob(file, copy)}, {"into", into}, {"mayEmpty", emptied != nullptr}}));
+    if (emptied != nullptr)
+        *emptied = result.value("emptied", std::vector<std::string>());
     return result.value("dynamicQuorum", false);
 }
 
@@ -228,7 +232,8 @@ Result<void> checkSnapshotFiles(const Snapshot& snapshot, const ClusterFile& the
     return {};
 }
 
-Result<std::string> settledForm(const Snapshot& snapshot, const ClusterFile& then, const std::string& work) {
+Result<std::string> settledForm(const Snapshot& snapshot, const ClusterFile& then, const std::string& work,
+                                std::vector<std::string>* emptied) {
     if (isSettled(snapshot, then))
         return snapshot.paths.directory;
     const ClusterPaths copy{work + "/copy"};
@@ -236,8 +241,16 @@ Result<std::string> settledForm(const Snapshot& snapshot, const ClusterFile& the
     TRY(makeOneDirectory(copy.directory));
     TRY(makeOneDirectory(settled));
     TRY(NodeCopy(snapshot.paths, copy).finish(then));
-    TRY(settleCopy(then, copy, settled));
-    return settled;
+    const auto done = settleCopy(then, copy, settled, emptied);
+    if (done)
+        return settled;
+    const auto& [code, reason] = std::pair(done.error().code, done.error().message);
+    if (code != ErrorCode::Corrupt && code != ErrorCode::Unavailable)
+        return std::unexpected(done.error());
+    // The advice after the semicolon is meant for a cluster that can still be repaired.
+    return fail(code, fmt::format("{} cannot be restored, because the cluster was damaged when it was saved ({}); "
+                                  "choose another snapshot",
+                                  snapshot.tag, reason.substr(0, reason.find(';'))));
 }
 
 Result<void> stageSnapshot(const std::string& settled, const ClusterFile& file, const std::string& work,

@@ -69,14 +69,16 @@ Result<void> writeSnapshotFile(const Snapshot& snapshot);
 Result<void> syncForCluster(const ClusterFile& file, const std::string& directory);
 
 /// Turns the copied directories of nodes in `copy` into logs/ and layout.json in `into`. Returns whether the quorum is
-/// dynamic.
-Result<bool> settleCopy(const ClusterFile& file, const ClusterPaths& copy, const std::string& into);
+/// dynamic. It refuses a partition of which no broker has any files, unless it can name it in `emptied`.
+Result<bool> settleCopy(const ClusterFile& file, const ClusterPaths& copy, const std::string& into,
+                        std::vector<std::string>* emptied = nullptr);
 /// Reads the whole snapshot, and refuses it if a file is missing or has changed. `then` is its clusterOfSnapshot().
 /// Damage in "before-rewind" is found by settledForm() instead.
 Result<void> checkSnapshotFiles(const Snapshot& snapshot, const ClusterFile& then);
 /// Returns the directory that has logs/ and layout.json: the snapshot's own, or one that it makes in `work`. Settling
 /// is deterministic, so every restore gets the same.
-Result<std::string> settledForm(const Snapshot& snapshot, const ClusterFile& then, const std::string& work);
+Result<std::string> settledForm(const Snapshot& snapshot, const ClusterFile& then, const std::string& work,
+                                std::vector<std::string>* emptied = nullptr);
 /// Makes the log directories of the nodes of `file` in `work`/new, from a settledForm(). With `rewound`, the paths of a
 /// cluster whose brokers do not run, counters move past that cluster's, and its marks are raised.
 Result<void> stageSnapshot(const std::string& settled, const ClusterFile& file, const std::string& work,

@@ -64,6 +64,8 @@ Result<void> addChecksums(Disk& disk, const std::string& snapshot, const std::st
     const auto entries = TRY(disk.list(directory));
     for (const auto& entry : entries) {
         const std::string path = fmt::format("{}/{}", directory, entry.name);
+        if (entry.name.starts_with('.'))
+            continue; // File managers leave such files, and brokers ignore them.
         if (entry.directory)
             TRY(addChecksums(disk, snapshot, path, checksums));
         else
@@ -73,9 +75,8 @@ Result<void> addChecksums(Disk& disk, const std::string& snapshot, const std::st
 }
 
 std::unexpected<Error> changedSnapshotFile(std::string_view name) {
-    return fail(
-        ErrorCode::Corrupt,
-        fmt::format("the snapshot is damaged: {} is missing or has changed; delete it or choose another", name));
+    return fail(ErrorCode::Corrupt,
+                fmt::format("the snapshot is damaged: {} is missing, new or changed; choose another snapshot", name));
 }
 
 /// Earlier versions wrote no checksums, so only the batches and the end offsets can be checked.
@@ -85,7 +86,8 @@ Result<void> checkWithoutChecksums(Disk& disk, const std::string& snapshot) {
                                     fmt::format("logs{}", kMetadataDirectory)})
         if (!disk.exists(fmt::format("{}/{}", snapshot, name)))
             return changedSnapshotFile(name);
-    TRY(readStoredMetadata(disk, logs + kMetadataDirectory, false));
+    if (!readStoredMetadata(disk, logs + kMetadataDirectory, false))
+        return changedSnapshotFile(fmt::format("logs{}", kMetadataDirectory));
     auto offsets = StoredOffsets::read(disk, logs);
     for (const auto& [partition, end] : offsets.ends) {
         const std::string name = "logs/" + storage::directoryName(partition);
@@ -132,9 +134,15 @@ Result<Json> checkSnapshot(const Json& job, const SnapshotSeams& seams) {
         Json::parse(TRY(readWholeFile(disk, snapshot + kChecksumsFile, kChecksumsBytesMax)), nullptr, false);
     if (!checksums.is_object())
         return changedSnapshotFile("checksums.json");
+    Json found = Json::object();
+    if (disk.exists(snapshot + "/logs"))
+        TRY(addChecksums(disk, snapshot, snapshot + "/logs", found));
+    for (const auto& [name, actual] : found.items())
+        if (checksums.value(name, Json()) != actual)
+            return changedSnapshotFile(name);
     for (const auto& [name, expected] : checksums.items()) {
         const std::string path = fmt::format("{}/{}", snapshot, name);
-        if (!disk.exists(path) || TRY(checksumOfFile(disk, path)) != expected)
+        if (!found.contains(name) && (!disk.exists(path) || TRY(checksumOfFile(disk, path)) != expected))
             return changedSnapshotFile(name);
     }
     return Json::object();

@@ -121,6 +121,17 @@ const RecoveredReplica* takeFurthestReplica(std::vector<const RecoveredReplica*>
     return best;
 }
 
+/// A replica that was not in sync can have a later epoch than the last one that was, and still lack committed records.
+/// Only the running brokers can compare their logs.
+bool mayHaveForked(const std::vector<const RecoveredReplica*>& replicas, const metadata::PartitionState& state) {
+    return std::ranges::any_of(replicas, [&](const RecoveredReplica* last) {
+        return std::ranges::count(state.lastKnownElr, last->node) > 0 && last->position.end > last->position.start &&
+               std::ranges::any_of(replicas, [last](const RecoveredReplica* other) {
+                   return other->position.epoch > last->position.epoch;
+               });
+    });
+}
+
 /// Every in-sync or eligible replica had all committed records, so the one that is ahead of the others has them,
 /// unless its files are damaged. A restore would copy that damage to all replicas.
 Result<const RecoveredReplica*> bestReplica(Disk& disk, RecoveredCluster& cluster, const TopicPartition& partition,
@@ -132,6 +143,11 @@ Result<const RecoveredReplica*> bestReplica(Disk& disk, RecoveredCluster& cluste
     const auto isComplete = [&state](const RecoveredReplica* one) { return hadAllCommittedRecords(state, one->node); };
     if (std::ranges::any_of(candidates, isComplete))
         std::erase_if(candidates, std::not_fn(isComplete));
+    else if (mayHaveForked(candidates, state))
+        return fail(ErrorCode::Unavailable,
+                    fmt::format("the replicas of {} differ, and none is in sync; start all brokers, wait until it has "
+                                "a leader, and try again",
+                                storage::directoryName(partition)));
     const auto* best = takeFurthestReplica(candidates, state.leader);
     auto health = best == nullptr ? ReplicaHealth::Whole : checkReplica(disk, cluster, partition, *best);
     while (health != ReplicaHealth::Whole && !candidates.empty()) {
@@ -255,6 +271,7 @@ Result<Json> settleSnapshot(const Json& job, const SnapshotSeams& seams) {
     const std::string logs = into + "/logs";
     TRY(disk.createDirectories(logs));
     StoredOffsets offsets;
+    Json emptied = Json::array();
     for (const auto& [name, topic] : cluster.metadata.image->topics()) {
         for (std::size_t index = 0; index < topic->partitions.size(); ++index) {
             const TopicPartition partition{name, static_cast<PartitionIndex>(index)};
@@ -263,9 +280,13 @@ Result<Json> settleSnapshot(const Json& job, const SnapshotSeams& seams) {
             if (unreadable && state.hasReplica(unreadable->id) &&
                 (best == nullptr || !hadAllCommittedRecords(state, best->node)))
                 return std::unexpected(unreadable->why);
-            TRY(checkPartitionIsPresent(cluster, partition, topic->id, state));
+            const auto present = checkPartitionIsPresent(cluster, partition, topic->id, state);
+            if (!present && (best != nullptr || !job.value("mayEmpty", false)))
+                return std::unexpected(present.error());
+            if (!present)
+                emptied.push_back(storage::directoryName(partition));
             if (best == nullptr)
-                continue; // It was just created. A restore makes it an empty log.
+                continue; // A restore makes it an empty log.
             const std::string directory = '/' + storage::directoryName(partition);
             TRY(disk.rename(best->logDirectory + directory, logs + directory));
             TRY(disk.removeTree(logs + directory + "/samsa.moved"));
@@ -280,7 +301,7 @@ Result<Json> settleSnapshot(const Json& job, const SnapshotSeams& seams) {
     TRY(offsets.write(disk, logs, -1));
     TRY(writeFileAtomically(disk, into + "/layout.json", control::toText(cluster.layout) + '\n'));
     TRY(writeSnapshotChecksums(disk, into));
-    return Json{{"dynamicQuorum", !cluster.metadata.voters.empty()}};
+    return Json{{"dynamicQuorum", !cluster.metadata.voters.empty()}, {"emptied", emptied}};
 }
 
 std::string runSnapshotJob(std::string_view job, const SnapshotSeams& seams) {

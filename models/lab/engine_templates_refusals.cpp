@@ -169,8 +169,16 @@ std::span<const EngineTemplate> refusalTemplates() {
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "the snapshot is damaged: it lacks records of %1")}, {Word}},
         {Refusal,
          {QT_TRANSLATE_NOOP("Engine",
-                            "the snapshot is damaged: %1 is missing or has changed; delete it or choose another")},
+                            "the snapshot is damaged: %1 is missing, new or changed; choose another snapshot")},
          {Name}},
+        {Refusal,
+         {QT_TRANSLATE_NOOP("Engine", "%1 cannot be restored, because the cluster was damaged when it was saved (%2); "
+                                      "choose another snapshot")},
+         {Word, Reason}},
+        {Refusal,
+         {QT_TRANSLATE_NOOP("Engine", "the replicas of %1 differ, and none is in sync; start all brokers, wait until "
+                                      "it has a leader, and try again")},
+         {Word}},
         {Refusal,
          {QT_TRANSLATE_NOOP(
              "Engine", "every in-sync replica of %1 is damaged; delete the topic, or rewind to an earlier snapshot")},

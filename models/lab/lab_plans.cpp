@@ -334,6 +334,9 @@ QString outcomeOf(const LabAction& action, const QJsonObject& result) {
                          .arg(format::bytes(result[u"bytesBefore"].toInteger()),
                               format::bytes(result[u"bytesAfter"].toInteger())));
     }
+    if (const auto emptied = result[u"emptied"].toVariant().toStringList(); !emptied.isEmpty())
+        parts.append(LabText::tr("these partitions had lost their files, and are empty: %1")
+                         .arg(QLocale().createSeparatedList(emptied)));
     QStringList clients;
     for (const QJsonValue client : result[u"restart"].toArray())
         clients.append(translated(Phrase::RestartedClient, client[u"client"].toString()));

@@ -15,7 +15,7 @@
 #include "embedded-broker/protocol/messages/share_fetch_response.h"
 #include "embedded-broker/protocol/messages/share_group_heartbeat_request.h"
 #include "embedded-broker/protocol/messages/share_group_heartbeat_response.h"
-#include "tests/embedded-broker/lab/lab_rig.h"
+#include "tests/embedded-broker/lab/snapshot_rig.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/test_registry.h"
 
@@ -29,31 +29,8 @@
 #include <sys/wait.h>
 #include <thread>
 
-class SnapshotTest : public QObject {
+class SnapshotTest : public QObject, tests::SnapshotRig {
     Q_OBJECT
-
-    using Action = broker::cluster::Action;
-    using ErrorCode = broker::ErrorCode;
-    using KafkaError = broker::protocol::KafkaError;
-
-    std::unique_ptr<tests::LabRig> m_rig;
-    int m_topics = 0;
-    broker::TopicPartition m_tp;
-
-    broker::Result<nlohmann::json> snapshot(const std::string& tag) { return m_rig->call("snapshot", {{"tag", tag}}); }
-    broker::Result<nlohmann::json> rewind(const std::string& tag) { return m_rig->call("rewind", {{"tag", tag}}); }
-    broker::Result<broker::Offset> write(const std::string& value) {
-        return m_rig->client().produce(m_tp, {.values = {value}});
-    }
-    std::string values() { return m_rig->client().readValues(m_tp).value_or("unreadable"); }
-    [[nodiscard]] broker::cluster::ClusterPaths paths() const { return broker::cluster::pathsOf(m_rig->name()); }
-    bool waitUntilServing() {
-        return tests::labWaitFor(
-            [this] { return m_rig->status().value_or(broker::cluster::ClusterStatus()).serving(); });
-    }
-    static std::string refusal(const broker::Result<nlohmann::json>& result) {
-        return result ? "accepted" : result.error().message;
-    }
 
     static std::map<std::string, std::size_t> hashesBelow(const std::string& directory) {
         std::map<std::string, std::size_t> hashes;
@@ -62,16 +39,6 @@ class SnapshotTest : public QObject {
                 std::hash<std::string>()(broker::cluster::readFile(entry.path(), 1U << 30).value_or(""));
         return hashes;
     }
-
-    /// Flips one bit where the file has `text`, or flips it back. Returns the text that is there afterwards.
-    static std::string flipBit(const std::string& path, std::string text) {
-        const auto at = broker::cluster::readFile(path, 1U << 20).value_or("").find(text);
-        text.front() = static_cast<char>(text.front() ^ 1);
-        std::fstream(path, std::ios::binary | std::ios::in | std::ios::out).seekp(static_cast<std::streamoff>(at))
-            << text;
-        return text;
-    }
-    [[nodiscard]] std::string firstSegment() const { return '/' + m_tp.topic + "-0/00000000000000000000.log"; }
 
     /// What a consumer that has read records of `epoch` learns about where they end.
     broker::Result<broker::Offset> endOfEpoch(broker::LeaderEpoch epoch) {
@@ -148,15 +115,9 @@ class SnapshotTest : public QObject {
     }
 
 private slots:
-    void initTestCase() {
-        m_rig = std::make_unique<tests::LabRig>(tests::LabOptions{.settings = {{"log.cleaner.backoff.ms", "10"}}});
-        LAB_OK(m_rig->start());
-    }
+    void initTestCase() { startCluster(); }
     void cleanupTestCase() { m_rig.reset(); }
-    void init() {
-        m_tp = {"topic" + std::to_string(++m_topics), 0};
-        LAB_OK(m_rig->client().createTopic(m_tp.topic, {.replicas = {1, 2, 3}}));
-    }
+    void init() { createTopic(); }
 
     void dataGoesBackAndCountersGoForward() {
         auto client = m_rig->client("app");
@@ -349,141 +310,6 @@ private slots:
         QVERIFY(LAB_VALUE(m_rig->status()).serving());
         QCOMPARE(LAB_VALUE(m_rig->client().describe(m_tp)).isr.size(), 3U);
         QCOMPARE(values(), "a,b");
-    }
-
-    void oneDamagedDiskIsNotCopiedToTheOthers() {
-        LAB_OK(write("fragile"));
-        LAB_OK(write("last"));
-        LAB_OK(snapshot("sound"));
-        LAB_OK(m_rig->stop());
-        for (const broker::NodeId node : {1, 2, 3}) {
-            LAB_OK(rewind("sound"));
-            const auto segment = paths().logDirectory(node) + '/' + m_tp.topic + "-0/00000000000000000000.log";
-            auto bytes = LAB_VALUE(broker::cluster::readFile(segment, 1U << 20));
-            bytes.at(bytes.find("fragile")) = 'F';
-            std::ofstream(segment, std::ios::binary) << bytes;
-            const auto tag = "flipped" + std::to_string(node);
-            LAB_OK(snapshot(tag));
-            const auto stored = broker::cluster::snapshotPaths(paths(), tag).directory + "/logs/" + m_tp.topic +
-                                "-0/00000000000000000000.log";
-            QVERIFY(LAB_VALUE(broker::cluster::readFile(stored, 1U << 20)).contains("fragile"));
-        }
-        LAB_OK(rewind("sound"));
-        LAB_OK(m_rig->start());
-        QCOMPARE(values(), "fragile,last");
-    }
-
-    void aDamagedSnapshotIsRefusedBeforeAnythingChanges() {
-        LAB_OK(write("fragile"));
-        LAB_OK(snapshot("flipped"));
-        LAB_OK(write("later"));
-        const auto pid = LAB_VALUE(m_rig->status()).nodes.at(0).pid;
-        const auto directory = broker::cluster::snapshotPaths(paths(), "flipped").directory;
-        const auto isRefused = [this](const std::string& file) {
-            const nlohmann::json fork{{"tag", "flipped"}, {"name", "new"}, {"dryRun", true}};
-            return refusal(rewind("flipped")).contains(file) && refusal(m_rig->call("fork", fork)).contains(file);
-        };
-        const std::map<std::string, std::string> places{{"logs" + firstSegment(), "fragile"},
-                                                        {"logs/recovery-point-offset-checkpoint", m_tp.topic},
-                                                        {"layout.json", "partitions"}};
-        for (const auto& [file, text] : places) {
-            const auto path = std::filesystem::path(directory) / file;
-            const auto flipped = flipBit(path, text);
-            QVERIFY2(isRefused(file), file.c_str());
-            flipBit(path, flipped);
-        }
-
-        // Earlier versions wrote no checksums.
-        QVERIFY(std::filesystem::remove(directory + "/checksums.json"));
-        const auto segment = directory + "/logs" + firstSegment();
-        const auto bytes = LAB_VALUE(broker::cluster::readFile(segment, 1U << 20));
-        flipBit(segment, "fragile");
-        QVERIFY(isRefused(m_tp.topic));
-        std::filesystem::resize_file(segment, 0);
-        QVERIFY(isRefused(m_tp.topic));
-        QCOMPARE(LAB_VALUE(m_rig->status()).nodes.at(0).pid, pid);
-        QCOMPARE(values(), "fragile,later");
-        std::ofstream(segment, std::ios::binary) << bytes;
-        LAB_OK(rewind("flipped"));
-        QCOMPARE(values(), "fragile");
-    }
-
-    void aDamagedLoneReplicaIsNotStored() {
-        m_tp.topic += "-lone";
-        LAB_OK(m_rig->client().createTopic(m_tp.topic, {.settings = {{"min.insync.replicas", "1"}}, .replicas = {3}}));
-        LAB_OK(write("fragile"));
-        LAB_OK(m_rig->act(Action::StopNode, 3));
-        const auto segment = paths().logDirectory(3) + firstSegment();
-        const auto bytes = LAB_VALUE(broker::cluster::readFile(segment, 1U << 20));
-        flipBit(segment, "fragile");
-        const auto flipped = refusal(snapshot("lone"));
-        std::filesystem::resize_file(segment, 0);
-        const auto shortened = refusal(snapshot("lone"));
-        std::ofstream(segment, std::ios::binary) << bytes;
-        LAB_OK(m_rig->act(Action::StartNode, 3));
-        QVERIFY2(flipped.contains(m_tp.topic + "-0 is damaged"), flipped.c_str());
-        QVERIFY2(shortened.contains(m_tp.topic + "-0 is damaged"), shortened.c_str());
-    }
-
-    void aSnapshotIsRefusedWhileDataIsMissing() {
-        m_tp.topic += "-lone";
-        LAB_OK(m_rig->client().createTopic(m_tp.topic, {.settings = {{"min.insync.replicas", "1"}}, .replicas = {3}}));
-        LAB_OK(write("a"));
-        LAB_OK(m_rig->stop());
-        const auto refusalWithout = [this](const std::vector<std::string>& directories) {
-            for (const auto& each : directories)
-                std::filesystem::rename(each, each + "-stray");
-            auto refused = refusal(snapshot("complete"));
-            for (const auto& each : directories)
-                std::filesystem::rename(each + "-stray", each);
-            return refused;
-        };
-        const auto withoutDisk = refusalWithout({paths().logDirectory(3)});
-        const auto withoutLog = refusalWithout({paths().logDirectory(3) + '/' + m_tp.topic + "-0"});
-        const auto withoutMajority = refusalWithout({paths().logDirectory(1), paths().logDirectory(2)});
-        const auto withoutOneCopy = refusalWithout({paths().logDirectory(1)});
-        LAB_OK(m_rig->start());
-        QVERIFY2(withoutDisk.contains("-lone-0 are missing from broker 3"), withoutDisk.c_str());
-        QVERIFY2(withoutLog.contains(m_tp.topic + "-0 are missing from broker 3"), withoutLog.c_str());
-        QVERIFY2(withoutMajority.contains("metadata log is missing or incomplete on brokers 1 and 2"),
-                 withoutMajority.c_str());
-        QCOMPARE(withoutOneCopy, "accepted");
-        LAB_OK(rewind("complete"));
-        QCOMPARE(values(), "a");
-    }
-
-    void aPartitionThatItsBrokerHasNotCreatedYetIsStoredAsEmpty() {
-        m_tp.topic += "-new";
-        LAB_OK(m_rig->client().createTopic(m_tp.topic, {.settings = {{"min.insync.replicas", "1"}}, .replicas = {3}}));
-        LAB_OK(m_rig->act(Action::KillNode, 3));
-        LAB_OK(broker::cluster::removeTree(paths().logDirectory(3) + '/' + m_tp.topic + "-0"));
-        LAB_OK(snapshot("created"));
-        LAB_OK(rewind("created"));
-        QCOMPARE(LAB_VALUE(write("a")), 0);
-    }
-
-    void onlyARewindThatSucceedsHealsCutsAndStartsDeadBrokers() {
-        LAB_OK(write("a"));
-        LAB_OK(snapshot("blocked"));
-        LAB_OK(write("b"));
-        LAB_OK(m_rig->act(Action::KillNode, 3));
-        LAB_OK(m_rig->fault("cut 2 3"));
-        LAB_OK(m_rig->fault("disk 3 full"));
-        const auto faults = [this] { return m_rig->call("faults").value_or(nlohmann::json())["faults"].size(); };
-        // A rewind writes this file after it has stopped the brokers.
-        const auto obstacle = paths().directory + '/' + broker::cluster::kRewindMarksFile + ".new";
-        LAB_OK(broker::makeOneDirectory(obstacle));
-        const auto refused = refusal(rewind("blocked"));
-        LAB_OK(broker::cluster::removeTree(obstacle));
-        QVERIFY2(refused.contains("keeps its data"), refused.c_str());
-        QCOMPARE(faults(), 2U);
-        QVERIFY(LAB_VALUE(m_rig->status()).nodes.at(2).state == broker::cluster::NodeState::Killed);
-        QCOMPARE(values(), "a,b");
-
-        LAB_OK(rewind("blocked"));
-        QCOMPARE(faults(), 0U);
-        QVERIFY(LAB_VALUE(m_rig->status()).serving());
-        QCOMPARE(values(), "a");
     }
 
     void aKilledCallerLeavesOldOrNew() {

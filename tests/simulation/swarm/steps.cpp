@@ -295,7 +295,7 @@ bool Steps::snapshot(broker::Random& random) {
     auto taken = simulation::takeSnapshot(nodeFiles(), random, m_nodes.world().wallNow());
     if (taken)
         m_snapshot = {std::move(*taken), m_stage.history, lab.clock};
-    else if (!damage.any())
+    else if (!damage.any() && !taken.error().message.contains("none is in sync"))
         m_stage.fail("snapshot", "a snapshot of undamaged disks failed: " + taken.error().message);
     return taken.has_value();
 }
