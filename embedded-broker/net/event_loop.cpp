@@ -157,7 +157,8 @@ int EventLoop::poll(Duration timeout) {
         const epoll_event& event = events[static_cast<std::size_t>(i)];
         if (event.data.u64 == kWakeupToken)
             continue;
-        const auto found = m_pollables.find(event.data.u64);
+        const std::uint64_t token = event.data.u64; // The struct is packed, so no reference may point into it.
+        const auto found = m_pollables.find(token);
         if (found != m_pollables.end())
             found->second->onEvents(event.events);
     }

@@ -70,17 +70,21 @@ private:
     TimerId m_pause = 0;
 };
 
-/// One connect under way; keeps itself alive until it has answered.
+/// One connect under way. Its network owns it until it has answered.
 class Connector final : public Pollable, public std::enable_shared_from_this<Connector> {
 public:
-    Connector(EventLoop& loop, Duration timeout, std::uint32_t frameBytesMax, Network::OnConnect onConnect)
-        : m_loop(loop), m_timeout(timeout), m_frameBytesMax(frameBytesMax), m_onConnect(std::move(onConnect)) {}
+    Connector(EventLoop& loop, Duration timeout, std::uint32_t frameBytesMax, Network::OnConnect onConnect,
+              const std::shared_ptr<TcpNetwork::Connectors>& owner)
+        : m_loop(loop)
+        , m_timeout(timeout)
+        , m_frameBytesMax(frameBytesMax)
+        , m_onConnect(std::move(onConnect))
+        , m_owner(owner) {}
     ~Connector() override { abandon(); }
     Connector(const Connector&) = delete;
     Connector& operator=(const Connector&) = delete;
 
     void start(const SocketAddress& to) {
-        m_self = shared_from_this();
         m_descriptor = ::socket(to.storage.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
         if (m_descriptor < 0)
             return finishLater(CloseReason::Failed);
@@ -95,7 +99,6 @@ public:
 
     /// The name has no address.
     void refuse() {
-        m_self = shared_from_this();
         finish(CloseReason::Failed);
     }
 
@@ -115,8 +118,8 @@ private:
     }
 
     void finish(std::optional<CloseReason> failure) {
-        const auto keep = std::move(m_self);
-        if (!keep)
+        const auto keep = shared_from_this();
+        if (const auto owner = m_owner.lock(); !owner || owner->erase(keep) == 0)
             return;
         const int descriptor = m_descriptor;
         unwatch();
@@ -161,7 +164,7 @@ private:
     Duration m_timeout;
     std::uint32_t m_frameBytesMax;
     Network::OnConnect m_onConnect;
-    std::shared_ptr<Connector> m_self;
+    std::weak_ptr<TcpNetwork::Connectors> m_owner;
     int m_descriptor = -1;
     bool m_watched = false;
     TimerId m_timer = 0;
@@ -195,7 +198,8 @@ Result<std::unique_ptr<Listener>> TcpNetwork::listen(const Endpoint& at, std::ui
 }
 
 void TcpNetwork::connect(const Endpoint& to, Duration timeout, std::uint32_t frameBytesMax, OnConnect onConnect) {
-    auto connector = std::make_shared<Connector>(m_loop, timeout, frameBytesMax, std::move(onConnect));
+    auto connector = std::make_shared<Connector>(m_loop, timeout, frameBytesMax, std::move(onConnect), m_connectors);
+    m_connectors->insert(connector);
     if (const auto literal = literalAddress(to.host, to.port))
         return connector->start(*literal);
     m_resolver->resolve(to.host, to.port, [connector](Result<SocketAddress> address) {

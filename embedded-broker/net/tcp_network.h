@@ -9,6 +9,7 @@
 #include "embedded-broker/net/event_loop.h"
 
 #include <memory>
+#include <set>
 
 namespace broker::net {
 
@@ -16,6 +17,8 @@ class Resolver;
 
 class TcpNetwork final : public Network {
 public:
+    using Connectors = std::set<std::shared_ptr<Pollable>>;
+
     explicit TcpNetwork(EventLoop& loop);
     ~TcpNetwork() override;
 
@@ -28,6 +31,7 @@ public:
 private:
     EventLoop& m_loop;
     std::unique_ptr<Resolver> m_resolver;
+    std::shared_ptr<Connectors> m_connectors = std::make_shared<Connectors>(); ///< The connects that are under way.
 };
 
 } // namespace broker::net
