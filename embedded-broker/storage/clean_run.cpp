@@ -24,10 +24,14 @@ std::unexpected<Error> cancelledError() {
 
 } // namespace
 
-/// Whole batches of a segment's file, one after another, each with its checksum checked.
+/// Whole batches of a segment's file, one after another, each with its checksum and its offsets checked.
 class CleanRun::Stream {
 public:
-    Stream(std::shared_ptr<File> file, std::uint64_t bytes) : m_file(std::move(file)), m_bytes(bytes) {}
+    Stream(std::shared_ptr<File> file, std::uint64_t bytes, Offset base, Offset end)
+        : m_file(std::move(file))
+        , m_bytes(bytes)
+        , m_next(base)
+        , m_end(end) {}
 
     /// Nothing at the end.
     Result<std::optional<RecordBatchView>> next() {
@@ -41,6 +45,10 @@ public:
         const auto batch = RecordBatchView::parse(rest().first(header->size()));
         if (!batch || !batch->crcValid())
             return bad();
+        // No checksum covers the offset, and a wrong one would let an old value replace the newer ones of its key.
+        if (batch->baseOffset() < m_next || batch->baseOffset() >= m_end || batch->lastOffset() >= m_end)
+            return bad();
+        m_next = batch->nextOffset();
         m_position += header->size();
         return std::optional(*batch);
     }
@@ -63,6 +71,8 @@ private:
 
     std::shared_ptr<File> m_file;
     std::uint64_t m_bytes;
+    Offset m_next;
+    Offset m_end;
     std::uint64_t m_position = 0;
     std::vector<std::byte> m_chunk;
     std::uint64_t m_chunkAt = 0;
@@ -92,7 +102,7 @@ std::string CleanRun::pathOf(Offset base, std::string_view suffix) const {
 Result<std::unique_ptr<CleanRun::Stream>> CleanRun::openPart(std::size_t part) {
     const auto& from = m_input.parts[part];
     auto file = TRY(m_disk.open(pathOf(from.base, ".log"), OpenMode::Read));
-    return std::make_unique<Stream>(std::move(file), from.bytes);
+    return std::make_unique<Stream>(std::move(file), from.bytes, from.base, from.end);
 }
 
 // --- the map --------------------------------------------------------------------------------------------------------

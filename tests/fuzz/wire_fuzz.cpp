@@ -132,8 +132,11 @@ bool parseBatches(std::string_view input) {
         storage::BatchCheck check(Slice::copy(batch->bytes()), storage::RecordRules::of({}, kNow));
         for (int step = 0; step < 100 && !check.done(); ++step)
             check.run(4096);
-        if (check.done() && !check.verdict().failure)
-            require(accepted, "the records of a batch that a broker accepts can be read");
+        if (!check.done() || check.verdict().failure)
+            continue;
+        const Slice& renumbered = check.verdict().renumbered;
+        const auto stored = renumbered.empty() ? *batch : RecordBatchView::parse(renumbered.bytes()).value();
+        require(forEachRecord(stored, show).has_value(), "the records of a batch that a broker stores can be read");
     }
     return accepted;
 }

@@ -349,7 +349,13 @@ private slots:
         COMPARE_LINES(*log, {"0-1[]: 1=a:2"});
     }
 
+    void aDamagedBatchStopsOnlyItsLog_data() {
+        QTest::addColumn<int>("byte");
+        QTest::newRow("a value") << 67;
+        QTest::newRow("the first offset") << 6;
+    }
     void aDamagedBatchStopsOnlyItsLog() {
+        QFETCH(int, byte);
         CompactionRig rig;
         rig.config.compact = false;
         QVERIFY(rig.open());
@@ -364,7 +370,7 @@ private slots:
         rig.settle();
         const std::string path = "/data/1/bad-0/00000000000000000000.log";
         auto content = rig.disk.content(path).value();
-        content[content.size() - 3] ^= 1;
+        content[byte] ^= 1;
         rig.disk.setContent(path, content);
         rig.config.compact = true;
         for (const auto* topic : {"bad", "good"})
