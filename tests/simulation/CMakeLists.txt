@@ -40,6 +40,7 @@ set(cases
   retention_before_the_metadata
   retry_across_a_jump
   snapshot_while_replacing_a_voter
+  stale_epoch_of_an_emptied_log
   transaction_across_a_jump
   truncation_at_an_index_entry
   voters_after_a_rewind
