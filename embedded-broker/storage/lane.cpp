@@ -46,6 +46,12 @@ void LogRoot::forgetSoon(TopicPartition tp) {
 }
 
 Result<void> LogRoot::forget(const TopicPartition& tp) {
+    auto result = cleaned.forget(tp);
+    TRY(forgetProgress(tp));
+    return result;
+}
+
+Result<void> LogRoot::forgetProgress(const TopicPartition& tp) {
     // One at a time: a partition that is taken along must be gone before its own lane lets a namesake begin.
     const std::lock_guard forgetting(m_forgetting);
     std::vector<TopicPartition> partitions;
@@ -54,8 +60,7 @@ Result<void> LogRoot::forget(const TopicPartition& tp) {
         partitions.swap(m_deleted);
     }
     partitions.push_back(tp);
-    // The others keep their clean offsets: a start after a crash would take their gaps for damage.
-    Result<void> result = cleaned.forget(tp);
+    Result<void> result;
     for (auto* checkpoint : {&recoveryPoints, &highWatermarks, &logStarts})
         if (auto forgotten = checkpoint->forget(partitions); result)
             result = std::move(forgotten);
@@ -265,7 +270,7 @@ void Lane::removeFiles() {
 Result<void> Lane::perform(BarrierOp& op) {
     if (op.retiring) {
         // What was committed in it is not missed when a crash comes between this and the directory's end.
-        TRY(m_root.forget(op.tp));
+        TRY(m_root.forgetProgress(op.tp));
     } else if (op.journal != nullptr) {
         TRY(syncAll());
     }
@@ -286,12 +291,12 @@ Result<void> Lane::perform(BarrierOp& op) {
 Result<void> Lane::perform(RetireOp& op) {
     m_dirty.clear();
     m_directoryDirty = false;
-    TRY(m_root.forget(op.tp));
+    TRY(m_root.forgetProgress(op.tp));
     if (auto renamed = m_disk.rename(m_directory, op.newDirectory); !renamed && renamed.error().code != ErrorCode::NotFound)
         return renamed;
     TRY(m_disk.syncDirectory(m_root.path));
     m_rootDirty = false;
-    return {};
+    return m_root.cleaned.forget(op.tp);
 }
 
 /// A start takes a .swap behind any .cleaned for a half-made one, as Kafka does: none may lie about from a partition of the same name.

@@ -121,6 +121,9 @@ struct LogRoot {
     LogRoot(Disk& disk, std::string directory, std::uint64_t journalBytes);
     /// Takes a partition out of all checkpoints: another one of the same name must not inherit them. Blocking.
     Result<void> forget(const TopicPartition& tp);
+    /// The same, but keeps the clean offset. While a log's directory has its name, only that offset tells a start after
+    /// a crash that the gaps in the log are no damage.
+    Result<void> forgetProgress(const TopicPartition& tp);
     /// The next forget() takes this one along, so that a topic of thousands of partitions does not cost as many
     /// rewrites of each checkpoint. Never waits for the disk.
     void forgetSoon(TopicPartition tp);

@@ -80,6 +80,15 @@ Result<void> LogManager::Impl::open() {
     const auto journaled = TRY(recoverJournals());
     TRY(loadLogs(journaled));
     findMissingLogs();
+    for (const auto& root : m_roots) {
+        // A crash may have come between a log's removal and that of its clean offset. No namesake may inherit it.
+        std::vector<TopicPartition> gone;
+        for (const auto& [tp, offset] : m_checkpoints.at(root.get()).cleaned)
+            if (!m_logs.contains(tp))
+                gone.push_back(tp);
+        if (const auto forgotten = root->cleaned.forget(gone); !forgotten)
+            log::warning("storage", "{}", forgotten.error().message);
+    }
     if (m_damaged) {
         // For good: who asks again after the next crash must hear the same, until the next registration has been
         // remembered.

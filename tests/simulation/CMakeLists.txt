@@ -37,6 +37,7 @@ set(cases
   observer_with_an_unknown_leader
   power_cut_after_a_creation
   power_cut_after_retention
+  power_cut_while_removing_a_compacted_log
   retention_before_the_metadata
   retry_across_a_jump
   snapshot_while_replacing_a_voter
