@@ -7356,6 +7356,8 @@
     <translation>Snapshot %1 erstellen</translation></message>
   <message><source>Taken</source>
     <translation>Erstellt</translation></message>
+  <message><source>Unreadable</source>
+    <translation>Unlesbar</translation></message>
   <message><source>The active segments are closed, and the dirty ratio is ignored.</source>
     <translation>Die aktiven Segmente werden geschlossen, und die Dirty Ratio wird ignoriert.</translation></message>
   <message><source>The broker whose files are read.</source>

@@ -7356,6 +7356,8 @@
     <translation>创建快照 %1</translation></message>
   <message><source>Taken</source>
     <translation>创建时间</translation></message>
+  <message><source>Unreadable</source>
+    <translation>无法读取</translation></message>
   <message><source>The active segments are closed, and the dirty ratio is ignored.</source>
     <translation>活动日志段将被关闭，并忽略脏数据比例。</translation></message>
   <message><source>The broker whose files are read.</source>

@@ -114,8 +114,11 @@ Result<Json> takeSnapshotCall(LabClient& lab, const Json& arguments) {
     const auto tag = TRY(textArgument(arguments, "tag"));
     auto target = TRY(snapshotTarget(lab));
     TRY(checkSnapshotsPossible(target.file));
-    const auto lock = TRY(lockSnapshots(target.paths, false));
+    const bool dryRun = arguments.value("dryRun", false);
+    const auto lock = TRY(lockSnapshots(target.paths, dryRun));
     TRY(checkNewTag(target, tag));
+    if (dryRun)
+        return Json::object();
     const auto work = TRY(SnapshotWork::create(target.paths));
     const ClusterPaths copy{work.directory() + "/copy"};
     Snapshot snapshot{.tag = tag, .paths = {work.directory() + "/snapshot"}};

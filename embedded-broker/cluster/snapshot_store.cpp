@@ -41,7 +41,7 @@ Snapshot readSnapshotFile(const ClusterPaths& cluster, const std::string& tag) {
         snapshot.atMs = file.at("atMs").get<WallMs>();
         snapshot.bytes = file.at("bytes").get<std::uint64_t>();
         snapshot.dynamicQuorum = file.value("dynamicQuorum", false);
-        snapshot.damaged = file.at("version") != kSnapshotFileVersion;
+        snapshot.damaged = file.at("version") != kSnapshotFileVersion || !loadCluster(snapshot.paths, tag);
     } catch (const Json::exception&) {
         snapshot.damaged = true;
     }

@@ -26,7 +26,7 @@ struct Snapshot {
     WallMs atMs = 0;
     std::uint64_t bytes = 0;
     bool dynamicQuorum = false;
-    bool damaged = false; ///< Its snapshot.json cannot be read. It can only be deleted.
+    bool damaged = false; ///< Its snapshot.json or cluster.json cannot be read. It can only be deleted.
 };
 
 [[nodiscard]] std::string snapshotsDirectory(const ClusterPaths& cluster);

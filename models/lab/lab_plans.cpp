@@ -135,6 +135,7 @@ Result<Plan> planSnapshot(const LabAction& action) {
     if (action.kind == LabAction::Kind::Snapshot) {
         if (existing.isObject())
             return fail(ErrorCode::AlreadyExists, what, LabText::tr("it exists; delete it, or choose another tag"));
+        TRY(callLab(action.cluster, u"snapshot"_s, {{u"tag"_s, tag}, {u"dryRun"_s, true}}));
         plan.title = LabText::tr("Take the snapshot %1").arg(tag);
         plan.action = LabText::tr("Take snapshot");
         plan.doneText = LabText::tr("Took the snapshot %1").arg(tag);

@@ -327,7 +327,8 @@ Result<Answer> querySnapshots(const Arguments&, const Context& context) {
     return Answer{{labSection(u"snapshots"_s, LabText::tr("Snapshots"), result[u"snapshots"],
                               {{"tag", LabText::tr("Tag")},
                                {"atMs", LabText::tr("Taken"), LabColumn::Time},
-                               {"bytes", LabText::tr("Size"), LabColumn::Bytes}},
+                               {"bytes", LabText::tr("Size"), LabColumn::Bytes},
+                               {"damaged", LabText::tr("Unreadable"), LabColumn::Flag}},
                               LabText::tr("The cluster has no snapshots."))}};
 }
 

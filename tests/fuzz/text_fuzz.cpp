@@ -119,6 +119,8 @@ bool parseClusterFile(std::string_view input) {
         for (const auto& node : file->nodes)
             (void)cluster::nodeProperties(*file, node, paths);
     }
+    static const bool saved = cluster::saveCluster(cluster::snapshotPaths(paths, "tag"), plannedCluster()).has_value();
+    require(saved, "a snapshot's cluster.json can be written");
     const auto snapshot = cluster::findSnapshot(paths, "dev", "tag");
     return file || (snapshot && !snapshot->damaged);
 }

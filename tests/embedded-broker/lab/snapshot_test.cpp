@@ -388,6 +388,8 @@ private slots:
             QVERIFY(refusal(snapshot(tag)).contains("not a valid tag"));
         QVERIFY(refusal(snapshot("before-rewind")).contains("choose another"));
         QVERIFY(refusal(m_rig->call("snapshot")).contains("needs 'tag'"));
+        QVERIFY(refusal(m_rig->call("snapshot", {{"tag", "a/b"}, {"dryRun", true}})).contains("not a valid tag"));
+        LAB_OK(m_rig->call("snapshot", {{"tag", "planned"}, {"dryRun", true}}));
         for (const char* call : {"rewind", "delete-snapshot", "fork"})
             QVERIFY(refusal(m_rig->call(call, {{"tag", ".."}, {"name", "new"}})).contains("it has: taken"));
         QVERIFY(refusal(m_rig->call("fork", {{"tag", "taken"}, {"name", m_rig->name()}})).contains("is taken"));
@@ -403,6 +405,8 @@ private slots:
         QVERIFY(refusal(rewind("damaged")).contains("keeps its data"));
         QCOMPARE(values(), "a");
         QVERIFY(broker::cluster::clusterNames() == names);
+        LAB_OK(broker::cluster::replaceFile(damaged + "/cluster.json", "{"));
+        QVERIFY(LAB_VALUE(m_rig->call("snapshots")).at("snapshots").at(0).value("damaged", false));
         LAB_OK(m_rig->call("delete-snapshot", {{"tag", "damaged"}}));
         QVERIFY(LAB_VALUE(m_rig->call("snapshots")) == before);
     }
