@@ -134,11 +134,6 @@ Result<void> OffsetCheckpoint::store() {
     return stored;
 }
 
-std::uint64_t OffsetCheckpoint::ticket() {
-    const std::lock_guard lock(m_mutex);
-    return m_number;
-}
-
 Result<void> OffsetCheckpoint::write(OffsetMap offsets, std::uint64_t ticket) {
     const std::lock_guard lock(m_mutex);
     std::erase_if(m_changes, [&](const auto& item) { return item.second.number <= ticket; });

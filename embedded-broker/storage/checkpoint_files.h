@@ -49,7 +49,8 @@ public:
     OffsetCheckpoint(Disk& disk, std::string path);
     /// A file that is missing or cannot be read as one counts as empty.
     OffsetMap load();
-    [[nodiscard]] std::uint64_t ticket();
+    /// Does not wait for the mutex, which a job holds while it syncs the file.
+    [[nodiscard]] std::uint64_t ticket() const { return m_number; }
     /// Writes all, with the single changes made since `ticket` on top, when that differs from what the file has.
     Result<void> write(OffsetMap offsets, std::uint64_t ticket);
     /// Changes one partition if `offset` is below (above) what the file says, durably.
@@ -72,7 +73,7 @@ private:
     std::mutex m_mutex;
     OffsetMap m_offsets;
     std::map<TopicPartition, Change> m_changes;
-    std::uint64_t m_number = 0;
+    std::atomic<std::uint64_t> m_number = 0;
     bool m_written = false;
     bool m_stale = false; ///< the last write failed: the file does not say what m_offsets does
 };

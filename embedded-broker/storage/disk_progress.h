@@ -24,6 +24,8 @@ public:
     [[nodiscard]] Offset checkpointable() const { return m_checkpointable; }
     /// A cut or a gap is on its way: only a direct sync makes anything durable.
     [[nodiscard]] bool barrierNeeded() const { return m_barrierNeeded; }
+    /// The log starts anew at another offset, but the disk may still have its old segments, or none.
+    [[nodiscard]] bool emptying() const { return m_emptying; }
     /// The directory is not synced, and no Create entry says that it exists.
     [[nodiscard]] bool createPending() const { return m_createPending; }
     /// Of a journal file: it is needed until the recovery point passes this; -1 = not.
@@ -50,6 +52,7 @@ public:
         m_durable = std::max(m_durable, end);
         m_createPending = false;
         m_barrierNeeded = m_barrierNeeded && !clearsBarrier;
+        m_emptying = m_emptying && !clearsBarrier;
         if (withState)
             m_checkpointable = std::max(m_checkpointable, end);
         forgetPassed();
@@ -68,7 +71,7 @@ public:
     }
     /// Of a cluster that acknowledges from memory.
     void takenForDurable(Offset end) {
-        m_barrierNeeded = false;
+        m_barrierNeeded = m_emptying = false;
         m_durable = end;
     }
     /// What is at or above `offset` is gone; a barrier keeps it from coming back.
@@ -79,6 +82,13 @@ public:
             end = std::min(end, offset);
     }
     void barrier() { m_barrierNeeded = true; }
+    /// Every record is gone, and the log starts anew at `start`.
+    void emptied(Offset start) {
+        foundWritten(start);
+        foundSynced(start);
+        journalForgotten();
+        m_barrierNeeded = m_emptying = true;
+    }
     /// Nobody wants the log's entries any more.
     void journalForgotten() { m_journaledEnd = {-1, -1}; }
     /// Its next entries go to the journal of another log directory.
@@ -99,6 +109,7 @@ private:
     std::array<std::uint64_t, 2> m_journalGeneration{0, 0};
     bool m_createPending = false;
     bool m_barrierNeeded = false;
+    bool m_emptying = false;
 };
 
 } // namespace broker::storage

@@ -400,6 +400,8 @@ void Flusher::laneDone(LogCore& log, Lane::Outcome outcome, std::vector<DiskOp> 
     if (!log.retired)
         log.finishSwap();
     if (job.sync) {
+        if (log.progress.emptying() && job.clearsBarrier && !log.metadataLog())
+            m_context->onFirstCommit();
         log.progress.segmentsSynced(job.end, job.clearsBarrier, job.withState);
         log.relaxClosedSegments();
     }

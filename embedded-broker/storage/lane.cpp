@@ -274,10 +274,12 @@ Result<void> Lane::perform(BarrierOp& op) {
     } else if (op.journal != nullptr) {
         TRY(syncAll());
     }
-    TRY(m_root.recoveryPoints.lower(op.tp, op.recoveryPoint));
-    TRY(m_root.cleaned.lower(op.tp, op.recoveryPoint));
+    const Offset kept = op.emptying ? 0 : op.recoveryPoint;
+    TRY(m_root.recoveryPoints.lower(op.tp, kept));
+    if (!op.retiring)
+        TRY(m_root.cleaned.lower(op.tp, op.recoveryPoint));
     // Otherwise a start after a crash would miss the committed records that a follower has dropped on purpose.
-    TRY(m_root.highWatermarks.lower(op.tp, op.recoveryPoint));
+    TRY(m_root.highWatermarks.lower(op.tp, kept));
     if (op.journal != nullptr) {
         const JournalEntry entry{JournalKind::Fresh, op.key, {}};
         if (auto written = op.journal->append({&entry, 1}); !written) {

@@ -75,6 +75,7 @@ struct BarrierOp {
     Journal* journal = nullptr; ///< the one that may have entries of this partition, if any
     JournalKey key;
     bool retiring = false; ///< all of it goes: nobody needs it synced
+    bool emptying = false; ///< Every segment is removed before a new one is created.
 };
 /// The end of a log: its directory gets another name.
 struct RetireOp {

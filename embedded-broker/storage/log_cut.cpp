@@ -32,8 +32,9 @@ void lowerEnds(LogCore& core, Offset offset) {
     }
 }
 
-void putBarrier(LogCore& core, Offset offset) {
-    core.pending.emplace_back(BarrierOp{core.tp, offset, core.context.flusher.journalWith(core), core.journalKey()});
+void putBarrier(LogCore& core, Offset offset, bool emptying = false) {
+    core.pending.emplace_back(
+        BarrierOp{core.tp, offset, core.context.flusher.journalWith(core), core.journalKey(), false, emptying});
     core.progress.barrier();
 }
 
@@ -175,7 +176,7 @@ Result<void> Log::truncateFullyAndStartAt(Offset offset) {
         return takesNone(core);
     ++core.cuts;
     TRY(core.settleSwapAbove(kNoOffset));
-    putBarrier(core, offset);
+    putBarrier(core, offset, true);
     removeSnapshotsAbove(core, kNoOffset);
     core.dropHot();
     while (!core.segments.empty())
@@ -186,9 +187,7 @@ Result<void> Log::truncateFullyAndStartAt(Offset offset) {
     core.putEpochs();
     lowerEnds(core, 0);
     core.logStart = core.logEnd = core.highWatermark = offset;
-    core.progress.foundWritten(offset);
-    core.progress.foundSynced(offset);
-    core.progress.journalForgotten();
+    core.progress.emptied(offset);
     core.cleanOffset.reset();
     for (auto* job : {&core.laneJob, &core.journalJob, &core.syncJob}) {
         if (job->has_value())

@@ -209,9 +209,9 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInpu
     bool whole = true;
     for (; at != core.segments.end(); ++at) {
         auto& segment = *at->second;
-        // Behind the recovery point a segment starts exactly where the one before ends: that one's tail did not reach
-        // the disk, else.
-        if (!whole || segment.base < expected || (segment.base > expected && segment.base > recoveryPoint)) {
+        // Beyond what was synced or compacted, a gap means that the end of the previous segment did not reach the disk.
+        const Offset synced = std::max(recoveryPoint, core.cleanOffset.value_or(0));
+        if (!whole || segment.base < expected || segment.base > std::max(expected, synced)) {
             whole = false;
             break;
         }

@@ -225,6 +225,8 @@ void LogManager::Impl::collectCheckpoints(LogRoot& root, OffsetMap& recovery, Of
         const auto& core = *log->core();
         if ((core.root != &root && core.nextRoot != &root) || core.metadataLog())
             continue; // the quorum's log is not in them, as with Kafka
+        if (core.progress.emptying())
+            continue; // A crash may leave its old segments, the new one, or none.
         // They come in the order of the maps.
         recovery.emplace_hint(recovery.end(), tp, core.progress.checkpointable());
         // A follower learns of committed records before it has synced them. A crash may take those without any damage.

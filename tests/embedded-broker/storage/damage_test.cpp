@@ -1,5 +1,5 @@
 // Disks that lost something, and a broker that must not claim to have it.
-#include "tests/embedded-broker/storage/storage_rig.h"
+#include "tests/embedded-broker/storage/compaction_rig.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -27,6 +27,43 @@ void fill(StorageRig& rig) {
     for (const auto& log : rig.manager->logs())
         log->setHighWatermark(5);
     rig.advance(seconds(61));
+}
+
+using Change = std::function<void(StorageRig&)>;
+
+/// Cuts the power at each step of a change to a compacted log with gaps. Returns the steps after which the next start
+/// reports damage.
+QList<int> stepsTakenForDamage(const LogManagerOptions& options, const Change& change) {
+    QList<int> steps;
+    for (int step = 0;; ++step) {
+        tests::CompactionRig rig(options);
+        rig.config.segmentBytes = 500;
+        if (!rig.open())
+            return {-1};
+        rig.fillJournal();
+        auto log = rig.create("precious", 0);
+        // Each segment keeps only its first record, and is too large to be joined with the next.
+        for (int segment = 0; segment < 4; ++segment) {
+            rig.append(*log, {.records = {{"kept" + std::to_string(segment), std::string(250, 'v')}}});
+            rig.append(*log, {.records = {{"replaced", "v"}}});
+            rig.roll(*log);
+        }
+        log.reset();
+        rig.compact();
+        rig.advance(seconds(61));
+        // The journal has an entry of this log again.
+        for (const auto& each : rig.manager->logs())
+            rig.append(*each, {.records = {{"last", "v"}}});
+        rig.advance(milliseconds(5));
+        rig.disk.powerOffAfter(static_cast<std::uint64_t>(step));
+        change(rig);
+        rig.advance(milliseconds(200));
+        if (!rig.disk.poweredOff())
+            return steps;
+        rig.powerCut(*makeSeededRandom(static_cast<std::uint64_t>(step)));
+        if (!rig.open() || !rig.manager->shortLogs().empty())
+            steps.append(step);
+    }
 }
 
 } // namespace
@@ -85,6 +122,47 @@ private slots:
         QVERIFY(rig.disk.removeTree("/data/1/precious-0"));
         QVERIFY(rig.open());
         QCOMPARE(rig.manager->shortLogs().size(), std::size_t{1});
+    }
+
+    void aReplicaThatStartsAboveZeroIsMissedAsSoon() {
+        StorageRig rig(withoutJournal());
+        QVERIFY(rig.open());
+        QVERIFY(rig.create("precious", 0)->truncateFullyAndStartAt(500));
+        rig.advance(milliseconds(200));
+        rig.kill();
+        QVERIFY(rig.disk.removeTree("/data/1/precious-0"));
+        QVERIFY(rig.open());
+        QCOMPARE(rig.manager->shortLogs().size(), std::size_t{1});
+    }
+
+    void aPowerCutWhileALogIsRemovedIsNoDamage() {
+        const Change remove = [](StorageRig& rig) { QVERIFY(rig.manager->deleteLog({"precious", 0})); };
+        QCOMPARE(stepsTakenForDamage({}, remove), QList<int>());
+        QCOMPARE(stepsTakenForDamage(withoutJournal(), remove), QList<int>());
+    }
+
+    void aPowerCutWhileALogStartsAnewIsNoDamage() {
+        const Change restart = [](StorageRig& rig) { QVERIFY(rig.log("precious", 0)->truncateFullyAndStartAt(500)); };
+        QCOMPARE(stepsTakenForDamage({}, restart), QList<int>());
+        QCOMPARE(stepsTakenForDamage(withoutJournal(), restart), QList<int>());
+    }
+
+    void theCheckpointClaimsNoStartThatIsNotSynced() {
+        for (const std::size_t firstJob : {0U, 1U}) {
+            StorageRig rig(withoutJournal());
+            QVERIFY(rig.open());
+            const auto log = rig.create("precious", 0);
+            QVERIFY(log->appendAsLeader(makeBatch({.records = 5}), 0));
+            rig.advance(milliseconds(60));
+            log->setHighWatermark(5);
+            QVERIFY(log->truncateFullyAndStartAt(500));
+            rig.scheduler->advance(milliseconds(200));
+            QCOMPARE(rig.pool->busyKeys(), std::size_t{2}); // The log's change and a checkpoint wait for the disk.
+            rig.pool->runOne(firstJob);
+            rig.kill();
+            QVERIFY(rig.open());
+            QVERIFY(rig.manager->shortLogs().empty());
+        }
     }
 
     void theCheckpointClaimsNoRecordsThatAreNotSynced() {
