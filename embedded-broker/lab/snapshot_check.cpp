@@ -64,7 +64,7 @@ Result<void> addChecksums(Disk& disk, const std::string& snapshot, const std::st
     const auto entries = TRY(disk.list(directory));
     for (const auto& entry : entries) {
         const std::string path = fmt::format("{}/{}", directory, entry.name);
-        if (entry.name.starts_with('.'))
+        if (entry.name.starts_with('.') && !(entry.directory && storage::parseDirectoryName(entry.name)))
             continue; // File managers leave such files, and brokers ignore them.
         if (entry.directory)
             TRY(addChecksums(disk, snapshot, path, checksums));

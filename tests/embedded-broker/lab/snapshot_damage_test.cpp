@@ -91,6 +91,15 @@ private slots:
         QCOMPARE(values(), "fragile");
     }
 
+    void aTopicWhoseNameBeginsWithADotIsCheckedToo() {
+        m_tp.topic = ".hidden";
+        LAB_OK(m_rig->client().createTopic(m_tp.topic, {.replicas = {1, 2, 3}}));
+        LAB_OK(write("fragile"));
+        LAB_OK(snapshot("dotted"));
+        flipBit(broker::cluster::snapshotPaths(paths(), "dotted").directory + "/logs" + firstSegment(), "fragile");
+        QVERIFY(refusal(rewind("dotted")).contains(".hidden-0"));
+    }
+
     void aDamagedLoneReplicaIsNotStored() {
         m_tp.topic += "-lone";
         LAB_OK(m_rig->client().createTopic(m_tp.topic, {.settings = {{"min.insync.replicas", "1"}}, .replicas = {3}}));
