@@ -1,6 +1,5 @@
 #include "tests/support/process_cluster.h"
 
-#include <QProcess>
 #include <algorithm>
 #include <arpa/inet.h>
 #include <csignal>
@@ -9,6 +8,7 @@
 #include <poll.h>
 #include <random>
 #include <set>
+#include <spawn.h>
 #include <sstream>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -42,6 +42,12 @@ std::uint16_t freePort() {
 int millisecondsLeft(Clock::time_point deadline) {
     const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(deadline - Clock::now()).count();
     return left > 0 ? static_cast<int>(left) : 0;
+}
+
+std::string contentOf(const std::string& path) {
+    std::stringstream text;
+    text << std::ifstream(path, std::ios::binary).rdbuf();
+    return text.str();
 }
 
 } // namespace
@@ -91,10 +97,7 @@ ProcessCluster::~ProcessCluster() {
 std::string ProcessCluster::directory(int node) const { return m_directory.path().toStdString() + "/node-" + std::to_string(node); }
 
 std::string ProcessCluster::log(int node) const {
-    std::ifstream file(directory(node) + ".log");
-    std::stringstream text;
-    text << file.rdbuf();
-    return text.str();
+    return contentOf(directory(node) + ".log");
 }
 
 std::string ProcessCluster::logs() const {
@@ -196,21 +199,29 @@ void ProcessCluster::killNode(int node) {
 }
 
 ProcessCluster::Output ProcessCluster::run(const std::vector<std::string>& command, const std::string& input, std::chrono::milliseconds deadline) {
-    QProcess process;
-    QStringList arguments;
-    for (std::size_t i = 1; i < command.size(); ++i)
-        arguments << QString::fromStdString(command[i]);
-    process.start(QString::fromStdString(command[0]), arguments);
-    process.write(QByteArray::fromStdString(input));
-    process.closeWriteChannel();
-    Output output;
-    if (process.waitForFinished(static_cast<int>(deadline.count())))
-        output.exitCode = process.exitCode();
-    else
-        process.kill();
-    output.out = process.readAllStandardOutput().toStdString();
-    output.err = process.readAllStandardError().toStdString();
-    return output;
+    // QProcess starts its child with clone(), after which the thread sanitizer fails.
+    const QTemporaryDir folder;
+    const auto path = [&folder](int stream) { return folder.filePath(QString::number(stream)).toStdString(); };
+    std::ofstream(path(STDIN_FILENO), std::ios::binary) << input;
+    posix_spawn_file_actions_t actions;
+    ::posix_spawn_file_actions_init(&actions);
+    for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
+        ::posix_spawn_file_actions_addopen(&actions, stream, path(stream).c_str(), O_RDWR | O_CREAT, 0600);
+    auto words = command;
+    std::vector<char*> arguments(words.size() + 1);
+    std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
+    pid_t pid = 0;
+    const int error = ::posix_spawnp(&pid, arguments[0], &actions, nullptr, arguments.data(), environ);
+    ::posix_spawn_file_actions_destroy(&actions);
+    if (error != 0)
+        return {.exitCode = -1, .out = {}, .err = "could not start " + command[0]};
+
+    int status = 0;
+    for (const auto end = Clock::now() + deadline; ::waitpid(pid, &status, WNOHANG) == 0; ::poll(nullptr, 0, 2))
+        if (Clock::now() > end)
+            ::kill(pid, SIGKILL);
+    return {WIFEXITED(status) ? WEXITSTATUS(status) : -1, contentOf(path(STDOUT_FILENO)),
+            contentOf(path(STDERR_FILENO))};
 }
 
 } // namespace tests
