@@ -266,6 +266,12 @@ private slots:
         QVERIFY2(cost.answer > 0 && cost.peak < 4 * frame.size(), qPrintable(QString::number(cost.peak)));
     }
 
+    /// A monitor asks in one request for the offsets of hundreds of groups, each with all partitions.
+    void theOffsetsOfManyGroupsAreFetchedAtOnce() {
+        const auto shape = shapeCalled("OffsetFetch v1 topics.partition_indexes");
+        QVERIFY(MeasuredNode().send(Role::Broker, requestWith(shape, {.entries = 300'000})).answer > 0);
+    }
+
     void theAllowanceGrowsWithTheCluster() {
         const auto shape = shapeCalled("OffsetForLeaderEpoch v4 topics.partitions");
         const Slice frame = requestWith(shape, {.entries = 133'000});
