@@ -71,8 +71,6 @@ Result<QJsonArray> entitiesOf(const QJsonValue& json) {
 
 QByteArray requestBody(const Statement& statement, qint64 after) {
     QJsonObject body{{u"ksql"_s, statement.text}, {u"streamsProperties"_s, objectOf(statement.session.properties)}};
-    if (!statement.session.variables.isEmpty())
-        body.insert(u"sessionVariables"_s, objectOf(statement.session.variables));
     if (after >= 0)
         body.insert(u"commandSequenceNumber"_s, after);
     return QJsonDocument(body).toJson(QJsonDocument::Compact);

@@ -56,7 +56,7 @@ QString messageWithoutSecrets(QString text, const Statement& statement) {
 QString inverseOf(const Statement& statement, const Catalog& catalog) {
     const QString kind = statement.tokens.value(1);
     const QString name = statement.tokens.value(2);
-    if ((statement.has("CREATE STREAM") || statement.has("CREATE TABLE")) && name != u"IF" && name != u"$")
+    if ((statement.has("CREATE STREAM") || statement.has("CREATE TABLE")) && name != u"IF")
         return u"DROP %1 %2;"_s.arg(kind, quotedName(unquoted(name)));
     const auto query = std::ranges::find(catalog.queries, unquoted(kind), &RunningQuery::id);
     if (query != catalog.queries.end() && statement.has("PAUSE") && query->state == u"RUNNING")
@@ -86,6 +86,11 @@ QString describeDrop(const Statement& statement, const Catalog& catalog, Plan& p
         plan.consequences.append(Text::tr("The topic %1 and its messages stay.").arg(source->topic));
     if (source == nullptr)
         return {};
+    for (const auto& [format, suffix] : {std::pair(source->keyFormat, "-key"_L1), {source->valueFormat, "-value"_L1}})
+        if (safetyOf(statement) == Safety::Destructive &&
+            (format == u"AVRO" || format == u"PROTOBUF" || format == u"JSON_SR"))
+            plan.losses.append(
+                Text::tr("ksqlDB soft-deletes the subject %1 in its schema registry.").arg(source->topic + suffix));
     plan.subject = safetyOf(statement) == Safety::Destructive ? source->topic : name;
     plan.assumptions.append({u"ksql-topic:"_s + name, source->topic,
                              Text::tr("%1 is stored in the topic %2.").arg(name, source->topic),
@@ -142,13 +147,14 @@ Result<Plan> RunStatements::plan(operations::Context& context) const {
     QStringList inverses;
     Session session;
     for (const auto& statement : script) {
-        for (const auto& line : sessionLines(std::exchange(session, statement.session), statement.session))
+        const Session properties{statement.session.properties};
+        for (const auto& line : sessionLines(std::exchange(session, properties), properties))
             plan.lines.append({Text::tr("setting"), {}, line});
         const bool inserts = statement.has("INSERT") && statement.tokens.contains(u"VALUES");
         plan.lines.append({.what = Text::tr("statement %1").arg(inverses.size() + 1),
                            .before = {},
-                           .after = inserts ? statement.text : statement.loggedText(),
-                           .isContent = inserts});
+                           .after = inserts ? statement.text : withoutSecrets(statement.text),
+                           .isContent = inserts || statement.text != statement.written});
         plan.safety = std::max(plan.safety, safetyOf(statement));
         inverses.prepend(inverseOf(statement, catalog));
         if (statement.has("DROP STREAM") || statement.has("DROP TABLE"))
@@ -170,7 +176,8 @@ Result<Plan> RunStatements::plan(operations::Context& context) const {
         plan.undo = RunStatements{TRY(parseScript(inverses.join(u' ')))};
         plan.undoText = Text::tr("Undo runs %1 Topics and their messages stay.").arg(inverses.join(u' '));
     }
-    plan.command = operations::shellLine({u"ksql"_s, u"--execute"_s, loggedScript(script), u"--"_s, client->url()});
+    if (const QString logged = loggedScript(script); !logged.contains(kHidden)) // ksqlDB's shell would run it as it is.
+        plan.command = operations::shellLine({u"ksql"_s, u"--execute"_s, logged, u"--"_s, client->url()});
     return plan;
 }
 

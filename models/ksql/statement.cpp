@@ -68,6 +68,47 @@ std::unexpected<Error> invalidAt(const QString& text, qsizetype at, const QStrin
     return fail(ErrorCode::Invalid, Text::tr("line %1").arg(QStringView(text).first(at).count(u'\n') + 1), why);
 }
 
+/// Replaces each ${name} outside of quoted names. A string keeps references that are not defined, because connectors
+/// have placeholders of the same form, and $${name} in a string stands for ${name}. It stops beyond `sizeMax`.
+QString withValues(const QString& text, const Session& session, qsizetype sizeMax) {
+    static const QRegularExpression reference(u"(\\$?)\\$\\{([A-Za-z_][\\w@]*)\\}"_s);
+    QString result;
+    qsizetype copied = 0;
+    qsizetype token = 0;
+    qsizetype end = 0;
+    for (auto matches = reference.globalMatch(text); matches.hasNext() && result.size() <= sizeMax;) {
+        const auto match = matches.next();
+        while (end <= match.capturedStart())
+            end = tokenEnd(text, token = end);
+        const bool inString = text[token] == u'\'';
+        const bool escaped = match.capturedLength(1) > 0;
+        const auto value = session.variables.constFind(match.captured(2).toUpper());
+        if (isQuote(text[token]) != inString || (escaped ? !inString : value == session.variables.cend()))
+            continue;
+        result += QStringView(text).sliced(copied, match.capturedStart() - copied);
+        result += escaped ? match.captured().sliced(1) : inString ? QString(*value).replace(u'\'', u"''"_s) : *value;
+        copied = match.capturedEnd();
+    }
+    return result + text.sliced(copied);
+}
+
+/// The tokens of one statement. Empty if the value of a variable has made it anything else.
+QStringList tokensOf(const QString& text) {
+    QStringList tokens;
+    for (qsizetype at = 0, end = 0; at < text.size(); at = end) {
+        end = tokenEnd(text, at);
+        if (end < 0)
+            return {};
+        const QString token = text.sliced(at, end - at);
+        if (token.front().isSpace())
+            continue;
+        if (token == u";" || isSpaceOrComment(token))
+            return {};
+        tokens.append(isQuote(token.front()) ? token : token.toUpper());
+    }
+    return tokens;
+}
+
 /// Returns false if the statement is not about the session, or not in a form that can be taken for certain.
 bool takeIntoSession(const Statement& statement, Session& session) {
     const QStringList& tokens = statement.tokens;
@@ -98,6 +139,10 @@ Statement::Kind kindOf(const Statement& statement) {
 
 /// Why the statement cannot follow `script`. Empty if it can.
 QString problemOf(const Statement& statement, const Script& script) {
+    if (statement.tokens.isEmpty())
+        return Text::tr("outside of quotes, the value of a variable must be a name or a literal");
+    if (const qsizetype at = statement.tokens.indexOf(u"$"); at >= 0 && statement.has("{", at + 1))
+        return Text::tr("the variable %1 is not defined. Add a DEFINE before it").arg(statement.tokens.value(at + 2));
     if (statement.has("PRINT"))
         return Text::tr("PRINT is not supported. Open the topic in Messages, or use samsa search");
     if (statement.has("RUN SCRIPT"))
@@ -128,7 +173,7 @@ QStringList Statement::secrets() const {
 QString Statement::loggedText() const {
     if (const qsizetype values = tokens.indexOf(u"VALUES"); has("INSERT") && values > 0)
         return u"INSERT INTO %1 VALUES (%2);"_s.arg(tokens.value(2), kHidden);
-    return withoutSecrets(text);
+    return withoutSecrets(written);
 }
 
 QString withoutSecrets(const QString& text) {
@@ -150,9 +195,9 @@ Result<Script> parseScript(const QString& text, Session session) {
     if (text.size() > kScriptCharactersMax)
         return fail(ErrorCode::Invalid, Text::tr("the script"), Text::tr("it is longer than 4 million characters"));
     Script script;
-    Statement statement;
+    QString written;
     qsizetype begin = 0;
-    qsizetype lastEnd = 0;
+    qsizetype sizeLeft = kScriptCharactersMax;
     for (qsizetype at = 0, end = 0; at <= text.size(); at = end) {
         end = at == text.size() ? at + 1 : tokenEnd(text, at);
         if (end < 0)
@@ -160,23 +205,27 @@ Result<Script> parseScript(const QString& text, Session session) {
                              isQuote(text[at]) ? Text::tr("the quote %1 is not closed").arg(text[at])
                                                : Text::tr("the comment is not closed"));
         const QString token = at == text.size() ? u";"_s : text.sliced(at, end - at);
-        if (isSpaceOrComment(token))
+        if (written.isEmpty() && (isSpaceOrComment(token) || token == u";"))
             continue;
         if (token != u";") {
-            begin = statement.tokens.isEmpty() ? at : begin;
-            lastEnd = end;
-            statement.tokens.append(isQuote(token.front()) ? token : token.toUpper());
+            begin = written.isEmpty() ? at : begin;
+            // The server gets no comment, because it could end one elsewhere: its "--" takes the next line break along.
+            written += isSpaceOrComment(token) && !token.front().isSpace() ? u" "_s : token;
             continue;
         }
-        if (!statement.tokens.isEmpty() && !takeIntoSession(statement, session)) {
-            statement.session = session;
-            if (const QString problem = problemOf(statement, script); !problem.isEmpty())
-                return invalidAt(text, begin, problem);
-            statement.kind = kindOf(statement);
-            statement.text = text.sliced(begin, lastEnd - begin) + u';';
-            script.append(statement);
-        }
-        statement = {};
+        written = written.trimmed();
+        const QString sent = withValues(written, session, sizeLeft);
+        sizeLeft -= sent.size();
+        if (sizeLeft < 0)
+            return invalidAt(text, begin, Text::tr("it is longer than 4 million characters"));
+        Statement statement{.text = sent + u';', .written = std::exchange(written, {}) + u';', .tokens = tokensOf(sent)};
+        if (takeIntoSession(statement, session))
+            continue;
+        statement.session = session;
+        if (const QString problem = problemOf(statement, script); !problem.isEmpty())
+            return invalidAt(text, begin, problem);
+        statement.kind = kindOf(statement);
+        script.append(statement);
     }
     if (script.isEmpty())
         return fail(ErrorCode::Invalid, Text::tr("the script"),

@@ -8,7 +8,7 @@
 
 namespace models::ksql {
 
-/// What SET and DEFINE have said so far. The server forgets both after each request.
+/// What SET and DEFINE have said so far. Properties go with each request, and Samsa replaces variables itself.
 struct Session {
     QMap<QString, QString> properties = {};
     QMap<QString, QString> variables = {};
@@ -22,7 +22,9 @@ struct Statement {
         Change, ///< Everything else, including statements that Samsa does not know.
     };
     Kind kind = Kind::Change;
-    QString text = {}; ///< It ends with a semicolon.
+    /// What the server gets: it has the values of variables, no comments, and a semicolon at its end.
+    QString text = {};
+    QString written = {}; ///< The same with the references to variables.
     /// Keywords and plain names in upper case, quoted names and strings as written, and other characters one by one.
     QStringList tokens = {};
     Session session = {};
@@ -31,7 +33,7 @@ struct Statement {
     [[nodiscard]] bool has(const char* words, qsizetype at = 0) const;
     /// The values of properties whose names suggest a secret.
     [[nodiscard]] QStringList secrets() const;
-    /// The text without secrets, and without the values of INSERT … VALUES, for the audit log.
+    /// The text without secrets, and without the values of variables and of INSERT … VALUES, for the audit log.
     [[nodiscard]] QString loggedText() const;
 };
 
@@ -41,7 +43,8 @@ using Script = QList<Statement>;
 inline constexpr QLatin1String kHidden("'[hidden]'");
 
 /// SET, UNSET, DEFINE and UNDEFINE become the session of the statements that follow. The last semicolon is optional.
-/// Invalid if there is no statement, a quote or comment is not closed, or a SELECT is not the last statement.
+/// Invalid if there is no statement, a quote or comment is not closed, a variable is not defined, or a SELECT is not the
+/// last statement.
 Result<Script> parseScript(const QString& text, Session session = {});
 
 /// Replaces the secrets in any text, even one that is still being typed, by kHidden.

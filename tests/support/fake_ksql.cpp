@@ -88,7 +88,7 @@ struct FakeKsql::Private {
             list.append(QJsonObject{{u"name"_s, name},
                                     {u"topic"_s, name.toLower()},
                                     {u"keyFormat"_s, u"KAFKA"_s},
-                                    {u"valueFormat"_s, u"JSON"_s}});
+                                    {u"valueFormat"_s, u"AVRO"_s}});
         return entity(what.toLower(), {{what.toLower(), list}});
     }
     Reply execute(const QString& sql) {

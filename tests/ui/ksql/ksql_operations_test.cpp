@@ -4,6 +4,7 @@
 
 #include <QJsonDocument>
 #include <QRandomGenerator>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -17,6 +18,19 @@ class KsqlOperationsTest : public QObject {
 
     static QJsonArray rowsOf(const models::operations::Answer& answer, QStringView section = u"rows") {
         return toJson(answer).value(section).toArray();
+    }
+
+    /// The tokens that the server sees, by the lexer rules of SqlBase.g4 in confluentinc/ksql. The character after two
+    /// dashes belongs to the comment, even if it ends the line.
+    static QStringList serverTokens(const QString& text) {
+        static const QRegularExpression token(
+            u"(--.[^\\r\\n]*|/\\*.*?\\*/|\\s)|'(?:[^']|'')*'|\"(?:[^\"]|\"\")*\"|`(?:[^`]|``)*`|(\\w+)|."_s,
+            QRegularExpression::DotMatchesEverythingOption);
+        QStringList tokens;
+        for (const auto& match : token.globalMatch(text))
+            if (!match.hasCaptured(1))
+                tokens.append(match.hasCaptured(2) ? match.captured().toUpper() : match.captured());
+        return tokens;
     }
 
 private slots:
@@ -34,13 +48,15 @@ private slots:
 
     void badScriptsNameTheirLine() {
         for (const char* text : {"SHOW TABLES;\nSELECT 'a", "SHOW TABLES;\n/* a", "\nPRINT orders",
-                                 "SELECT * FROM a;\nDROP STREAM a", "\nINSERT INTO a VALUES ('[hidden]')"})
+                                 "SELECT * FROM a;\nDROP STREAM a", "\nINSERT INTO a VALUES ('[hidden]')",
+                                 "\nDROP STREAM ${a}", "DEFINE a = 'x; DROP STREAM b';\nDESCRIBE ${a}",
+                                 "DEFINE a = '-1';\nSELECT -${a} FROM b"})
             QCOMPARE(parseScript(QString::fromLatin1(text)).error().what, u"line 2"_s);
         QVERIFY(!parseScript(u" -- nothing"_s));
     }
 
-    void everyStatementOfARandomScriptParsesAsItself() {
-        const QStringList pieces = u"SHOW|DROP|a|;|;|'|\"|`|--|/*|*/|\n|\r| |=|password"_s.split(u'|');
+    void theServerReadsEveryStatementOfARandomScriptAsSamsaDoes() {
+        const QStringList pieces = u"SHOW|DROP|a|;|;|'|\"|`|--|/*|*/|\n|\r| |=|password|${v}|-"_s.split(u'|');
         QRandomGenerator random(27);
         int statements = 0;
         for (int round = 0; round < 5000; ++round) {
@@ -48,13 +64,43 @@ private slots:
             for (int count = random.bounded(16); count > 0; --count)
                 text += pieces[random.bounded(pieces.size())];
             QVERIFY(text.contains(u"password") || models::ksql::withoutSecrets(text) == text);
-            for (const auto& statement : parseScript(text).value_or(models::ksql::Script())) {
-                const auto again = parseScript(statement.text);
-                QVERIFY2(again && again->size() == 1 && again->first().tokens == statement.tokens, qPrintable(text));
+            const models::ksql::Session session{{}, {{u"V"_s, pieces[random.bounded(pieces.size())]}}};
+            for (const auto& statement : parseScript(text, session).value_or(models::ksql::Script())) {
+                QVERIFY2(!statement.tokens.contains(u";"), qPrintable(text));
+                QCOMPARE(serverTokens(statement.text), statement.tokens + QStringList{u";"_s});
                 ++statements;
             }
         }
         QVERIFY(statements > 1000);
+    }
+
+    void aBareCommentHidesNothingFromSamsa() {
+        const auto smuggled = parseScript(u"SHOW STREAMS --\n'\n; DROP STREAM ORDERS DELETE TOPIC; --'"_s).value();
+        QVERIFY(!serverTokens(smuggled.first().text).contains(u"DROP"));
+        const auto filtered = parseScript(u"CREATE STREAM eu AS SELECT * FROM orders\n--\nWHERE region = 'EU'"_s);
+        QVERIFY(serverTokens(filtered.value().first().text).contains(u"WHERE"));
+    }
+
+    void variablesReachEveryStatement() {
+        const auto script = parseScript(u"DEFINE env = 'it''s'; DEFINE Id = '${ENV}-1'; DEFINE s = 'orders';"
+                                        "SET 'client.id' = '${id}';"
+                                        "SELECT * FROM ${s} WHERE a = '${id}' AND b = '$${id} ${topic}'"_s)
+                                .value();
+        QCOMPARE(script[0].text, u"SELECT * FROM orders WHERE a = 'it''s-1' AND b = '${id} ${topic}';"_s);
+        QCOMPARE(script[0].session.properties.value(u"client.id"_s), u"it's-1"_s);
+        QVERIFY(!parseScript(u"DEFINE a = 'x';"_s + u"DEFINE a = '${a}${a}';"_s.repeated(60) + u"SHOW TABLES"_s));
+    }
+
+    void aPlanShowsTheValuesOfVariablesAndTheAuditLogDoesNot() {
+        const KsqlRig rig;
+        const auto plan = rig.plan("ksql run", {{"sql", "DEFINE t = 'totals'; DROP TABLE ${t} DELETE TOPIC"}}).value();
+        QCOMPARE(plan.lines.last().after, u"DROP TABLE totals DELETE TOPIC;"_s);
+        QCOMPARE(plan.typeToConfirm, u"totals"_s);
+        QVERIFY(plan.command.isEmpty()); // ksqlDB's shell would run it with the word "hidden".
+        QVERIFY(rig.run("ksql run", {{"sql", "DEFINE v = 'horse'; CREATE STREAM a AS SELECT '${v}' FROM orders"}}));
+        QVERIFY(rig.server.requests().last().value(u"ksql").toString().contains(u"'horse'"));
+        const auto entry = rig.entries().first();
+        QVERIFY(!(entry.after + entry.command + entry.samsaCommand + entry.detail + entry.undo).contains(u"horse"));
     }
 
     void rowsAreTheSameHoweverTheyAreCut() {
@@ -165,6 +211,8 @@ private slots:
         const auto plan = rig.plan("ksql run", {{"sql", "drop table if exists totals delete topic"}}).value();
         QCOMPARE(plan.typeToConfirm, u"totals"_s);
         QVERIFY(!plan.undo && plan.consequences.join(u' ').contains(u"CTAS_TOTALS_1"));
+        // TopicDeleteInjector.java in confluentinc/ksql deletes the subject of each format that uses the registry.
+        QVERIFY(plan.losses.join(u' ').contains(u"totals-value") && !plan.losses.join(u' ').contains(u"totals-key"));
     }
 
     void theSecretsOfAConnectorAreSecretsHereToo() {
