@@ -135,6 +135,10 @@ private:
                     return false;
                 ++m_at;
                 child = m_rules.member(node, name);
+                if (m_rules.wrapsMaskedData(node, name) && peek() != 'n') {
+                    m_obstacle = Obstacle::Embedded;
+                    return false;
+                }
             } else {
                 child = m_rules.element(node, index);
             }

@@ -46,6 +46,8 @@ public:
         return follow(*node, node->m_otherMember, false, false);
     }
     Node* element(Node* node, std::size_t index);
+    /// Whether this member of a CloudEvent holds what a rule for its "data" names, and is not masked as a whole.
+    bool wrapsMaskedData(Node* node, std::string_view name);
     /// For a place that has two names.
     Node* merged(Node* a, Node* b);
 

@@ -27,6 +27,35 @@ void appendLastFour(std::string_view original, std::string& to) {
     to.append(count - kKeptCharacters, '*').append(original.substr(at));
 }
 
+using Moment = Substitutes::Moment;
+
+std::int64_t pseudonymOf(Pseudonyms& pseudonyms, Moment kind, std::int64_t units, int digits) {
+    if (kind == Moment::Date)
+        return pseudonyms.day(units);
+    const auto perSecond = serdes::powerOfTen(digits);
+    const auto fraction = (units % perSecond + perSecond) % perSecond;
+    const auto seconds = units / perSecond - (units % perSecond < 0 ? 1 : 0);
+    std::int64_t made = kind == Moment::Instant ? pseudonyms.instant(seconds) : pseudonyms.secondOfDay(seconds);
+    return __builtin_mul_overflow(made, perSecond, &made) || __builtin_add_overflow(made, fraction, &made) ? 0 : made;
+}
+
+/// How programs print a moment: as its number, or as in ISO 8601 up to the second or the minute, with a T or a space.
+std::vector<std::string> spellingsOf(Moment kind, std::int64_t units, int digits) {
+    std::string text;
+    if (kind == Moment::Date) {
+        serdes::appendDate(text, units);
+        return {std::to_string(units), text};
+    }
+    if (kind == Moment::TimeOfDay)
+        serdes::appendTimeOfDay(text, units, digits);
+    else
+        serdes::appendTimestamp(text, units, digits, true);
+    text = text.substr(0, text.find('.'));
+    std::string spaced = text;
+    std::ranges::replace(spaced, 'T', ' ');
+    return {std::to_string(units), text, spaced, text.substr(0, text.rfind(':')), spaced.substr(0, spaced.rfind(':'))};
+}
+
 } // namespace
 
 bool mayHoldFields(std::string_view text) {
@@ -154,20 +183,22 @@ std::string_view Substitutes::bytes(Method method, std::string_view original, bo
 }
 
 std::int64_t Substitutes::moment(Method method, Moment kind, std::int64_t units, int digits) {
-    if (method != Method::Pseudonym)
-        return 0;
-    if (kind == Moment::Date)
-        return m_pseudonyms.day(units);
-    const auto perSecond = serdes::powerOfTen(digits);
-    const auto fraction = (units % perSecond + perSecond) % perSecond;
-    const auto seconds = units / perSecond - (units % perSecond < 0 ? 1 : 0);
-    std::int64_t made = kind == Moment::Instant ? m_pseudonyms.instant(seconds) : m_pseudonyms.secondOfDay(seconds);
-    return __builtin_mul_overflow(made, perSecond, &made) || __builtin_add_overflow(made, fraction, &made) ? 0 : made;
+    const std::int64_t made = method == Method::Pseudonym ? pseudonymOf(m_pseudonyms, kind, units, digits) : 0;
+    if (m_remembersTexts) {
+        const auto originals = spellingsOf(kind, units, digits);
+        const auto substitutes = spellingsOf(kind, made, digits);
+        for (std::size_t i = 0; i < originals.size(); ++i)
+            remember(originals[i], substitutes[i]);
+    }
+    return made;
 }
 
 std::string_view Substitutes::symbol(Method method, const std::vector<std::string_view>& symbols,
                                      std::string_view original) {
-    return method == Method::Pseudonym ? m_pseudonyms.symbol(symbols, original) : symbols.front();
+    const auto made = method == Method::Pseudonym ? m_pseudonyms.symbol(symbols, original) : symbols.front();
+    if (made != original)
+        remember(original, made);
+    return made;
 }
 
 } // namespace models::masking

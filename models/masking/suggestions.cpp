@@ -6,6 +6,7 @@
 #include "models/serdes/editable.h"
 
 #include <QMap>
+#include <set>
 
 namespace models::masking {
 
@@ -16,6 +17,7 @@ namespace {
 constexpr qsizetype kFieldsMax = 2000;
 constexpr qsizetype kPathDepthMax = 30;
 constexpr std::size_t kExaminedBytesMax = 2000;
+constexpr std::size_t kRepeatedBytesMin = 5; ///< Shorter texts are equal by chance.
 
 /// What the sample says about one field. The counts are of messages.
 struct FieldEvidence {
@@ -24,6 +26,7 @@ struct FieldEvidence {
     Personal byName = Personal::None;
     qint64 present = 0;
     QMap<Personal, qint64> byValue = {};
+    QMap<QString, qint64> repeats = {}; ///< By the field that is masked or looks personal, and has the same text.
     bool hasProse = false; ///< Something personal was only a part of its text.
     qsizetype lastMessage = -1;
     qsizetype lastFinding = -1;
@@ -41,6 +44,7 @@ public:
         ++m_messages;
         m_keyText.clear();
         m_repeatedField.clear();
+        m_fieldsByText.clear();
         const auto view = [](const QByteArray& bytes) {
             return std::string_view(bytes.constData(), static_cast<std::size_t>(bytes.size()));
         };
@@ -57,6 +61,7 @@ public:
         const bool isRead = !record.value || part(u"value"_s, value, {view(*record.value), false, headers});
         if (!m_repeatedField.isEmpty())
             ++m_keyRepeats[m_repeatedField];
+        countRepeats();
         return isRead;
     }
 
@@ -84,6 +89,27 @@ private:
         bool isWhole = false;
         return name.size() > 64 || std::ranges::count_if(name, [](QChar c) { return c.isDigit(); }) > 3 ||
                personalInText(name, isWhole) != Personal::None;
+    }
+
+    void countRepeats() {
+        const auto isPersonal = [this](const QString& field) {
+            return m_fields[field].isMasked || m_fields[field].byName != Personal::None;
+        };
+        for (const auto& fields : std::as_const(m_fieldsByText))
+            if (const auto personal = std::ranges::find_if(fields, isPersonal); personal != fields.end())
+                for (const auto& field : fields)
+                    if (field != *personal)
+                        ++m_fields[field].repeats[*personal];
+    }
+
+    /// Whether the field is a "name" in a group that has an address or an account.
+    [[nodiscard]] bool namesHolder(const QStringList& path) const {
+        return path.last().compare(u"name", Qt::CaseInsensitive) == 0 &&
+               std::ranges::any_of(m_fields, [&path](const FieldEvidence& other) {
+                   const Personal kind = other.byName;
+                   return (kind == Personal::Address || kind == Personal::Iban || kind == Personal::Card) &&
+                          other.path.first(other.path.size() - 1) == path.first(path.size() - 1);
+               });
     }
 
     bool part(const QString& name, const serdes::Decoder& decoder, const serdes::Part& bytes) {
@@ -135,6 +161,8 @@ private:
                 std::ranges::any_of(m_rules, [&path](const Rule& rule) { return covers(rule.field, path); });
         }
         evidence.present += std::exchange(evidence.lastMessage, m_messages) != m_messages ? 1 : 0;
+        if (path[0] == u"value" && !isNumber && text.size() >= kRepeatedBytesMin)
+            m_fieldsByText[QByteArrayView(text).toByteArray()].insert(field);
         if (field == u"key")
             m_keyText = text;
         else if (path[0] == u"value" && text == m_keyText && (m_repeatedField.isEmpty() || evidence.isMasked))
@@ -167,6 +195,13 @@ private:
         if (evidence.byName != Personal::None)
             return Suggestion{{m_topic, field, methodFor(evidence.byName)},
                               Text::tr("Its name suggests %1.").arg(toText(evidence.byName))};
+        if (namesHolder(evidence.path))
+            return Suggestion{{m_topic, field}, Text::tr("Its name suggests %1.").arg(toText(Personal::Name))};
+        for (const auto& [other, count] : evidence.repeats.asKeyValueRange())
+            if (count * 2 > evidence.present)
+                return Suggestion{{m_topic, field},
+                                  Text::tr("It repeats %1 in %2 of %3 sampled messages.")
+                                      .arg(other, format::count(count), format::count(m_messages))};
         for (const auto& rule : m_masks.rules)
             if (rule.field == field && evidence.path.size() > 1)
                 return Suggestion{{m_topic, field, rule.method}, Text::tr("It is masked in %1.").arg(rule.topic)};
@@ -188,6 +223,7 @@ private:
     qsizetype m_messages = 0;
     std::string m_keyText;   ///< Of the current message.
     QString m_repeatedField; ///< The same.
+    QHash<QByteArray, std::set<QString>> m_fieldsByText; ///< The same.
 };
 
 } // namespace

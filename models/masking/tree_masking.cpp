@@ -144,7 +144,7 @@ private:
             Value& item = now.children[i];
             RuleNode* child = isObject ? m_rules.member(&node, item.name) : m_rules.element(&node, i);
             const Schemas inner = child != nullptr ? inside(schemas, now, i) : Schemas();
-            if (!value(item, child, inner))
+            if ((item.kind != Kind::Null && m_rules.wrapsMaskedData(&node, item.name)) || !value(item, child, inner))
                 return false;
             if (child != nullptr && child->method == Method::Remove) {
                 const bool isStructField = connectMember(inner.connect, "field") != nullptr;

@@ -44,6 +44,12 @@ private slots:
         row("JSON in a string", "value.a.b=hide", "{`a`:`{\\`b\\`:1}`}", "withheld");
         row("JSON quoted twice", "value.a.b=hide", "{`a`:`\\`{}\\``}", "withheld");
         row("JSON as base64", "value.a.b=hide", "{`a`:`eyJiIjoxfQ==`}", "withheld");
+        row("a CloudEvent's data as base64", "value.data.b=hide", "{`data_base64`:`H4sIAAAA`}", "withheld");
+        row("all of it", "value.data=hide", "{`data_base64`:`H4sIAAAA`}", "withheld");
+        row("with a rule of its own", "value.data.b=hide value.data_base64=remove", "{`data_base64`:`H4sIAAAA`}", "{}");
+        row("beside a rule", "value.subject=hide", "{`data_base64`:`H4sIAAAA`}", "{`data_base64`:`H4sIAAAA`}");
+        row("in a batch", "value[*].data.b=hide", "[{`data_base64`:`H4sIAAAA`}]", "withheld");
+        row("in Connect's JSON", "value.data.b=hide", "{`schema`:null,`payload`:{`data_base64`:`H4sI`}}", "withheld");
         row("Connect without a schema", "value.a=hide", "{`schema`:null,`payload`:{`a`:`secret`}}",
             "{`schema`:null,`payload`:{`a`:`********`}}");
         row("Connect's payload first", "value.a=hide", "{`payload`:{`a`:`secret`},`schema`:{`type`:`struct`}}",
@@ -168,6 +174,19 @@ private slots:
         const auto topics = MaskingRig(u"value.mail=hide"_s).masker.mask(record).value().headers;
         QCOMPARE(*topics[0].value, "to.********");
         QCOMPARE(*topics[1].value, "ada@mail.test");
+    }
+
+    void headersLoseTheDatesAndSymbolsThatTheyRepeat() {
+        const auto schema =
+            models::serdes::parseAvro(
+                quotedJson("{`type`:`record`,`name`:`R`,`fields`:[{`name`:`d`,`type`:{`type`:`int`,`logicalType`:`date`}},"
+                           "{`name`:`t`,`type`:{`type`:`long`,`logicalType`:`timestamp-millis`}},"
+                           "{`name`:`e`,`type`:{`type`:`enum`,`name`:`E`,`symbols`:[`HEALTHY`,`DIABETIC`]}}]}"))
+                .value();
+        auto record = tests::withValue(framed(QByteArray::fromHex("c801 a0e2bc55 02")));
+        record.headers = {{"trace", "1970-04-11, 1970-01-02T00:53:46.768Z, 1970-01-02 00:53, 89626768, DIABETIC"}};
+        QCOMPARE(*MaskingRig(u"value=hide"_s, schema).masker.mask(record).value().headers[0].value,
+                 "1970-01-01, 1970-01-01T00:00:00.768Z, 1970-01-01 00:00, 0, HEALTHY");
     }
 
     void unknownRulesWithholdEverything() {

@@ -119,6 +119,20 @@ private slots:
                  "value.customer.dateOfBirth value.customer.name value.note=hide value.seen[*].phone"_s);
         QVERIFY2(reasons.contains(u"It holds a phone number in 1 of 10 sampled messages."), qPrintable(reasons));
     }
+
+    void suggestsNamesThatRepeatOrAreBesideAnAddress() {
+        QList<models::client::Record> sample;
+        for (const char* name : {"Ada L", "Bob M", "Eve N"})
+            sample.append(tests::withValue(
+                tests::quotedJson("{`to`:`@`,`customer`:{`name`:`@`},`shipTo`:{`name`:`S`,`street`:`Elm`},"
+                                  "`payment`:{`name`:`P`,`iban`:`x`},`product`:{`name`:`Desk`},`by`:`Ada L`}")
+                    .replace('@', name)));
+        QStringList fields;
+        for (const auto& each : suggestRules(sample, tests::masksOf(u"value.payment.iban"_s), u"orders"_s, {}, {}))
+            fields.append(each.rule.field);
+        QCOMPARE(fields.join(u' '),
+                 u"value.customer.name value.payment.name value.shipTo.name value.shipTo.street value.to"_s);
+    }
 };
 
 SAMSA_TEST(MaskRulesTest)
