@@ -253,6 +253,9 @@ Result<Edit> parseSet(const QString& text) {
 }
 
 Result<void> check(const Edit& edit) {
+    if (edit.text == u"…" || edit.with == u"…")
+        return fail(ErrorCode::Invalid, edit.place,
+                    ReplayEditsText::tr("“…” stands for a value that Samsa does not store. Write the value again."));
     const auto rule = ruleOf(edit);
     return rule ? Result<void>() : std::unexpected(rule.error());
 }

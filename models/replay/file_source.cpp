@@ -13,6 +13,7 @@
 #include <QFileInfo>
 #include <QHash>
 #include <QPromise>
+#include <set>
 #include <algorithm>
 
 namespace models::replay {
@@ -20,6 +21,7 @@ namespace models::replay {
 namespace {
 
 constexpr qint64 kProgressInterval = 20'000; ///< messages
+constexpr std::size_t kMaskedFieldsMax = 100;
 
 std::unexpected<Error> unreadable(const QString& path, const QString& why) { return fail(ErrorCode::Storage, Text::tr("read %1").arg(path), why); }
 std::unexpected<Error> anotherFile(const QString& path) {
@@ -43,7 +45,7 @@ void count(const client::Record& record, FileFacts& facts) {
 }
 
 /// Empty = the unit is a message that can be sent, or nothing at all.
-QString judge(const ImportUnit& unit, FileFacts& facts) {
+QString judge(const ImportUnit& unit, FileFacts& facts, std::set<QString>& maskedFields) {
     auto message = messageOf(unit, facts.format, facts.options, facts.caveats);
     if (!message)
         return message.error();
@@ -52,6 +54,8 @@ QString judge(const ImportUnit& unit, FileFacts& facts) {
     if (const auto refused = client::BulkProducer::cannotSend(**message))
         return refused->why;
     client::Record encoded = **message;
+    if (encoded.mask && maskedFields.size() < kMaskedFieldsMax)
+        maskedFields.insert(encoded.mask->fields.begin(), encoded.mask->fields.end());
     if (facts.encoder) {
         const auto hadSchema = facts.encoder->encode(encoded, facts.caveats);
         if (!hadSchema)
@@ -86,6 +90,7 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
         return unreadable(path, units.error());
     QCryptographicHash hash(QCryptographicHash::Sha256);
     units.text().onBytes = [&hash](const char* bytes, qsizetype size) { hash.addData(QByteArrayView(bytes, size)); };
+    std::set<QString> maskedFields;
     ImportUnit unit;
     while (units.next(unit)) {
         if (unit.number % kProgressInterval == 0) {
@@ -99,7 +104,7 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
                              facts.sizeBytes > 0 ? double(units.text().bytesRead()) / double(facts.sizeBytes) : 1));
             control.tell(progress);
         }
-        if (const QString problem = judge(unit, facts); !problem.isEmpty()) {
+        if (const QString problem = judge(unit, facts, maskedFields); !problem.isEmpty()) {
             ++facts.problemCount;
             if (facts.problems.size() < FileFacts::kProblemsMax)
                 facts.problems.append({unit.line, problem});
@@ -107,6 +112,10 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     }
     if (!units.error().isEmpty())
         return unreadable(path, units.error());
+    if (!maskedFields.empty())
+        facts.caveats.append(Text::tr("The file was exported with masks, so these fields have substitutes in place of "
+                                      "their real values: %1.")
+                                 .arg(QStringList(maskedFields.begin(), maskedFields.end()).join(u", ")));
     facts.lines = units.number();
     facts.fingerprint = hash.result().toHex();
     return facts;

@@ -6,6 +6,8 @@
 
 #include <QHash>
 #include <QRegularExpression>
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QSet>
 #include <algorithm>
 #include <limits>
@@ -218,6 +220,7 @@ enum class Role {
     ValueEncoding,
     Topic,
     Offset,
+    Masked,
     Withheld,
     PassedOver
 };
@@ -234,7 +237,7 @@ Role roleOf(const QString& name) {
                                           {QStringLiteral("offset"), Role::Offset},
                                           {QStringLiteral("decodedKey"), Role::PassedOver},
                                           {QStringLiteral("decodedValue"), Role::PassedOver},
-                                          {QStringLiteral("masked"), Role::PassedOver},
+                                          {QStringLiteral("masked"), Role::Masked},
                                           {QStringLiteral("withheld"), Role::Withheld},
                                           {QStringLiteral("keyProblem"), Role::PassedOver},
                                           {QStringLiteral("valueProblem"), Role::PassedOver}};
@@ -279,6 +282,14 @@ QString take(client::Record& record, QString& keyEncoding, QString& valueEncodin
     case Role::Offset: {
         const auto read = number(value, name);
         return read ? QString() : read.error();
+    }
+    case Role::Masked: {
+        client::MaskNote note;
+        const auto list = field(value, name).value_or(std::nullopt).value_or(QByteArray());
+        for (const auto& each : QJsonDocument::fromJson(list).array())
+            note.fields.append(each.toString());
+        record.mask = std::make_shared<const client::MaskNote>(note);
+        return {};
     }
     case Role::Withheld:
         return Text::tr("This message was withheld by masking, so the file does not have its content.");

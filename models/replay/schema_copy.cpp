@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/messages/topic_decoding.h"
+#include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"
@@ -68,7 +69,9 @@ public:
     struct Origin {
         std::optional<SchemaVersion> schema; ///< Empty if the registry has no such ID.
         bool ofOwnSubject = false;           ///< It is registered for this part of the source topic.
-        bool ofOtherPart = false;            ///< It is registered for the values, but was met in a key, or vice versa.
+        bool ofOtherPart = false;            ///< It is registered for values, but was met in a key, or vice versa.
+        bool isProven = false;               ///< It was met in something that fits the schema and is no number.
+        qint64 unproven = 0;                 ///< How often it was met before that.
         bool isOnTarget = false;             ///< The source does not know the ID, but the target does.
         qint64 messages = 0;
         QByteArray targetId; ///< Empty until the schema is copied.
@@ -98,9 +101,16 @@ public:
         Origin* origin = TRY(lookUp({framing.id, ofKey}));
         // A 64-bit number starts with the same bytes as a schema ID, and must not be changed.
         const bool mayBeNumber = bytes->size() == 8 && !framing.inHeaders;
-        if (origin->schema)
-            return !mayBeNumber || origin->ofOwnSubject || (!origin->ofOtherPart && decodes(part.part())) ? origin
-                                                                                                          : nullptr;
+        if (origin->schema && (origin->ofOwnSubject || framing.inHeaders))
+            return origin;
+        if (origin->schema) {
+            const bool fits = !origin->ofOtherPart && TRY(fitsSchema(part.part(), framing.id));
+            origin->isProven = origin->isProven || (fits && !mayBeNumber);
+            if (fits && origin->isProven)
+                return origin;
+            ++(fits ? origin->unproven : m_misfits);
+            return nullptr;
+        }
         if (origin->isOnTarget && !mayBeNumber)
             return fail(ErrorCode::Unsupported, Text::tr("copy schemas"),
                         Text::tr("The message at partition %1, offset %2 has schema ID %3, which the source's registry "
@@ -129,6 +139,7 @@ public:
             const auto copied = TRY(copyVersion(*origin->schema, subject, SchemaStep::Role::Used, 0));
             m_steps[m_stepOf.value(keyOf(*origin->schema, subject))].messages += origin->messages;
             origin->targetId = idBytes(each.id, copied);
+            origin->isProven = true;
         }
         return SchemaCopyPlan{used, withEarlierVersions, m_steps, m_newSubjects, warnings()};
     }
@@ -147,6 +158,13 @@ public:
             all << Text::tr("Some keys or values (%1) start like a schema ID that the source's registry does not know. "
                             "They are copied unchanged.")
                        .arg(format::count(m_unknown));
+        qint64 doubtful = m_misfits;
+        for (const auto& [key, origin] : m_origins) // What a plan has proven in the end holds for the whole run.
+            doubtful += origin.isProven && m_approved == nullptr ? 0 : origin.unproven;
+        if (doubtful > 0)
+            all << Text::tr("Some keys or values (%1) start like the ID of another subject's schema, but may be numbers "
+                            "or other bytes. They are copied unchanged.")
+                       .arg(format::count(doubtful));
         if (m_unsupported > 0)
             all << Text::tr("Some keys or values (%1) seem to carry an ID of AWS Glue, Azure or Apicurio's own "
                             "interface. Samsa cannot copy those schemas, so the IDs stay unchanged.")
@@ -160,14 +178,19 @@ private:
             u'\n');
     }
 
-    bool decodes(const serdes::Part& part) {
-        if (!m_decoders)
-            m_decoders = sourceDecoders(m_order).value_or(messages::Decoders());
-        const auto& decoder = part.isKey ? m_decoders->key : m_decoders->value;
+    /// A schema that Samsa cannot parse speaks against nothing.
+    Result<bool> fitsSchema(const serdes::Part& part, const SchemaId& id) {
+        if (!m_schemas)
+            m_schemas = registry::Registry::of(readingConfig(m_order));
+        constexpr auto kWait = serdes::SchemaSource::Wait::Yes;
+        const auto found = m_schemas->findForSubject(id, topicSubject(m_order.sourceTopic, part.isKey), kWait);
+        if (!found.schema && !found.exists)
+            return fail(ErrorCode::Unreachable, Text::tr("read schema %1 from the source").arg(id.text()),
+                        found.problem);
+        if (!found.schema)
+            return true;
         std::string json;
-        if (!decoder)
-            return false;
-        const auto reading = decoder->write(part, json, false, serdes::SchemaSource::Wait::Yes);
+        const auto reading = serdes::Decoder({}, m_schemas, m_order.sourceTopic).write(part, json, false, kWait);
         return reading.problem.isEmpty() && !reading.guessed;
     }
 
@@ -205,10 +228,10 @@ private:
         if (uses.isEmpty())
             if (const auto found = m_source.lookUp(own, schema.schema); found && *found)
                 uses = {**found};
-        const QString other = topicSubject(m_order.sourceTopic, !ofKey);
+        const QString other = topicSubject({}, !ofKey);
         const auto rank = [&](const SchemaVersion& use) {
             const QString name = withoutContext(use.subject);
-            return name == own ? 0 : name == other ? 3 : name.startsWith(m_order.sourceTopic + u'-') ? 1 : 2;
+            return name == own ? 0 : name.endsWith(other) ? 3 : name.startsWith(m_order.sourceTopic + u'-') ? 1 : 2;
         };
         if (const auto best = std::ranges::min_element(uses, {}, rank); best != uses.end()) {
             schema.subject = best->subject;
@@ -389,7 +412,7 @@ private:
     const client::ApprovedPlan* const m_approved;
     registry::SubjectClient m_source, m_target;
     const bool m_hasSource;
-    std::optional<messages::Decoders> m_decoders;
+    std::shared_ptr<registry::Registry> m_schemas;
     std::map<std::pair<SchemaId, bool>, Origin> m_origins;
     QHash<std::pair<QString, int>, SchemaVersion> m_sourceVersions;
     QHash<QString, SchemaVersion> m_copied; ///< What the target has, or will have, by keyOf().
@@ -398,7 +421,7 @@ private:
     std::map<QString, int> m_lastVersions; ///< By the target's subject.
     QStringList m_newSubjects;
     QStringList m_warnings;
-    qint64 m_unknown = 0, m_unsupported = 0;
+    qint64 m_unknown = 0, m_unsupported = 0, m_misfits = 0;
 };
 
 SchemaCopier::SchemaCopier(const Order& order, const client::ApprovedPlan* approved)

@@ -115,6 +115,8 @@ private slots:
     void whatCannotBeMeantIsSaid() {
         for (const auto* text : {"value.amount", "amount=1", "partition=2", "value.a b=1", "timestamp=soon"})
             QVERIFY2(!parseSet(QLatin1String(text)), text);
+        QVERIFY(!parseSet(QStringLiteral("value.total=…"))); // The audit log's command has this in place of the value.
+        QVERIFY(!check({Kind::Replace, QStringLiteral("value"), QStringLiteral("a"), QStringLiteral("…")}));
         QVERIFY(!check({Kind::Remove, QStringLiteral("timestamp"), {}, {}}));
         QVERIFY(!check({Kind::Replace, QStringLiteral("value"), {}, {}}));
         const auto editor = Editor::open(sets({"value.a=1"}), {});

@@ -141,6 +141,21 @@ private slots:
         QVERIFY(!inspectFile(home.path(), control)); // a directory
     }
 
+    void aMaskedExportSaysWhichFieldsAreMasked() {
+        QTemporaryDir home;
+        ReplayControl control;
+        client::Record record;
+        record.value = "{}";
+        std::string lines;
+        for (const char* field : {"value.email", "key", "value.email"}) {
+            record.mask = std::make_shared<const client::MaskNote>(client::MaskNote{{QString::fromUtf8(field)}});
+            messages::appendJsonLine(lines, "orders", record);
+        }
+        const auto caveats = inspectFile(write(home, QByteArray::fromStdString(lines)), control).value().caveats;
+        QCOMPARE(caveats.size(), 1);
+        QVERIFY2(caveats.first().contains(u"key, value.email"), qPrintable(caveats.first()));
+    }
+
     void aLineWithoutEndTakesNoMemory() {
         QTemporaryDir home;
         const QString path = home.filePath(QStringLiteral("long.ndjson"));
