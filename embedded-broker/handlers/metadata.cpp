@@ -54,7 +54,7 @@ public:
                                   : listens                  ? KafkaError::None
                                   : version >= 6             ? KafkaError::ListenerNotFound
                                                              : KafkaError::LeaderNotAvailable;
-            m_brokers.emplace(id, BrokerState{listens, asLeader});
+            m_brokers.emplace(id, BrokerState{listens && !dead, asLeader});
         }
     }
 

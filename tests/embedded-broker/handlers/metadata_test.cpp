@@ -278,6 +278,8 @@ private slots:
         QCOMPARE(answer.topics[0].partitions[1].errorCode, protocol::code(KafkaError::LeaderNotAvailable));
         QCOMPARE(answer.topics[0].partitions[0].leaderId, 1);
         QCOMPARE(answer.brokers.size(), std::size_t(2));
+        // A replica whose broker is not listed is offline, even before the controller has fenced it.
+        QCOMPARE(answer.topics[0].partitions[1].offlineReplicas, std::vector<std::int32_t>{2});
     }
 
     /// librdkafka asks again only after a second: a dead coordinator is not named while the next one is about to be known.
