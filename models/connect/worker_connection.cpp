@@ -105,8 +105,9 @@ Result<http::Response> WorkerConnection::sendToAnyWorker(const Request& request,
     Result<http::Response> response;
     for (qsizetype tried = 0; tried < workers; ++tried) {
         const qsizetype worker = (first + tried) % workers;
-        response = client->send({m_endpoint.urls.at(worker) + request.path, request.method, body},
-                                {std::chrono::steady_clock::now() + timeout, m_cancelFd, kResponseBytesMax});
+        response = client->send(
+            {m_endpoint.urls.at(worker) + request.path, request.method, body, {}, {}, request.kind != Kind::Change},
+            {std::chrono::steady_clock::now() + timeout, m_cancelFd, kResponseBytesMax});
         m_current = worker;
         // A change goes only to the worker that answered its plan, because it may have arrived although it failed.
         if ((response && response->status < 502) || request.kind == Kind::Change ||

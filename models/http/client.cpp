@@ -175,6 +175,8 @@ Result<void> setRoute(CURL* easy, const Endpoint& endpoint, const QUrl& url, con
 void setRequest(CURL* easy, const Request& request) {
     ::curl_easy_setopt(easy, CURLOPT_URL, request.url.toUtf8().constData());
     ::curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, request.method);
+    const bool mayRepeat = request.mayRepeat || std::string_view(request.method) == "GET";
+    ::curl_easy_setopt(easy, CURLOPT_FRESH_CONNECT, mayRepeat ? 0L : 1L);
     if (request.body.isEmpty()) {
         ::curl_easy_setopt(easy, CURLOPT_HTTPGET, 1L);
     } else {

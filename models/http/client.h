@@ -16,6 +16,9 @@ struct Request {
     /// ends as Cancelled.
     std::function<bool(QByteArrayView)> onBody = {};
     QByteArrayList headers = {}; ///< Valid "Name: value" lines, in addition to the endpoint's.
+    /// libcurl repeats a request by itself if a reused connection closes without a response. So anything but a GET gets
+    /// a new connection, unless this says that repeating it does no harm.
+    bool mayRepeat = false;
 };
 
 struct Response {

@@ -108,11 +108,9 @@ struct RestClient::Private {
         return request;
     }
 
-    /// libcurl repeats a request by itself if a reused connection closes without a response. So a request that must
-    /// not be repeated gets a new connection.
-    Result<http::Response> transfer(const http::Request& request, const http::Limits& limits, bool mayReuse) {
+    Result<http::Response> transfer(const http::Request& request, const http::Limits& limits) {
         std::unique_ptr<http::Client> client;
-        if (const std::lock_guard lock(mutex); mayReuse && !idle.empty()) {
+        if (const std::lock_guard lock(mutex); !idle.empty()) {
             client = std::move(idle.back());
             idle.pop_back();
         }
@@ -212,10 +210,10 @@ Result<Reply> RestClient::send(const Call& call) {
         const http::Limits limits{std::min(deadline, RestClock::now() + state.timing.attempt), state.cancelled.get(),
                                   kRestResponseBytesMax};
         auto request = state.requestOf(call);
+        request.mayRepeat = isRepeatable(call);
         const auto login = state.login->headersFor(request, limits);
         request.headers += login.value_or(QByteArrayList());
-        const auto response =
-            login ? state.transfer(request, limits, isRepeatable(call)) : std::unexpected(login.error());
+        const auto response = login ? state.transfer(request, limits) : std::unexpected(login.error());
         if (response && !hasRenewed && state.login->renewAfter(*response)) {
             hasRenewed = true;
             continue;

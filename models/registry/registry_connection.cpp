@@ -81,9 +81,9 @@ Result<http::Response> RegistryConnection::sendToAnyAddress(const Request& reque
     const bool relative = request.url.startsWith(u'/');
     std::optional<http::Response> failed;
     for (qsizetype tried = 1;; ++tried) {
-        auto response =
-            m_http.send({relative ? address() + request.url : request.url, request.method, request.body},
-                        {std::min(deadline, Clock::now() + m_answerTimeout), m_cancelFd, kResponseBytesMax});
+        auto response = m_http.send(
+            {relative ? address() + request.url : request.url, request.method, request.body, {}, {}, !request.isChange},
+            {std::min(deadline, Clock::now() + m_answerTimeout), m_cancelFd, kResponseBytesMax});
         if ((response && response->status < 500) || request.isChange || !relative)
             return response;
         if (response)

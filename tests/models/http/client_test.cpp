@@ -5,6 +5,7 @@
 #include "tests/support/test_registry.h"
 
 #include <QTest>
+#include <poll.h>
 #include <sys/eventfd.h>
 
 using namespace models;
@@ -29,6 +30,35 @@ private slots:
         const auto get = client.send({urlOf(server)}, within());
         QVERIFY(get && get->body.startsWith("GET ") && !get->body.contains("first-body"));
         QVERIFY(get->body.contains("X-Test: 1") && get->body.contains("Basic " + QByteArray("me:pw").toBase64()));
+    }
+
+    /// The server reads a second request on its first connection, and closes that without an answer.
+    void aChangeIsNeverSentTwice() {
+        const auto [listener, port] = tests::listenOnLoopback();
+        std::atomic<int> changes = 0;
+        std::jthread server([listener, &changes] {
+            for (int fd = 0; (fd = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC)) >= 0; ::close(fd)) {
+                std::array<char, 4096> request{};
+                pollfd next[] = {{fd, POLLIN, 0}, {listener, POLLIN, 0}};
+                while (::poll(next, 2, -1) > 0 && next[0].revents != 0 && ::recv(fd, request.data(), 4096, 0) > 0) {
+                    if (request[0] == 'P') {
+                        ++changes;
+                        break;
+                    }
+                    const std::string_view answer = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
+                    ::send(fd, answer.data(), answer.size(), MSG_NOSIGNAL);
+                }
+            }
+        });
+        const QString url = u"http://127.0.0.1:%1/"_s.arg(port);
+        http::Client client({});
+        const bool wasRead = client.send({url}, within()).has_value();
+        const bool wasAnswered = client.send({url, "POST"}, within()).has_value();
+        ::shutdown(listener, SHUT_RDWR);
+        server.join();
+        ::close(listener);
+        QVERIFY(wasRead && !wasAnswered);
+        QCOMPARE(changes.load(), 1);
     }
 
     void aRedirectIsReportedAndNotFollowed() {
