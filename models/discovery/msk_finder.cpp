@@ -2,6 +2,7 @@
 
 #include "models/client/token_settings.h"
 #include "models/discovery/finder_parts.h"
+#include "models/tokens/aws_credentials.h"
 
 namespace models::discovery {
 
@@ -106,7 +107,7 @@ private:
             // The window may later be started without this variable.
             if (profile.isEmpty() && given(providers::setting::kKey).isEmpty() &&
                 qEnvironmentVariableIsEmpty("AWS_ACCESS_KEY_ID"))
-                profile = qEnvironmentVariable("AWS_PROFILE");
+                profile = tokens::AwsEnvironment::here().profile();
             useSasl(config, client::kMskIam, {}, {});
             config.set(u"aws.region"_s, given(providers::setting::kRegion));
             config.set(u"aws.profile"_s, profile);

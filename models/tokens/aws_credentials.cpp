@@ -8,6 +8,7 @@
 #include <QJsonObject>
 #include <QProcess>
 #include <QProcessEnvironment>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <algorithm>
 
@@ -86,7 +87,29 @@ Result<AwsCredentials> printedBy(const QString& program, const QStringList& argu
     return keys;
 }
 
+/// Splits at spaces, with the quotes and backslashes of a POSIX shell. Nothing is expanded.
+QStringList shellWords(const QString& line) {
+    static const QRegularExpression piece(QStringLiteral(R"re((\s+)|'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|(.))re"));
+    static const QRegularExpression escaped(QStringLiteral(R"re(\\(["\\]))re"));
+    QStringList words;
+    bool isInWord = false;
+    for (const auto& match : piece.globalMatch(line)) {
+        const int kind = match.lastCapturedIndex();
+        if (!std::exchange(isInWord, kind != 1) && isInWord)
+            words.emplaceBack();
+        if (isInWord)
+            words.last() +=
+                kind == 3 ? match.captured(3).replace(escaped, QStringLiteral("\\1")) : match.captured(kind);
+    }
+    return words;
+}
+
 } // namespace
+
+QString AwsEnvironment::profile() const {
+    const QString first = environment.value(QStringLiteral("AWS_DEFAULT_PROFILE"));
+    return first.isEmpty() ? environment.value(QStringLiteral("AWS_PROFILE")) : first;
+}
 
 AwsEnvironment AwsEnvironment::here() {
     AwsEnvironment place;
@@ -103,22 +126,27 @@ Result<AwsCredentials> awsCredentials(const QString& named, const AwsEnvironment
     if (named.isEmpty())
         if (AwsCredentials keys{variable("AWS_ACCESS_KEY_ID"), variable("AWS_SECRET_ACCESS_KEY"), variable("AWS_SESSION_TOKEN"), {}}; whole(keys))
             return keys;
-    const QString profile = !named.isEmpty() ? named : !variable("AWS_PROFILE").isEmpty() ? variable("AWS_PROFILE") : QStringLiteral("default");
+    QString profile = named.isEmpty() ? place.profile() : named;
+    if (profile.isEmpty())
+        profile = QStringLiteral("default");
     const auto path = [&](const char* name, const char* file) { return variable(name).isEmpty() ? place.home + QLatin1String(file) : variable(name); };
     const QString credentials = path("AWS_SHARED_CREDENTIALS_FILE", "/.aws/credentials"), config = path("AWS_CONFIG_FILE", "/.aws/config");
     const auto own = section(credentials, {profile});
     const auto settings = section(config, {QStringLiteral("profile ") + profile, profile == QLatin1String("default") ? profile : QString()});
     // A role is taken with keys, and single sign-on gives others: then the profile's own are not what is meant.
-    bool indirect = false;
+    bool indirect = named.isEmpty() && !variable("AWS_WEB_IDENTITY_TOKEN_FILE").isEmpty();
     for (const auto& name : {QStringLiteral("role_arn"), QStringLiteral("sso_session"), QStringLiteral("sso_start_url")})
         indirect = indirect || own.contains(name) || settings.contains(name);
     if (!indirect) {
+        if (auto keys = keysOf(own); whole(keys))
+            return keys;
         for (const auto* one : {&own, &settings})
-            if (const auto keys = keysOf(*one); whole(keys))
-                return keys;
-        for (const auto* one : {&own, &settings})
-            if (auto command = QProcess::splitCommand(one->value(QStringLiteral("credential_process"))); !command.isEmpty())
-                return printedBy(command.takeFirst(), command, patience);
+            if (auto command = shellWords(one->value(QStringLiteral("credential_process"))); !command.isEmpty()) {
+                const QString program = command.takeFirst();
+                return printedBy(program, command, patience);
+            }
+        if (auto keys = keysOf(settings); whole(keys))
+            return keys;
     }
     if (const QString tool = QStandardPaths::findExecutable(QStringLiteral("aws")); !tool.isEmpty()) {
         // A profile that is named has to exist; without a name the tool also asks the container or the instance.
@@ -129,7 +157,7 @@ Result<AwsCredentials> awsCredentials(const QString& named, const AwsEnvironment
     }
     return fail(
         ErrorCode::NotFound, what(),
-        settings.isEmpty()
+        settings.isEmpty() && !indirect
             ? Reason::tr("the environment has no AWS_ACCESS_KEY_ID, and %1 has no profile %2").arg(credentials, profile)
             : Reason::tr("the profile %1 has no keys of its own, and the AWS command line tool, which "
                          "could fetch them, is not installed")

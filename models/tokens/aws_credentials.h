@@ -22,11 +22,14 @@ struct AwsEnvironment {
     QMap<QString, QString> environment; ///< AWS_ACCESS_KEY_ID, AWS_PROFILE, AWS_SHARED_CREDENTIALS_FILE, ...
     QString home;                       ///< the folder with .aws
     static AwsEnvironment here();
+    /// The profile that AWS_DEFAULT_PROFILE or else AWS_PROFILE names, if any.
+    [[nodiscard]] QString profile() const;
 };
 
-/// `profile` empty: the environment's keys, else AWS_PROFILE, else "default". A profile has keys in ~/.aws/credentials or ~/.aws/config, or a credential_process;
-/// for all others (SSO, roles, container, instance) the AWS command line tool is asked, where it is installed:
-/// `aws configure export-credentials --profile PROFILE --format process`. Blocks. NotFound says what was looked for and what to do.
+/// `profile` empty: the environment's keys, else its profile, else "default". A profile has keys in ~/.aws/credentials
+/// or ~/.aws/config, or a credential_process; for all others (SSO, roles, container, instance) the AWS command line
+/// tool is asked, where it is installed: `aws configure export-credentials --profile PROFILE --format process`. Blocks.
+/// NotFound says what was looked for and what to do.
 Result<AwsCredentials> awsCredentials(const QString& profile, const AwsEnvironment& place, const WaitLimit& patience);
 
 } // namespace models::tokens

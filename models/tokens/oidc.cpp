@@ -28,6 +28,24 @@ bool isToken(const QByteArray& text) {
     return !text.isEmpty() && text.size() <= kTokenBytesMax && std::all_of(text.begin(), text.end(), [](char c) { return c > ' ' && c < 127; });
 }
 
+bool isBusy(int status) {
+    return status == 408 || status == 429 || (status >= 500 && status != 501 && status != 505);
+}
+
+/// Asks a busy provider up to three more times, as far as the patience lasts.
+Result<http::Response> sendUntilServed(http::Client& provider, const http::Request& request,
+                                       const WaitLimit& patience) {
+    for (int retries = 0;; ++retries) {
+        auto response = TRY(provider.send(request, {patience.deadline, patience.cancelFd}));
+        const auto pause =
+            std::max<std::chrono::milliseconds>(response.retryAfter, std::chrono::milliseconds(100 << retries));
+        if (!isBusy(response.status) || retries == 3 || std::chrono::steady_clock::now() + pause >= patience.deadline)
+            return response;
+        if (pollfd cancel{patience.cancelFd, POLLIN, 0}; ::poll(&cancel, 1, static_cast<int>(pause.count())) > 0)
+            return fail(ErrorCode::Cancelled, {}, Reason::tr("cancelled"));
+    }
+}
+
 } // namespace
 
 Claims claimsOf(const QByteArray& token) {
@@ -63,14 +81,16 @@ Result<Token> exchangeGrant(const OidcClient& client, const QByteArray& form, co
                            .tls = {.authorities = client.authorities},
                            .route = client.route,
                            .confidential = true});
-    const auto response = provider.send({QUrl(client.url).toString(QUrl::FullyEncoded), "POST", form},
-                                        {patience.deadline, patience.cancelFd});
+    const auto response =
+        sendUntilServed(provider, {QUrl(client.url).toString(QUrl::FullyEncoded), "POST", form}, patience);
     if (!response)
         return fail(response.error().code, what, response.error().why);
     const auto& answer = *response;
     if (answer.status < 200 || answer.status > 299)
-        return fail(answer.status >= 500 ? ErrorCode::Unreachable : ErrorCode::AuthenticationFailed, what,
-                    reasonOf(answer));
+        return fail(answer.status >= 500    ? ErrorCode::Unreachable
+                    : isBusy(answer.status) ? ErrorCode::Busy
+                                            : ErrorCode::AuthenticationFailed,
+                    what, reasonOf(answer));
     const auto body = QJsonDocument::fromJson(answer.body).object();
     Token token;
     token.text = body[QLatin1String("access_token")].toString().toUtf8();

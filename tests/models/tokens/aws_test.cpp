@@ -117,6 +117,24 @@ private slots:
         QVERIFY(home(QStringLiteral("sso")).error().code == ErrorCode::NotFound);
     }
 
+    // The order is that of create_credential_resolver in botocore/credentials.py.
+    void theIdentityIsThatOfTheAwsCommand() {
+        qputenv("PATH", "/nowhere"); // An installed aws command must not be asked.
+        Home home("[default]\naws_access_key_id=DEFAULT\naws_secret_access_key=s\n"
+                  "[staging]\naws_access_key_id=STAGING\naws_secret_access_key=s\n");
+        home.place.environment = {{QStringLiteral("AWS_DEFAULT_PROFILE"), QStringLiteral("staging")}};
+        QCOMPARE(home().value().keyId, QStringLiteral("STAGING"));
+        home.place.environment = {{QStringLiteral("AWS_WEB_IDENTITY_TOKEN_FILE"), QStringLiteral("token")}};
+        QVERIFY(!home());
+        QCOMPARE(home(QStringLiteral("staging")).value().keyId, QStringLiteral("STAGING"));
+        home.write(QStringLiteral("a b"), R"({"Version":1,"AccessKeyId":"PROCESS","SecretAccessKey":"s"})");
+        home.write(QStringLiteral(".aws/config"),
+                   "[profile both]\naws_access_key_id=CONFIG\naws_secret_access_key=s\ncredential_process = /bin/sh -c "
+                   "'/bin/cat " +
+                       home.folder.path().toLocal8Bit() + "/a\\ b'\n");
+        QCOMPARE(home(QStringLiteral("both")).value_or(AwsCredentials()).keyId, QStringLiteral("PROCESS"));
+    }
+
     void aProcessThatHangsIsLeft() {
         Home home({}, "[profile slow]\ncredential_process = /bin/cat /dev/zero\n");
         QVERIFY(home(QStringLiteral("slow")).error().code == ErrorCode::Corrupt); // it talks without end

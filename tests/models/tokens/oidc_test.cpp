@@ -74,6 +74,18 @@ private slots:
         QCOMPARE(token->principal, QStringLiteral("me"));
     }
 
+    // HttpJwtRetriever.java in apache/kafka repeats these, too.
+    void aBusyProviderIsAskedAgain() {
+        for (const int status : {408, 429, 503}) {
+            HttpServer server([status, isFirst = true](const std::string&) mutable {
+                return HttpServer::reply(std::exchange(isFirst, false) ? status : 200,
+                                         R"({"access_token":"opaque-1","expires_in":600})");
+            });
+            QVERIFY(fetched(clientOf(server)));
+            QCOMPARE(server.requests.load(), 2);
+        }
+    }
+
     void answersThatAreNone_data() {
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<ErrorCode>("code");
@@ -85,7 +97,9 @@ private slots:
             "invalid_client: Client secret is wrong (HTTP 401)");
         row("a page", HttpServer::reply(404, "<html>not here</html>"), ErrorCode::AuthenticationFailed,
             "the provider returned HTTP 404");
-        row("broken", HttpServer::reply(503, "{}"), ErrorCode::Unreachable, "the provider returned HTTP 503");
+        row("broken", HttpServer::reply(501, "{}"), ErrorCode::Unreachable, "the provider returned HTTP 501");
+        row("busy for long", "HTTP/1.1 429 X\r\nRetry-After: 60\r\nContent-Length: 0\r\n\r\n", ErrorCode::Busy,
+            "HTTP 429");
         row("no JSON", HttpServer::reply(200, "hello"), ErrorCode::Corrupt, "access_token");
         row("no token", HttpServer::reply(200, R"({"access_token":17,"expires_in":60})"), ErrorCode::Corrupt, "access_token");
         row("a token that would end its message", HttpServer::reply(200, R"({"access_token":"a\u0001host=evil","expires_in":60})"), ErrorCode::Corrupt, "access_token");
