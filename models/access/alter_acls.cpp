@@ -64,9 +64,6 @@ QString badRule(const AclRule& rule) {
         return Text::tr("the cluster resource is named %1").arg(kClusterName);
     if (rule.host.trimmed().isEmpty())
         return Text::tr("an ACL needs a host, or * for all");
-    if (rule.pattern == AclPattern::Prefixed && rule.name == kWildcard)
-        return Text::tr(
-            "the prefix * matches only names that start with a star; to match all names, use the exact name *");
     return {};
 }
 
@@ -340,6 +337,12 @@ Result<Plan> AlterAcls::plan(operations::Context& context) const {
     plan.doneText = doneTextOf(real);
     const bool denies = std::ranges::count(real.add, AclPermission::Deny, &AclRule::permission) > 0;
     plan.safety = denies || !real.remove.isEmpty() ? operations::Safety::Disruptive : operations::Safety::Safe;
+    const auto hasStarPrefix = [](const AclRule& rule) {
+        return rule.pattern == AclPattern::Prefixed && rule.name == kWildcard;
+    };
+    if (std::ranges::any_of(real.add, hasStarPrefix))
+        plan.warnings.append(Text::tr(
+            "The prefix * matches only names that start with a star. To match all names, use the exact name *."));
     plan.hasSteps = real.add.size() + real.remove.size() > 1;
     plan.undo = AlterAcls{decided.remove, decided.add, decided.removeSimple, decided.addSimple};
     plan.undoText = Text::tr("Can be undone.");

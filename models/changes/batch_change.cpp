@@ -122,6 +122,8 @@ QString batchDoneText(const QList<Plan>& plans, const QStringList& targets) {
         return plan.doneText.endsWith(u' ' + plan.target) ? plan.doneText.chopped(plan.target.size()) : QString();
     };
     const auto count = static_cast<int>(plans.size());
+    if (count == 1)
+        return plans.first().doneText;
     const QString verb = verbOf(plans.first());
     if (!verb.isEmpty() && std::ranges::all_of(plans, [&](const Plan& plan) { return verbOf(plan) == verb; }))
         return plans.first().doneText + Text::tr(" and %n more", nullptr, count - 1);

@@ -98,6 +98,10 @@ private:
         if (form == SettingKind::Text || form == SettingKind::Choice || form == SettingKind::Choices ||
             (form != SettingKind::Switch && typed.toDouble() > 1e15)) // Kafka's largest double
             return typed;
+        // Templates write large whole numbers with an exponent.
+        if (const double number = typed.toDouble(); typed.contains(u'e', Qt::CaseInsensitive) && number > 0 &&
+                                                    number == std::floor(number) && form != SettingKind::Switch)
+            return QString::number(number, 'f', 0);
         const auto value = topics::settingValue(entry.key, typed, QLocale::c());
         if (!value)
             m_check.report(entry.line, u"%1: %2"_s.arg(entry.key, value.error()));

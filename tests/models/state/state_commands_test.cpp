@@ -132,6 +132,21 @@ private slots:
         VERIFY_EXIT(samsa(u"state apply - -c dev --plan --prune --kind settings"_s, file), 0);
     }
 
+    void whatTemplatesAndOtherToolsWriteIsApplied() {
+        const QByteArray file = "topics: {helm: {config: {retention.ms: 6.048e+08, max.message.bytes: 5.54288E6}}}\n"
+                                "acls:\n  - {principal: 'User:x', resource: group, name: '*', pattern: prefixed, "
+                                "operations: [Read]}\n";
+        const auto applied = apply(file);
+        VERIFY_EXIT(applied, 0);
+        QVERIFY2(applied.out.contains("only names that start with a star"), applied.out.constData());
+        const QByteArray plain = QByteArray(file).replace("6.048e+08", "604800000").replace("5.54288E6", "5542880");
+        QTRY_COMPARE_WITH_TIMEOUT(drift(plain, u"-c dev --ignore-unlisted"_s), QString(), kPatienceMs);
+        VERIFY_EXIT(apply("topics: {helm: {config: {retention.ms: 1.5e+00}}}\n"), 2);
+        const auto undone = undo(apply("topics: {helm: {config: {retention.ms: 9d}}}\n"));
+        VERIFY_EXIT(undone, 0);
+        QVERIFY2(!undone.out.contains("0 more"), undone.out.constData());
+    }
+
     void theLoginIsWarnedBeforeItLosesAccess() {
         const auto plan = samsa(
             u"state apply - -c dev --plan"_s,
