@@ -282,6 +282,8 @@
     <translation>Das Passwort und das Zertifikat werden gelöscht.</translation></message>
   <message><source>The password is deleted.</source>
     <translation>Das Passwort wird gelöscht.</translation></message>
+  <message><source>The prefix * matches only names that start with a star. To match all names, use the exact name *.</source>
+    <translation>Das Präfix * passt nur auf Namen, die mit einem Stern beginnen. Verwenden Sie für alle Namen den exakten Namen *.</translation></message>
   <message><source>The principal to check: alice, or User:alice.</source>
     <translation>Der zu prüfende Principal: alice oder User:alice.</translation></message>
   <message><source>The resource is the cluster itself.</source>
@@ -422,8 +424,6 @@
     <translation>die neue ACL wurde hinzugefügt, aber die alte konnte nicht gelöscht werden: %1</translation></message>
   <message><source>the password is empty</source>
     <translation>das Passwort ist leer</translation></message>
-  <message><source>the prefix * matches only names that start with a star; to match all names, use the exact name *</source>
-    <translation>das Präfix * passt nur auf Namen, die mit einem Stern beginnen; verwenden Sie für alle Namen den exakten Namen *</translation></message>
   <message><source>the preset %1 does not take --%2</source>
     <translation>die Voreinstellung %1 akzeptiert --%2 nicht</translation></message>
   <message><source>the preset %1 needs --%2</source>
@@ -4048,6 +4048,8 @@
     <translation>%1 lässt sich nicht nach %2 verschieben: %3</translation></message>
   <message><source>%1 cannot be read from byte %2 on (%3).</source>
     <translation>%1 ist ab Byte %2 nicht lesbar (%3).</translation></message>
+  <message><source>%1 cannot be restored, because the cluster was damaged when it was saved (%2); choose another snapshot</source>
+    <translation>%1 lässt sich nicht wiederherstellen, weil der Cluster beim Speichern beschädigt war (%2); wählen Sie einen anderen Snapshot</translation></message>
   <message><source>%1 changed its subscription</source>
     <translation>%1 hat das Abonnement geändert</translation></message>
   <message><source>%1 commits after every message</source>
@@ -5264,6 +5266,8 @@
     <translation>die Records von %1 und weiteren Partitionen (%2) sind verloren: Das einzige Replikat lag auf diesem Broker</translation></message>
   <message><source>the records of %1 are lost: the only replica was on this broker</source>
     <translation>die Records von %1 sind verloren: Das einzige Replikat lag auf diesem Broker</translation></message>
+  <message><source>the replicas of %1 differ, and none is in sync; start all brokers, wait until it has a leader, and try again</source>
+    <translation>die Replikate von %1 unterscheiden sich, und keines ist synchron; starten Sie alle Broker, warten Sie, bis die Partition einen Leader hat, und versuchen Sie es erneut</translation></message>
   <message><source>the rewind could not be completed: %1. Fix that, and 'samsa cluster up %2' completes it</source>
     <translation>das Zurückspulen ließ sich nicht abschließen: %1. Beheben Sie das; danach schließt „samsa cluster up %2“ es ab</translation></message>
   <message><source>the script was stopped before it began</source>
@@ -5274,10 +5278,6 @@
     <translation>der Snapshot hat kein Metadaten-Log</translation></message>
   <message><source>the snapshot is damaged: %1 is missing, new or changed; choose another snapshot</source>
     <translation>der Snapshot ist beschädigt: %1 fehlt, ist neu oder wurde verändert; wählen Sie einen anderen Snapshot</translation></message>
-  <message><source>%1 cannot be restored, because the cluster was damaged when it was saved (%2); choose another snapshot</source>
-    <translation>%1 lässt sich nicht wiederherstellen, weil der Cluster beim Speichern beschädigt war (%2); wählen Sie einen anderen Snapshot</translation></message>
-  <message><source>the replicas of %1 differ, and none is in sync; start all brokers, wait until it has a leader, and try again</source>
-    <translation>die Replikate von %1 unterscheiden sich, und keines ist synchron; starten Sie alle Broker, warten Sie, bis die Partition einen Leader hat, und versuchen Sie es erneut</translation></message>
   <message><source>the snapshot is damaged: it lacks records of %1</source>
     <translation>der Snapshot ist beschädigt: Ihm fehlen Records von %1</translation></message>
   <message><source>the snapshot's description cannot be read: %1</source>
@@ -6781,8 +6781,12 @@
     <translation>der Wert muss zwischen 1 und %1 liegen</translation></message>
   <message><source>ksqlDB at %1</source>
     <translation>ksqlDB unter %1</translation></message>
+  <message><source>ksqlDB soft-deletes the subject %1 in its schema registry.</source>
+    <translation>ksqlDB löscht das Subject %1 in seiner Schema Registry (Soft Delete).</translation></message>
   <message><source>line %1</source>
     <translation>Zeile %1</translation></message>
+  <message><source>outside of quotes, the value of a variable must be a name or a literal</source>
+    <translation>außerhalb von Anführungszeichen muss der Wert einer Variablen ein Name oder ein Literal sein</translation></message>
   <message><source>paused</source>
     <translation>angehalten</translation></message>
   <message><source>running</source>
@@ -6831,6 +6835,8 @@
     <translation>der Server hat eine Zeile gesendet, die nicht zu den Spalten passt</translation></message>
   <message><source>the server sent a row that is not JSON</source>
     <translation>der Server hat eine Zeile gesendet, die kein JSON ist</translation></message>
+  <message><source>the variable %1 is not defined. Add a DEFINE before it</source>
+    <translation>die Variable %1 ist nicht definiert. Fügen Sie davor ein DEFINE ein</translation></message>
   <message><source>this statement does not only read</source>
     <translation>diese Anweisung liest nicht nur</translation></message>
   <message><source>this statement may change something. Run it with ksql run</source>
@@ -7356,8 +7362,6 @@
     <translation>Snapshot %1 erstellen</translation></message>
   <message><source>Taken</source>
     <translation>Erstellt</translation></message>
-  <message><source>Unreadable</source>
-    <translation>Unlesbar</translation></message>
   <message><source>The active segments are closed, and the dirty ratio is ignored.</source>
     <translation>Die aktiven Segmente werden geschlossen, und die Dirty Ratio wird ignoriert.</translation></message>
   <message><source>The broker whose files are read.</source>
@@ -7428,6 +7432,8 @@
     <translation>Transaktional</translation></message>
   <message><source>Type</source>
     <translation>Typ</translation></message>
+  <message><source>Unreadable</source>
+    <translation>Unlesbar</translation></message>
   <message><source>User</source>
     <translation>Benutzer</translation></message>
   <message><source>Valid</source>
@@ -7468,8 +7474,6 @@
     <translation>höchstens 1h ist möglich</translation></message>
   <message><source>it exists; delete it, or choose another tag</source>
     <translation>er existiert bereits; löschen Sie ihn, oder wählen Sie ein anderes Tag</translation></message>
-  <message><source>these partitions had lost their files, and are empty: %1</source>
-    <translation>diese Partitionen hatten ihre Dateien verloren und sind leer: %1</translation></message>
   <message><source>it is not complete on %1</source>
     <translation>es ist auf %1 nicht vollständig</translation></message>
   <message><source>its replicas went from %1 to %2</source>
@@ -7518,6 +7522,8 @@
     <translation>diese Störung gibt es nicht; zur Wahl stehen %1</translation></message>
   <message><source>there is no such snapshot; choose one of %1</source>
     <translation>diesen Snapshot gibt es nicht; zur Wahl stehen %1</translation></message>
+  <message><source>these partitions had lost their files, and are empty: %1</source>
+    <translation>diese Partitionen hatten ihre Dateien verloren und sind leer: %1</translation></message>
   <message><source>this change was made for the cluster %1</source>
     <translation>diese Änderung wurde für den Cluster %1 erstellt</translation></message>
   <message><source>this cluster has masking rules, which cannot be applied to traffic</source>
@@ -10850,6 +10856,8 @@
     <translation>Einige Keys oder Werte (%1) scheinen eine ID von AWS Glue, Azure oder Apicurios eigener Schnittstelle zu tragen. Samsa kann diese Schemas nicht kopieren, daher bleiben die IDs unverändert.</translation></message>
   <message><source>Some keys or values (%1) start like a schema ID that the source's registry does not know. They are copied unchanged.</source>
     <translation>Einige Keys oder Werte (%1) beginnen wie eine Schema-ID, die die Registry der Quelle nicht kennt. Sie werden unverändert kopiert.</translation></message>
+  <message><source>Some keys or values (%1) start like the ID of another subject's schema, but may be numbers or other bytes. They are copied unchanged.</source>
+    <translation>Einige Keys oder Werte (%1) beginnen wie die Schema-ID eines anderen Subjects, können aber Zahlen oder andere Bytes sein. Sie werden unverändert kopiert.</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>Einige Nachrichten enthalten U+FFFD. Wenn die Ausgabe von kcat durch jq oder einen Editor lief, gingen dort Binärdaten verloren.</translation></message>
   <message><source>Some messages may be out of order, because the replay was interrupted or ran without idempotence.</source>
@@ -10876,6 +10884,8 @@
     <translation>Das exportierende Werkzeug hat ihren Wert gekürzt.</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
     <translation>Die Datei enthält Masken statt der Secrets von Kafka Connect, daher können Connectors nicht damit arbeiten. Exportieren Sie die Originale, oder kopieren Sie das Topic.</translation></message>
+  <message><source>The file was exported with masks, so these fields have substitutes in place of their real values: %1.</source>
+    <translation>Die Datei wurde mit Maskierung exportiert, daher enthalten diese Felder Ersatzwerte statt ihrer echten Werte: %1.</translation></message>
   <message><source>The filter could not decode %1 of the messages: %2</source>
     <translation>Der Filter konnte %1 der Nachrichten nicht dekodieren: %2</translation></message>
   <message><source>The first %1 messages were checked. The replay stops if a later one cannot be changed.</source>
@@ -11395,6 +11405,8 @@
     <translation>ohne %1</translation></message>
   <message><source>write it as PLACE=VALUE, for example value.amount=12.5</source>
     <translation>schreiben Sie es als PLACE=VALUE, zum Beispiel value.amount=12.5</translation></message>
+  <message><source>“…” stands for a value that Samsa does not store. Write the value again.</source>
+    <translation>„…“ steht für einen Wert, den Samsa nicht speichert. Geben Sie den Wert erneut ein.</translation></message>
 </context>
 <context>
   <name>ReplayTask</name>
@@ -13565,6 +13577,8 @@
     <translation>keine Textdatei</translation></message>
   <message><source>only the first %1 groups are listed</source>
     <translation>nur die ersten %1 Gruppen werden aufgeführt</translation></message>
+  <message><source>read %1</source>
+    <translation>%1 lesen</translation></message>
   <message><source>some of the cluster could not be read</source>
     <translation>ein Teil des Clusters konnte nicht gelesen werden</translation></message>
   <message><source>the broker does not answer</source>

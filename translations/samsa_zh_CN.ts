@@ -282,6 +282,8 @@
     <translation>密码和证书将被删除。</translation></message>
   <message><source>The password is deleted.</source>
     <translation>密码将被删除。</translation></message>
+  <message><source>The prefix * matches only names that start with a star. To match all names, use the exact name *.</source>
+    <translation>前缀 * 仅匹配以星号开头的名称。要匹配所有名称，请使用精确名称 *。</translation></message>
   <message><source>The principal to check: alice, or User:alice.</source>
     <translation>要检查的主体：alice 或 User:alice。</translation></message>
   <message><source>The resource is the cluster itself.</source>
@@ -422,8 +424,6 @@
     <translation>已添加新 ACL，但无法删除旧 ACL：%1</translation></message>
   <message><source>the password is empty</source>
     <translation>密码为空</translation></message>
-  <message><source>the prefix * matches only names that start with a star; to match all names, use the exact name *</source>
-    <translation>前缀 * 仅匹配以星号开头的名称；要匹配所有名称，请使用精确名称 *</translation></message>
   <message><source>the preset %1 does not take --%2</source>
     <translation>预设 %1 不接受 --%2</translation></message>
   <message><source>the preset %1 needs --%2</source>
@@ -4048,6 +4048,8 @@
     <translation>无法将 %1 迁移到 %2：%3</translation></message>
   <message><source>%1 cannot be read from byte %2 on (%3).</source>
     <translation>%1 从第 %2 字节起无法读取（%3）。</translation></message>
+  <message><source>%1 cannot be restored, because the cluster was damaged when it was saved (%2); choose another snapshot</source>
+    <translation>无法恢复 %1，因为保存时集群已损坏（%2）；请另选一个快照</translation></message>
   <message><source>%1 changed its subscription</source>
     <translation>%1 更改了订阅</translation></message>
   <message><source>%1 commits after every message</source>
@@ -5264,6 +5266,8 @@
     <translation>%1 及另外 %2 个分区的记录已丢失：唯一的副本位于此 Broker 上</translation></message>
   <message><source>the records of %1 are lost: the only replica was on this broker</source>
     <translation>%1 的记录已丢失：唯一的副本位于此 Broker 上</translation></message>
+  <message><source>the replicas of %1 differ, and none is in sync; start all brokers, wait until it has a leader, and try again</source>
+    <translation>%1 的各副本不一致，且没有已同步的副本；请启动所有 Broker，等待该分区有 Leader 后重试</translation></message>
   <message><source>the rewind could not be completed: %1. Fix that, and 'samsa cluster up %2' completes it</source>
     <translation>回退未能完成：%1。解决该问题后，运行“samsa cluster up %2”即可完成回退</translation></message>
   <message><source>the script was stopped before it began</source>
@@ -5274,10 +5278,6 @@
     <translation>快照没有元数据日志</translation></message>
   <message><source>the snapshot is damaged: %1 is missing, new or changed; choose another snapshot</source>
     <translation>快照已损坏：%1 缺失、多余或已被更改；请另选一个快照</translation></message>
-  <message><source>%1 cannot be restored, because the cluster was damaged when it was saved (%2); choose another snapshot</source>
-    <translation>无法恢复 %1，因为保存时集群已损坏（%2）；请另选一个快照</translation></message>
-  <message><source>the replicas of %1 differ, and none is in sync; start all brokers, wait until it has a leader, and try again</source>
-    <translation>%1 的各副本不一致，且没有已同步的副本；请启动所有 Broker，等待该分区有 Leader 后重试</translation></message>
   <message><source>the snapshot is damaged: it lacks records of %1</source>
     <translation>快照已损坏：缺少 %1 的记录</translation></message>
   <message><source>the snapshot's description cannot be read: %1</source>
@@ -6781,8 +6781,12 @@
     <translation>必须介于 1 和 %1 之间</translation></message>
   <message><source>ksqlDB at %1</source>
     <translation>位于 %1 的 ksqlDB</translation></message>
+  <message><source>ksqlDB soft-deletes the subject %1 in its schema registry.</source>
+    <translation>ksqlDB 会在其 Schema Registry 中软删除 Subject %1。</translation></message>
   <message><source>line %1</source>
     <translation>第 %1 行</translation></message>
+  <message><source>outside of quotes, the value of a variable must be a name or a literal</source>
+    <translation>在引号之外，变量的值必须是名称或字面量</translation></message>
   <message><source>paused</source>
     <translation>已暂停</translation></message>
   <message><source>running</source>
@@ -6831,6 +6835,8 @@
     <translation>服务器发送了与列不匹配的行</translation></message>
   <message><source>the server sent a row that is not JSON</source>
     <translation>服务器发送了不是 JSON 的行</translation></message>
+  <message><source>the variable %1 is not defined. Add a DEFINE before it</source>
+    <translation>变量 %1 未定义。请在它之前添加 DEFINE</translation></message>
   <message><source>this statement does not only read</source>
     <translation>此语句不是只读的</translation></message>
   <message><source>this statement may change something. Run it with ksql run</source>
@@ -7356,8 +7362,6 @@
     <translation>创建快照 %1</translation></message>
   <message><source>Taken</source>
     <translation>创建时间</translation></message>
-  <message><source>Unreadable</source>
-    <translation>无法读取</translation></message>
   <message><source>The active segments are closed, and the dirty ratio is ignored.</source>
     <translation>活动日志段将被关闭，并忽略脏数据比例。</translation></message>
   <message><source>The broker whose files are read.</source>
@@ -7428,6 +7432,8 @@
     <translation>事务性</translation></message>
   <message><source>Type</source>
     <translation>类型</translation></message>
+  <message><source>Unreadable</source>
+    <translation>无法读取</translation></message>
   <message><source>User</source>
     <translation>用户</translation></message>
   <message><source>Valid</source>
@@ -7468,8 +7474,6 @@
     <translation>最多为 1h</translation></message>
   <message><source>it exists; delete it, or choose another tag</source>
     <translation>它已存在；请将其删除，或选择其他标签</translation></message>
-  <message><source>these partitions had lost their files, and are empty: %1</source>
-    <translation>以下分区的文件已丢失，现在为空：%1</translation></message>
   <message><source>it is not complete on %1</source>
     <translation>在 %1 上不完整</translation></message>
   <message><source>its replicas went from %1 to %2</source>
@@ -7518,6 +7522,8 @@
     <translation>该故障不存在；请从 %1 中选择</translation></message>
   <message><source>there is no such snapshot; choose one of %1</source>
     <translation>该快照不存在；请从 %1 中选择</translation></message>
+  <message><source>these partitions had lost their files, and are empty: %1</source>
+    <translation>以下分区的文件已丢失，现在为空：%1</translation></message>
   <message><source>this change was made for the cluster %1</source>
     <translation>此更改是针对集群 %1 的</translation></message>
   <message><source>this cluster has masking rules, which cannot be applied to traffic</source>
@@ -10850,6 +10856,8 @@
     <translation>部分键或值（%1）似乎带有 AWS Glue、Azure 或 Apicurio 自有接口的 ID。Samsa 无法复制这些 Schema，因此 ID 保持不变。</translation></message>
   <message><source>Some keys or values (%1) start like a schema ID that the source's registry does not know. They are copied unchanged.</source>
     <translation>部分键或值（%1）的开头像是源端 Registry 不认识的 Schema ID。它们将按原样复制。</translation></message>
+  <message><source>Some keys or values (%1) start like the ID of another subject's schema, but may be numbers or other bytes. They are copied unchanged.</source>
+    <translation>部分键或值（%1）的开头像其他 Subject 的 Schema ID，但也可能是数字或其他字节。它们将原样复制。</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>部分消息包含 U+FFFD。如果 kcat 的输出经过了 jq 或编辑器，二进制数据已在那时丢失。</translation></message>
   <message><source>Some messages may be out of order, because the replay was interrupted or ran without idempotence.</source>
@@ -10876,6 +10884,8 @@
     <translation>导出工具截断了它的值。</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
     <translation>文件中 Kafka Connect 的机密信息已被掩码替换，连接器无法使用。请导出原始值，或复制该主题。</translation></message>
+  <message><source>The file was exported with masks, so these fields have substitutes in place of their real values: %1.</source>
+    <translation>该文件导出时经过脱敏，因此这些字段是替代值而非真实值：%1。</translation></message>
   <message><source>The filter could not decode %1 of the messages: %2</source>
     <translation>过滤器无法解码其中 %1 条消息：%2</translation></message>
   <message><source>The first %1 messages were checked. The replay stops if a later one cannot be changed.</source>
@@ -11395,6 +11405,8 @@
     <translation>去除 %1</translation></message>
   <message><source>write it as PLACE=VALUE, for example value.amount=12.5</source>
     <translation>请写成 PLACE=VALUE，例如 value.amount=12.5</translation></message>
+  <message><source>“…” stands for a value that Samsa does not store. Write the value again.</source>
+    <translation>“…”代表 Samsa 不保存的值。请重新输入该值。</translation></message>
 </context>
 <context>
   <name>ReplayTask</name>
@@ -13565,6 +13577,8 @@
     <translation>不是文本文件</translation></message>
   <message><source>only the first %1 groups are listed</source>
     <translation>只列出前 %1 个组</translation></message>
+  <message><source>read %1</source>
+    <translation>读取 %1</translation></message>
   <message><source>some of the cluster could not be read</source>
     <translation>集群的部分内容无法读取</translation></message>
   <message><source>the broker does not answer</source>

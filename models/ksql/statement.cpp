@@ -218,7 +218,8 @@ Result<Script> parseScript(const QString& text, Session session) {
         sizeLeft -= sent.size();
         if (sizeLeft < 0)
             return invalidAt(text, begin, Text::tr("it is longer than 4 million characters"));
-        Statement statement{.text = sent + u';', .written = std::exchange(written, {}) + u';', .tokens = tokensOf(sent)};
+        Statement statement{
+            .text = sent + u';', .written = std::exchange(written, {}) + u';', .tokens = tokensOf(sent)};
         if (takeIntoSession(statement, session))
             continue;
         statement.session = session;

@@ -43,8 +43,8 @@ using Script = QList<Statement>;
 inline constexpr QLatin1String kHidden("'[hidden]'");
 
 /// SET, UNSET, DEFINE and UNDEFINE become the session of the statements that follow. The last semicolon is optional.
-/// Invalid if there is no statement, a quote or comment is not closed, a variable is not defined, or a SELECT is not the
-/// last statement.
+/// Invalid if there is no statement, a quote or comment is not closed, a variable is not defined, or a SELECT is not
+/// the last statement.
 Result<Script> parseScript(const QString& text, Session session = {});
 
 /// Replaces the secrets in any text, even one that is still being typed, by kHidden.

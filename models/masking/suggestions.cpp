@@ -27,7 +27,7 @@ struct FieldEvidence {
     qint64 present = 0;
     QMap<Personal, qint64> byValue = {};
     QMap<QString, qint64> repeats = {}; ///< By the field that is masked or looks personal, and has the same text.
-    bool hasProse = false; ///< Something personal was only a part of its text.
+    bool hasProse = false;              ///< Something personal was only a part of its text.
     qsizetype lastMessage = -1;
     qsizetype lastFinding = -1;
 };
@@ -221,8 +221,8 @@ private:
     QHash<QString, bool> m_isData;      ///< What isData() said of each name.
     QMap<QString, qint64> m_keyRepeats; ///< By the field of the value that equals the key.
     qsizetype m_messages = 0;
-    std::string m_keyText;   ///< Of the current message.
-    QString m_repeatedField; ///< The same.
+    std::string m_keyText;                               ///< Of the current message.
+    QString m_repeatedField;                             ///< The same.
     QHash<QByteArray, std::set<QString>> m_fieldsByText; ///< The same.
 };
 

@@ -13,8 +13,8 @@
 #include <QFileInfo>
 #include <QHash>
 #include <QPromise>
-#include <set>
 #include <algorithm>
+#include <set>
 
 namespace models::replay {
 

@@ -5,9 +5,9 @@
 #include "models/serdes/json_reader.h"
 
 #include <QHash>
-#include <QRegularExpression>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 #include <QSet>
 #include <algorithm>
 #include <limits>

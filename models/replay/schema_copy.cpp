@@ -162,8 +162,9 @@ public:
         for (const auto& [key, origin] : m_origins) // What a plan has proven in the end holds for the whole run.
             doubtful += origin.isProven && m_approved == nullptr ? 0 : origin.unproven;
         if (doubtful > 0)
-            all << Text::tr("Some keys or values (%1) start like the ID of another subject's schema, but may be numbers "
-                            "or other bytes. They are copied unchanged.")
+            all << Text::tr(
+                       "Some keys or values (%1) start like the ID of another subject's schema, but may be numbers "
+                       "or other bytes. They are copied unchanged.")
                        .arg(format::count(doubtful));
         if (m_unsupported > 0)
             all << Text::tr("Some keys or values (%1) seem to carry an ID of AWS Glue, Azure or Apicurio's own "

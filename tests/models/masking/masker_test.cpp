@@ -179,9 +179,10 @@ private slots:
     void headersLoseTheDatesAndSymbolsThatTheyRepeat() {
         const auto schema =
             models::serdes::parseAvro(
-                quotedJson("{`type`:`record`,`name`:`R`,`fields`:[{`name`:`d`,`type`:{`type`:`int`,`logicalType`:`date`}},"
-                           "{`name`:`t`,`type`:{`type`:`long`,`logicalType`:`timestamp-millis`}},"
-                           "{`name`:`e`,`type`:{`type`:`enum`,`name`:`E`,`symbols`:[`HEALTHY`,`DIABETIC`]}}]}"))
+                quotedJson(
+                    "{`type`:`record`,`name`:`R`,`fields`:[{`name`:`d`,`type`:{`type`:`int`,`logicalType`:`date`}},"
+                    "{`name`:`t`,`type`:{`type`:`long`,`logicalType`:`timestamp-millis`}},"
+                    "{`name`:`e`,`type`:{`type`:`enum`,`name`:`E`,`symbols`:[`HEALTHY`,`DIABETIC`]}}]}"))
                 .value();
         auto record = tests::withValue(framed(QByteArray::fromHex("c801 a0e2bc55 02")));
         record.headers = {{"trace", "1970-04-11, 1970-01-02T00:53:46.768Z, 1970-01-02 00:53, 89626768, DIABETIC"}};

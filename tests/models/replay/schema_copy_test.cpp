@@ -92,7 +92,8 @@ private slots:
     }
 
     void theTopicsOwnSubjectProvesAnId() {
-        QCOMPARE(SchemaCopyRig("balances-key").copied({kSourceId + "\x80\x80\x01"}).first(), kTargetId + "\x80\x80\x01");
+        QCOMPARE(SchemaCopyRig("balances-key").copied({kSourceId + "\x80\x80\x01"}).first(),
+                 kTargetId + "\x80\x80\x01");
     }
 
     void aKeyThatIsNoNumberProvesTheIdOfTheOthers() {

@@ -47,10 +47,10 @@ private slots:
     }
 
     void badScriptsNameTheirLine() {
-        for (const char* text : {"SHOW TABLES;\nSELECT 'a", "SHOW TABLES;\n/* a", "\nPRINT orders",
-                                 "SELECT * FROM a;\nDROP STREAM a", "\nINSERT INTO a VALUES ('[hidden]')",
-                                 "\nDROP STREAM ${a}", "DEFINE a = 'x; DROP STREAM b';\nDESCRIBE ${a}",
-                                 "DEFINE a = '-1';\nSELECT -${a} FROM b"})
+        for (const char* text :
+             {"SHOW TABLES;\nSELECT 'a", "SHOW TABLES;\n/* a", "\nPRINT orders", "SELECT * FROM a;\nDROP STREAM a",
+              "\nINSERT INTO a VALUES ('[hidden]')", "\nDROP STREAM ${a}",
+              "DEFINE a = 'x; DROP STREAM b';\nDESCRIBE ${a}", "DEFINE a = '-1';\nSELECT -${a} FROM b"})
             QCOMPARE(parseScript(QString::fromLatin1(text)).error().what, u"line 2"_s);
         QVERIFY(!parseScript(u" -- nothing"_s));
     }
