@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.utils.Time;
@@ -19,32 +18,49 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.Exit;
 
 /**
- * Runs all nodes of Apache Kafka in one second JVM. A JVM for each node would be far too slow, and in the tests' own JVM the
+ * Runs many nodes of Apache Kafka in one other JVM. A JVM for each node would be far too slow, and in the tests' own JVM the
  * nodes would share metrics and static fields with the tests, which our engine cannot do.
  *
  * <p>That JVM reads the lines "start N FILE" and "stop N", and answers "ready N", "failed N REASON" and "ended N".
  */
 final class ApacheEngine implements Engine {
-    private final Map<String, Running> nodes = new ConcurrentHashMap<>();
-    private final AtomicInteger count = new AtomicInteger();
-    private final PrintWriter commands;
+    /** Stopped nodes leave memory behind, which fills a JVM after some hundreds of them. */
+    private static final int NODES_PER_HOST = 150;
 
-    ApacheEngine(Path directory) throws IOException {
+    private final Map<String, Running> nodes = new ConcurrentHashMap<>();
+    private final List<CompletableFuture<?>> hosted = new ArrayList<>();
+    private final Path directory;
+    private PrintWriter commands;
+
+    ApacheEngine(Path directory) {
+        this.directory = directory;
+    }
+
+    /** The previous JVM ends with its last node. */
+    private void startHost() throws IOException {
+        if (commands != null)
+            CompletableFuture.allOf(hosted.toArray(CompletableFuture[]::new)).thenRun(commands::close);
+        hosted.clear();
         var command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java")));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), ApacheEngine.class.getName()));
-        Process host = new ProcessBuilder(command).redirectError(directory.resolve("apache.log").toFile()).start();
+        var log = ProcessBuilder.Redirect.appendTo(directory.resolve("apache.log").toFile());
+        Process host = new ProcessBuilder(command).redirectError(log).start();
         commands = new PrintWriter(host.outputWriter(), true);
         new Thread(() -> host.inputReader().lines().forEach(this::onAnswer)).start();
     }
 
     @Override
-    public Running start(Path properties, Path log) {
-        String number = String.valueOf(count.incrementAndGet());
-        Runnable stop = () -> commands.println("stop " + number);
+    public synchronized Running start(Path properties, Path log) throws IOException {
+        if (nodes.size() % NODES_PER_HOST == 0)
+            startHost();
+        String number = String.valueOf(nodes.size() + 1);
+        PrintWriter host = commands;
+        Runnable stop = () -> host.println("stop " + number);
         var node = new Running(new CompletableFuture<>(), new CompletableFuture<>(), stop, stop);
         nodes.put(number, node);
-        commands.println("start " + number + " " + properties);
+        hosted.add(node.ended());
+        host.println("start " + number + " " + properties);
         return node;
     }
 
