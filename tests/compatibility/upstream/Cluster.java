@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
@@ -119,8 +120,14 @@ final class Cluster implements AutoCloseable {
         for (boolean controllers : new boolean[] {false, true}) {
             var group = nodes.stream().filter(node -> node.isController() == controllers).toList();
             group.forEach(Node::discard);
-            for (Node node : group)
-                node.awaitEnd();
+            try {
+                for (Node node : group)
+                    node.awaitEnd();
+            } catch (TimeoutException stillWaiting) {
+                // The test has stopped the quorum, for which Apache Kafka waits for minutes. The nodes keep their files.
+                nodes.forEach(Node::discard);
+                return;
+            }
         }
         for (Node node : nodes)
             for (String logs : node.config().logDirs())

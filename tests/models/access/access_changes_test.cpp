@@ -127,8 +127,8 @@ private slots:
         QVERIFY(planned(AlterAcls{{bad}, {}}).error().code == ErrorCode::Invalid);
         bad = good;
         bad.name = u"*"_s;
-        bad.pattern = AclPattern::Prefixed;
-        QVERIFY(planned(AlterAcls{{bad}, {}}).error().code == ErrorCode::Invalid);
+        bad.pattern = AclPattern::Prefixed; // Kafka stores this one, so a state file may have it.
+        QVERIFY(planned(AlterAcls{{bad}, {}}).value().warnings.join(u' ').contains(u"start with a star"));
         QVERIFY(planned(AlterAcls{{}, {good}}).error().code == ErrorCode::NotFound);
         QVERIFY(planned(AlterAcls{}).error().code == ErrorCode::Invalid);
         m_cluster->rules = {good};
