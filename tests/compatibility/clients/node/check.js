@@ -29,6 +29,8 @@ async function settled(fact, look, right) {
     await producer.send({ topic, acks: -1, compression: i % 2 ? CompressionTypes.GZIP : CompressionTypes.None,
       messages: Array.from({ length: 50 }, (_, n) => ({ key: `k${n}`, value: `message ${i * 50 + n}`, headers: { round: `${i}` } })) });
   check('500 messages are acknowledged', true);
+  // KafkaJS does not repeat a transaction's offsets if the group's coordinator is still starting.
+  await settled('the group has a coordinator', () => admin.fetchOffsets({ groupId: `${topic}-offsets`, topics: [topic] }).catch(() => null), Boolean);
   const careful = kafka.producer({ transactionalId: `${topic}-tx`, maxInFlightRequests: 1, idempotent: true });
   await careful.connect();
   for (const good of [true, false, true]) {
