@@ -146,7 +146,8 @@ def resume(west: dict[str, str], topic: str) -> list[list[int]]:
             ended.add(message.partition())
         else:
             numbers[message.partition()].append(int(message.value()))
-    assert "stop them" in on_west("mirror", "fail-over", GROUP, "--plan", code=3)["error"]["message"]
+    refusal = on_west("mirror", "fail-over", GROUP, "--plan", code=3)["error"]["message"]
+    assert "stop it before failing over" in refusal, refusal
     consumer.close()
     return numbers
 

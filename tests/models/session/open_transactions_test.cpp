@@ -151,9 +151,10 @@ private slots:
         QVERIFY(writer.begin() && writer.send(topic, 2) && writer.commit()); // 3, 4, and the marker 5
         QVERIFY(writer.begin() && writer.send(topic, 3) && writer.abort());  // 6, 7, 8, and the marker 9
         QVERIFY(open.begin() && open.send(topic, 2));                        // 10, 11
-        QVERIFY(commitOffset(m_servers, committedOnly, topic, 10)); // as far as isolation.level=read_committed gets
-        QVERIFY(commitOffset(m_servers, everything, topic, 12));
-        QVERIFY(commitOffset(m_servers, behind, topic, 3));
+        // The first offset is as far as read_committed gets. A group's coordinator may still be starting.
+        QTRY_VERIFY_WITH_TIMEOUT(commitOffset(m_servers, committedOnly, topic, 10), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(commitOffset(m_servers, everything, topic, 12), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(commitOffset(m_servers, behind, topic, 3), kWaitMs);
 
         SessionConfig config;
         config.client.bootstrapServers = QString::fromUtf8(m_servers);
