@@ -41,6 +41,8 @@ pid_t parentOf(pid_t pid) {
 void killWithPlugIns(const std::set<pid_t>& parents) {
     if (parents.empty())
         return;
+    for (const pid_t pid : parents) // A running kubectl would start its plug-in again.
+        ::kill(pid, SIGSTOP);
     // It also runs while the program exits, so it must not depend on Qt's globals.
     if (DIR* processes = ::opendir("/proc")) {
         while (const dirent* entry = ::readdir(processes)) {
