@@ -10856,8 +10856,8 @@
     <translation>Einige Keys oder Werte (%1) scheinen eine ID von AWS Glue, Azure oder Apicurios eigener Schnittstelle zu tragen. Samsa kann diese Schemas nicht kopieren, daher bleiben die IDs unverändert.</translation></message>
   <message><source>Some keys or values (%1) start like a schema ID that the source's registry does not know. They are copied unchanged.</source>
     <translation>Einige Keys oder Werte (%1) beginnen wie eine Schema-ID, die die Registry der Quelle nicht kennt. Sie werden unverändert kopiert.</translation></message>
-  <message><source>Some keys or values (%1) start like the ID of another subject's schema, but may be numbers or other bytes. They are copied unchanged.</source>
-    <translation>Einige Keys oder Werte (%1) beginnen wie die Schema-ID eines anderen Subjects, können aber Zahlen oder andere Bytes sein. Sie werden unverändert kopiert.</translation></message>
+  <message><source>Some keys or values (%1) start like a schema ID, such as %2 of the subject %3, but may be numbers or other bytes. They are copied unchanged. If they do have that schema, the target's consumers cannot decode them.</source>
+    <translation>Einige Keys oder Werte (%1) beginnen wie eine Schema-ID, etwa %2 des Subjects %3, können aber Zahlen oder andere Bytes sein. Sie werden unverändert kopiert. Falls sie doch dieses Schema haben, können die Consumer des Ziels sie nicht dekodieren.</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>Einige Nachrichten enthalten U+FFFD. Wenn die Ausgabe von kcat durch jq oder einen Editor lief, gingen dort Binärdaten verloren.</translation></message>
   <message><source>Some messages may be out of order, because the replay was interrupted or ran without idempotence.</source>

@@ -10856,8 +10856,8 @@
     <translation>部分键或值（%1）似乎带有 AWS Glue、Azure 或 Apicurio 自有接口的 ID。Samsa 无法复制这些 Schema，因此 ID 保持不变。</translation></message>
   <message><source>Some keys or values (%1) start like a schema ID that the source's registry does not know. They are copied unchanged.</source>
     <translation>部分键或值（%1）的开头像是源端 Registry 不认识的 Schema ID。它们将按原样复制。</translation></message>
-  <message><source>Some keys or values (%1) start like the ID of another subject's schema, but may be numbers or other bytes. They are copied unchanged.</source>
-    <translation>部分键或值（%1）的开头像其他 Subject 的 Schema ID，但也可能是数字或其他字节。它们将原样复制。</translation></message>
+  <message><source>Some keys or values (%1) start like a schema ID, such as %2 of the subject %3, but may be numbers or other bytes. They are copied unchanged. If they do have that schema, the target's consumers cannot decode them.</source>
+    <translation>部分键或值（%1）的开头像 Schema ID，例如 Subject %3 的 %2，但也可能是数字或其他字节。它们将原样复制。如果它们确实使用该 Schema，目标端的消费者将无法解码。</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>部分消息包含 U+FFFD。如果 kcat 的输出经过了 jq 或编辑器，二进制数据已在那时丢失。</translation></message>
   <message><source>Some messages may be out of order, because the replay was interrupted or ran without idempotence.</source>

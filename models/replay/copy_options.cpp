@@ -77,6 +77,8 @@ QString toStored(const CopyOptions& options, const CopyDecisions& decided) {
         json.insert(u"hasSourceRegistry"_s, true);
     if (!decided.newSubjects.isEmpty())
         json.insert(u"newSubjects"_s, QJsonArray::fromStringList(decided.newSubjects));
+    if (!decided.schemaIds.isEmpty())
+        json.insert(u"provenSchemaIds"_s, QJsonArray::fromStringList(decided.schemaIds));
     if (!decided.group.isEmpty())
         json.insert(u"group"_s, decided.group);
     if (!decided.sourceTopicId.isEmpty())
@@ -122,6 +124,7 @@ Result<StoredOptions> fromStored(const QString& text) {
     decided.keyDigest = json[u"keyDigest"].toString();
     decided.hasSourceRegistry = json[u"hasSourceRegistry"].toBool();
     decided.newSubjects = json[u"newSubjects"].toVariant().toStringList();
+    decided.schemaIds = json[u"provenSchemaIds"].toVariant().toStringList();
     decided.group = json[u"group"].toString();
     decided.sourceTopicId = json[u"sourceTopicId"].toString();
     return stored;

@@ -50,6 +50,7 @@ struct CopyDecisions {
     QString keyDigest = {};          ///< Identifies the secret of the pseudonyms without revealing it.
     bool hasSourceRegistry = false;
     QStringList newSubjects = {}; ///< The target's subjects that this copy creates.
+    QStringList schemaIds = {};   ///< The source's IDs that the samples have proven, such as "key:7".
     QString group = {};           ///< Replays of several topics that were started together share it.
     QString sourceTopicId = {};   ///< The topic that the offsets belong to. Empty if the brokers do not report it.
     bool operator==(const CopyDecisions&) const = default;

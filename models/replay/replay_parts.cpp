@@ -27,6 +27,9 @@ Result<void> getReady(const client::ApprovedPlan& approved, Prepared& part, Repl
         const auto copied =
             TRY(SchemaCopier(order, &approved).copy(part.schemas.used, part.schemas.withEarlierVersions));
         order.decided.newSubjects = copied.newSubjects;
+        for (const auto& each : std::as_const(part.schemas.used))
+            order.decided.schemaIds.append(each.storedText());
+        order.decided.schemaIds.removeDuplicates();
         notes += copied.warnings;
     }
     return part.newTopic ? createTargetTopic(approved, part, control) : Result<void>();

@@ -102,8 +102,8 @@ private:
         m_sentBefore = m_tally.sent;
         m_committed = {m_positions, m_tally};
         m_rewriter = TRY(Rewriter::open(m_order));
-        if (m_order.options.schemaIds == SchemaIds::Copy) // It starts with the IDs that the plan's sample has proven.
-            TRY(m_schemas.emplace(m_order, &plan).copy(m_prepared.schemas.used, false));
+        if (m_order.options.schemaIds == SchemaIds::Copy)
+            m_schemas.emplace(m_order, &plan);
         const auto makeMasker = TRY(maskersFor(m_order, appliedMasks(m_order)));
         m_reader = TRY(m_order.file.isEmpty() ? TopicSource::open(m_order, makeMasker)
                                               : FileSource::open(m_order.file, m_prepared.source.file));

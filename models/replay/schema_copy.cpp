@@ -70,8 +70,10 @@ public:
         std::optional<SchemaVersion> schema; ///< Empty if the registry has no such ID.
         bool ofOwnSubject = false;           ///< It is registered for this part of the source topic.
         bool ofOtherPart = false;            ///< It is registered for values, but was met in a key, or vice versa.
-        bool isProven = false;               ///< It was met in something that fits the schema and is no number.
-        qint64 unproven = 0;                 ///< How often it was met before that.
+        bool ofTopic = false;                ///< Its subject is named after the source topic and a record.
+        bool isProven = false;               ///< The bytes that start like this ID are no numbers or other data.
+        bool hasMisfit = false;              ///< Some bytes with this ID did not fit the schema.
+        qint64 unproven = 0;                 ///< How often it was met before it was proven.
         bool isOnTarget = false;             ///< The source does not know the ID, but the target does.
         qint64 messages = 0;
         QByteArray targetId; ///< Empty until the schema is copied.
@@ -101,15 +103,14 @@ public:
         Origin* origin = TRY(lookUp({framing.id, ofKey}));
         // A 64-bit number starts with the same bytes as a schema ID, and must not be changed.
         const bool mayBeNumber = bytes->size() == 8 && !framing.inHeaders;
-        if (origin->schema && (origin->ofOwnSubject || framing.inHeaders))
-            return origin;
         if (origin->schema) {
-            const bool fits = !origin->ofOtherPart && TRY(fitsSchema(part.part(), framing.id));
-            origin->isProven = origin->isProven || (fits && !mayBeNumber);
-            if (fits && origin->isProven)
+            if (origin->isProven || origin->ofOwnSubject || framing.inHeaders)
                 return origin;
-            ++(fits ? origin->unproven : m_misfits);
-            return nullptr;
+            const bool fits = !origin->ofOtherPart && TRY(fitsSchema(part.part(), framing.id));
+            origin->hasMisfit = origin->hasMisfit || !fits;
+            origin->isProven = fits && !mayBeNumber;
+            origin->unproven += origin->isProven ? 0 : 1;
+            return origin->isProven ? origin : nullptr;
         }
         if (origin->isOnTarget && !mayBeNumber)
             return fail(ErrorCode::Unsupported, Text::tr("copy schemas"),
@@ -137,7 +138,7 @@ public:
             if (withEarlierVersions)
                 TRY(copyEarlier(*origin->schema, subject));
             const auto copied = TRY(copyVersion(*origin->schema, subject, SchemaStep::Role::Used, 0));
-            m_steps[m_stepOf.value(keyOf(*origin->schema, subject))].messages += origin->messages;
+            m_steps[m_stepOf.value(keyOf(*origin->schema, subject))].messages += origin->messages + origin->unproven;
             origin->targetId = idBytes(each.id, copied);
             origin->isProven = true;
         }
@@ -147,7 +148,8 @@ public:
     [[nodiscard]] QList<UsedSchema> noted() const {
         QList<UsedSchema> used;
         for (const auto& [key, origin] : m_origins)
-            if (origin.messages > 0)
+            // Most numbers do not fit a schema, so a sample in which all fit one of the topic's own has none.
+            if (origin.messages > 0 || (origin.ofTopic && origin.unproven > 0 && !origin.hasMisfit))
                 used.append({key.first, key.second});
         return used;
     }
@@ -158,14 +160,19 @@ public:
             all << Text::tr("Some keys or values (%1) start like a schema ID that the source's registry does not know. "
                             "They are copied unchanged.")
                        .arg(format::count(m_unknown));
-        qint64 doubtful = m_misfits;
-        for (const auto& [key, origin] : m_origins) // What a plan has proven in the end holds for the whole run.
-            doubtful += origin.isProven && m_approved == nullptr ? 0 : origin.unproven;
-        if (doubtful > 0)
-            all << Text::tr(
-                       "Some keys or values (%1) start like the ID of another subject's schema, but may be numbers "
-                       "or other bytes. They are copied unchanged.")
-                       .arg(format::count(doubtful));
+        qint64 doubtful = 0;
+        const Origin* example = nullptr;
+        for (const auto& [key, origin] : m_origins)
+            // What a plan has proven in the end holds for the whole run.
+            if (origin.unproven > 0 && !(origin.isProven && m_approved == nullptr)) {
+                doubtful += origin.unproven;
+                example = example != nullptr ? example : &origin;
+            }
+        if (example != nullptr)
+            all << Text::tr("Some keys or values (%1) start like a schema ID, such as %2 of the subject %3, but may be "
+                            "numbers or other bytes. They are copied unchanged. If they do have that schema, the "
+                            "target's consumers cannot decode them.")
+                       .arg(format::count(doubtful), QString::number(example->schema->id), example->schema->subject);
         if (m_unsupported > 0)
             all << Text::tr("Some keys or values (%1) seem to carry an ID of AWS Glue, Azure or Apicurio's own "
                             "interface. Samsa cannot copy those schemas, so the IDs stay unchanged.")
@@ -203,6 +210,7 @@ private:
         const QString own = topicSubject(m_order.sourceTopic, used.ofKey);
         const bool byGuid = used.id.kind == SchemaId::Kind::Guid;
         Origin origin;
+        origin.isProven = m_order.decided.schemaIds.contains(used.storedText());
         auto schema = m_source.schemaWithId(used.id.text(), byGuid, own);
         if (schema) {
             TRY(findSubject(*schema, used.ofKey, origin));
@@ -239,6 +247,7 @@ private:
             schema.version = best->version;
             schema.id = schema.id > 0 ? schema.id : best->id;
             origin.ofOwnSubject = rank(*best) == 0;
+            origin.ofTopic = rank(*best) == 1 && !best->subject.endsWith(topicSubject({}, ofKey));
             origin.ofOtherPart = rank(*best) == 3;
         }
         return {};
@@ -422,7 +431,7 @@ private:
     std::map<QString, int> m_lastVersions; ///< By the target's subject.
     QStringList m_newSubjects;
     QStringList m_warnings;
-    qint64 m_unknown = 0, m_unsupported = 0, m_misfits = 0;
+    qint64 m_unknown = 0, m_unsupported = 0;
 };
 
 SchemaCopier::SchemaCopier(const Order& order, const client::ApprovedPlan* approved)

@@ -30,6 +30,8 @@ struct SchemaStep {
 struct UsedSchema {
     serdes::SchemaId id;
     bool ofKey = false;
+    /// As CopyDecisions::schemaIds stores it.
+    [[nodiscard]] QString storedText() const { return QLatin1String(ofKey ? "key:" : "value:") + id.text(); }
 };
 
 struct SchemaCopyPlan {

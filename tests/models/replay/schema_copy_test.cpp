@@ -47,8 +47,10 @@ struct SchemaCopyRig {
             planner.note(records[i]).value();
         }
         warnings = planner.copy(planner.noted(), false).value().warnings.join(u' ');
+        for (const auto& each : planner.noted())
+            order.decided.schemaIds.append(each.storedText());
+        order.decided = models::replay::fromStored(toStored(order.options, order.decided)).value().decided;
         models::replay::SchemaCopier copier(order, nullptr);
-        copier.copy(planner.noted(), false).value();
         QByteArrayList result;
         for (auto& record : records) {
             copier.rewrite(record).value();
@@ -73,11 +75,14 @@ private slots:
             keys.append(QByteArray(8, '\0'));
             qToBigEndian(number, keys.last().data());
         }
-        for (const char* subject : {"visits-value", "visits-key", "balances-value", "balances-Visit", "Visit"}) {
+        for (const char* subject : {"visits-value", "visits-key", "balances-value", "balances-eu-key", "Visit"}) {
             SchemaCopyRig rig(subject);
             QVERIFY2(rig.copied(keys) == keys, subject);
-            QVERIFY2(rig.warnings.contains(u"(72)"), subject);
+            QVERIFY2(rig.warnings.contains(u"(72)") && rig.warnings.contains(QLatin1String(subject)), subject);
         }
+        SchemaCopyRig rig("balances-Visit");
+        keys.append(kSourceId + "\x02\x02\x02");
+        QVERIFY(rig.copied(keys) == keys);
     }
 
     void randomBytesStay() {
@@ -101,6 +106,14 @@ private slots:
         QCOMPARE(rig.copied({kSourceId + "\x80\x80\x01", kSourceId + "\x02"}),
                  (QByteArrayList{kTargetId + "\x80\x80\x01", kTargetId + "\x02"}));
         QCOMPARE(rig.warnings, QString());
+        // The copy is resumed, and what is left is no proof by itself. The second key is cut off.
+        QCOMPARE(rig.copied({kSourceId + "\x80\x80\x01", kSourceId + "\x80"}),
+                 (QByteArrayList{kTargetId + "\x80\x80\x01", kTargetId + "\x80"}));
+    }
+
+    void keysThatAllFitARecordOfTheTopicHaveAnId() {
+        QCOMPARE(SchemaCopyRig("balances-Visit").copied({kSourceId + "\x80\x80\x01"}).first(),
+                 kTargetId + "\x80\x80\x01");
     }
 };
 
