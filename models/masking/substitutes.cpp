@@ -27,6 +27,13 @@ void appendLastFour(std::string_view original, std::string& to) {
     to.append(count - kKeptCharacters, '*').append(original.substr(at));
 }
 
+/// Whether a digit is next to the range, or a colon and then a digit.
+bool isInsideFigures(std::string_view text, std::size_t begin, std::size_t end) {
+    const auto charAt = [text](std::size_t at) { return at < text.size() ? text[at] : ' '; };
+    const auto isDigitAt = [&](std::size_t at) { return charAt(at) >= '0' && charAt(at) <= '9'; };
+    return isDigitAt(begin - (charAt(begin - 1) == ':' ? 2 : 1)) || isDigitAt(end + (charAt(end) == ':' ? 1 : 0));
+}
+
 using Moment = Substitutes::Moment;
 
 std::int64_t pseudonymOf(Pseudonyms& pseudonyms, Moment kind, std::int64_t units, int digits) {
@@ -70,35 +77,43 @@ bool mayHoldFields(std::string_view text) {
 void Substitutes::beginMessage(bool remembersTexts) {
     std::ranges::fill(m_applied, 0);
     m_remembersTexts = remembersTexts;
-    m_textCount = 0;
+    m_textCount = m_momentCount = 0;
 }
 
-void Substitutes::remember(std::string_view original, std::string_view substitute) {
-    if (!m_remembersTexts || original.size() < kRepeatedSizeMin || m_textCount == kRepeatedTextsMax)
+void Substitutes::remember(std::string_view original, std::string_view substitute, bool isMoment) {
+    if (!m_remembersTexts || original.size() < kRepeatedSizeMin ||
+        (isMoment ? m_momentCount : m_textCount - m_momentCount) == kRepeatedTextsMax)
         return;
     if (m_textCount == m_texts.size())
         m_texts.emplace_back();
-    m_texts[m_textCount].first = original;
-    m_texts[m_textCount++].second = substitute.empty() ? kHiddenText : substitute;
+    auto& text = m_texts[m_textCount++];
+    text.original = original;
+    text.substitute = substitute.empty() ? kHiddenText : substitute;
+    text.isMoment = isMoment;
+    m_momentCount += isMoment ? 1 : 0;
 }
 
 std::optional<std::string> Substitutes::withoutOriginals(std::string_view bytes) const {
-    std::vector<const std::pair<std::string, std::string>*> found;
+    std::vector<const Repeatable*> found;
     for (std::size_t i = 0; i < m_textCount; ++i)
-        if (bytes.contains(m_texts[i].first))
+        if (bytes.contains(m_texts[i].original))
             found.push_back(&m_texts[i]);
     if (found.empty())
         return std::nullopt;
     // A name may be part of an email address, so the longest text goes first.
-    std::ranges::stable_sort(found, std::greater(), [](const auto* each) { return each->first.size(); });
+    std::ranges::stable_sort(found, std::greater(), [](const auto* each) { return each->original.size(); });
     std::string made;
-    while (!bytes.empty()) {
-        const auto text =
-            std::ranges::find_if(found, [bytes](const auto* each) { return bytes.starts_with(each->first); });
-        made += text != found.end() ? std::string_view((*text)->second) : bytes.substr(0, 1);
-        bytes.remove_prefix(text != found.end() ? (*text)->first.size() : 1);
+    bool hasReplaced = false;
+    for (std::size_t at = 0; at < bytes.size();) {
+        const auto text = std::ranges::find_if(found, [bytes, at](const auto* each) {
+            return bytes.substr(at).starts_with(each->original) &&
+                   !(each->isMoment && isInsideFigures(bytes, at, at + each->original.size()));
+        });
+        hasReplaced = hasReplaced || text != found.end();
+        made += text != found.end() ? std::string_view((*text)->substitute) : bytes.substr(at, 1);
+        at += text != found.end() ? (*text)->original.size() : 1;
     }
-    return made;
+    return hasReplaced ? std::optional(made) : std::nullopt;
 }
 
 std::string_view Substitutes::text(Method method, std::string_view original) {
@@ -188,7 +203,7 @@ std::int64_t Substitutes::moment(Method method, Moment kind, std::int64_t units,
         const auto originals = spellingsOf(kind, units, digits);
         const auto substitutes = spellingsOf(kind, made, digits);
         for (std::size_t i = 0; i < originals.size(); ++i)
-            remember(originals[i], substitutes[i]);
+            remember(originals[i], substitutes[i], true);
     }
     return made;
 }

@@ -48,14 +48,19 @@ private:
         for (const int rule : rules)
             m_applied[static_cast<std::size_t>(rule)] = 1;
     }
-    void remember(std::string_view original, std::string_view substitute);
+    void remember(std::string_view original, std::string_view substitute, bool isMoment = false);
 
     Pseudonyms m_pseudonyms;
     std::vector<char> m_applied;
     std::string m_result;
     bool m_remembersTexts = false;
-    std::vector<std::pair<std::string, std::string>> m_texts; ///< Its strings are reused from message to message.
+    struct Repeatable {
+        std::string original, substitute;
+        bool isMoment = false; ///< It does not count inside a longer number or time.
+    };
+    std::vector<Repeatable> m_texts; ///< Its strings are reused from message to message.
     std::size_t m_textCount = 0;
+    std::size_t m_momentCount = 0; ///< So many of the texts are moments, which have a limit of their own.
 };
 
 /// Whether a text or bytes may be a document of its own, whose fields a rule cannot reach.

@@ -185,9 +185,22 @@ private slots:
                     "{`name`:`e`,`type`:{`type`:`enum`,`name`:`E`,`symbols`:[`HEALTHY`,`DIABETIC`]}}]}"))
                 .value();
         auto record = tests::withValue(framed(QByteArray::fromHex("c801 a0e2bc55 02")));
-        record.headers = {{"trace", "1970-04-11, 1970-01-02T00:53:46.768Z, 1970-01-02 00:53, 89626768, DIABETIC"}};
+        record.headers = {
+            {"trace", "1970-04-11, 1970-01-02T00:53:46.768Z, 1970-01-02 00:53, 89626768, DIABETIC, 896267680"}};
         QCOMPARE(*MaskingRig(u"value=hide"_s, schema).masker.mask(record).value().headers[0].value,
-                 "1970-01-01, 1970-01-01T00:00:00.768Z, 1970-01-01 00:00, 0, HEALTHY");
+                 "1970-01-01, 1970-01-01T00:00:00.768Z, 1970-01-01 00:00, 0, HEALTHY, 896267680");
+    }
+
+    void manyTimesLeaveRoomForOtherValues() {
+        const auto schema =
+            models::serdes::parseAvro(
+                quotedJson("{`type`:`record`,`name`:`R`,`fields`:[{`name`:`t`,`type`:{`type`:`array`,`items`:"
+                           "{`type`:`long`,`logicalType`:`timestamp-millis`}}},{`name`:`m`,`type`:`string`}]}"))
+                .value();
+        auto record = tests::withValue(
+            framed(QByteArray::fromHex("78" + QByteArray("a0e2bc55").repeated(60) + "00 0c") + "secret"));
+        record.headers = {{"who", "secret"}};
+        QCOMPARE(*MaskingRig(u"value=hide"_s, schema).masker.mask(record).value().headers[0].value, "********");
     }
 
     void unknownRulesWithholdEverything() {
