@@ -22,14 +22,18 @@ QString literal(const QString& text) {
 
 /// The statements that turn the session `from` into `to`. A variable may be a secret, so its value is left out.
 QStringList sessionLines(const Session& from, const Session& to) {
+    const auto hasVariable = [&to](const QString& text) {
+        return std::ranges::any_of(to.variables,
+                                   [&text](const QString& value) { return !value.isEmpty() && text.contains(value); });
+    };
     QStringList lines;
     for (auto each = from.properties.begin(); each != from.properties.end(); ++each)
         if (!to.properties.contains(each.key()))
             lines.append(u"UNSET %1;"_s.arg(literal(each.key())));
     for (auto each = to.properties.begin(); each != to.properties.end(); ++each)
         if (!from.properties.contains(each.key()) || from.properties.value(each.key()) != each.value())
-            lines.append(u"SET %1 = %2;"_s.arg(literal(each.key()),
-                                               isSecretProperty(each.key()) ? kHidden : literal(each.value())));
+            lines.append(withoutSecrets(u"SET %1 = %2;"_s.arg(
+                literal(each.key()), hasVariable(each.value()) ? kHidden : literal(each.value()))));
     for (auto each = to.variables.begin(); each != to.variables.end(); ++each)
         if (!from.variables.contains(each.key()) || from.variables.value(each.key()) != each.value())
             lines.append(u"DEFINE %1 = %2;"_s.arg(each.key(), kHidden));
@@ -149,7 +153,7 @@ Result<Plan> RunStatements::plan(operations::Context& context) const {
     for (const auto& statement : script) {
         const Session properties{statement.session.properties};
         for (const auto& line : sessionLines(std::exchange(session, properties), properties))
-            plan.lines.append({Text::tr("setting"), {}, line});
+            plan.lines.append({Text::tr("setting"), {}, line, {}, !statement.session.variables.isEmpty()});
         const bool inserts = statement.has("INSERT") && statement.tokens.contains(u"VALUES");
         plan.lines.append({.what = Text::tr("statement %1").arg(inverses.size() + 1),
                            .before = {},

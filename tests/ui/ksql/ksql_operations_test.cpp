@@ -97,7 +97,8 @@ private slots:
         QCOMPARE(plan.lines.last().after, u"DROP TABLE totals DELETE TOPIC;"_s);
         QCOMPARE(plan.typeToConfirm, u"totals"_s);
         QVERIFY(plan.command.isEmpty()); // ksqlDB's shell would run it with the word "hidden".
-        QVERIFY(rig.run("ksql run", {{"sql", "DEFINE v = 'horse'; CREATE STREAM a AS SELECT '${v}' FROM orders"}}));
+        QVERIFY(rig.run("ksql run", {{"sql", "SET 'a' = 'https://u:horse2@sr'; DEFINE v = 'horse'; SET 'b' = '${v}'; "
+                                             "CREATE STREAM a AS SELECT '${v}' FROM orders"}}));
         QVERIFY(rig.server.requests().last().value(u"ksql").toString().contains(u"'horse'"));
         const auto entry = rig.entries().first();
         QVERIFY(!(entry.after + entry.command + entry.samsaCommand + entry.detail + entry.undo).contains(u"horse"));
@@ -227,7 +228,8 @@ private slots:
         QVERIFY(!rig.run("ksql run", {{"sql", "CREATE SINK CONNECTOR c WITH ('connection.password' = 'horse', "
                                               "'uri'='mongodb://u:horse@db')"}}));
         QVERIFY(rig.server.requests().last().value(u"ksql").toString().contains(u"'horse'"));
-        QCOMPARE(rig.entries().size(), 2);
+        QVERIFY(rig.run("ksql run", {{"sql", "SET 'a' = 'https://u:horse@sr'; CREATE STREAM b (id INT)"}}));
+        QCOMPARE(rig.entries().size(), 3);
         for (const auto& entry : rig.entries())
             QVERIFY(!(entry.after + entry.command + entry.samsaCommand + entry.detail + entry.undo).contains(u"horse"));
     }
