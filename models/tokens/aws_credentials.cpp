@@ -107,8 +107,8 @@ QStringList shellWords(const QString& line) {
 } // namespace
 
 QString AwsEnvironment::profile() const {
-    const QString first = environment.value(QStringLiteral("AWS_DEFAULT_PROFILE"));
-    return first.isEmpty() ? environment.value(QStringLiteral("AWS_PROFILE")) : first;
+    const QString first = environment.value(QStringLiteral("AWS_PROFILE"));
+    return first.isEmpty() ? environment.value(QStringLiteral("AWS_DEFAULT_PROFILE")) : first;
 }
 
 AwsEnvironment AwsEnvironment::here() {

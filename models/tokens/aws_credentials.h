@@ -22,7 +22,7 @@ struct AwsEnvironment {
     QMap<QString, QString> environment; ///< AWS_ACCESS_KEY_ID, AWS_PROFILE, AWS_SHARED_CREDENTIALS_FILE, ...
     QString home;                       ///< the folder with .aws
     static AwsEnvironment here();
-    /// The profile that AWS_DEFAULT_PROFILE or else AWS_PROFILE names, if any.
+    /// The profile that AWS_PROFILE or else AWS_DEFAULT_PROFILE names, as in version 2 of the aws command.
     [[nodiscard]] QString profile() const;
 };
 

@@ -124,6 +124,8 @@ private slots:
                   "[staging]\naws_access_key_id=STAGING\naws_secret_access_key=s\n");
         home.place.environment = {{QStringLiteral("AWS_DEFAULT_PROFILE"), QStringLiteral("staging")}};
         QCOMPARE(home().value().keyId, QStringLiteral("STAGING"));
+        home.place.environment.insert(QStringLiteral("AWS_PROFILE"), QStringLiteral("default"));
+        QCOMPARE(home().value().keyId, QStringLiteral("DEFAULT"));
         home.place.environment = {{QStringLiteral("AWS_WEB_IDENTITY_TOKEN_FILE"), QStringLiteral("token")}};
         QVERIFY(!home());
         QCOMPARE(home(QStringLiteral("staging")).value().keyId, QStringLiteral("STAGING"));
