@@ -24,7 +24,7 @@ public:
     [[nodiscard]] Offset checkpointable() const { return m_checkpointable; }
     /// A cut or a gap is on its way: only a direct sync makes anything durable.
     [[nodiscard]] bool barrierNeeded() const { return m_barrierNeeded; }
-    /// The log starts anew at another offset, but the disk may still have its old segments, or none.
+    /// The log was emptied in memory, but the disk may still have its old segments, or none.
     [[nodiscard]] bool emptying() const { return m_emptying; }
     /// The directory is not synced, and no Create entry says that it exists.
     [[nodiscard]] bool createPending() const { return m_createPending; }
@@ -82,7 +82,7 @@ public:
             end = std::min(end, offset);
     }
     void barrier() { m_barrierNeeded = true; }
-    /// Every record is gone, and the log starts anew at `start`.
+    /// Every record was removed, and the next one gets the offset `start`.
     void emptied(Offset start) {
         foundWritten(start);
         foundSynced(start);

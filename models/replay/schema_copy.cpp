@@ -71,7 +71,7 @@ public:
         bool ofOwnSubject = false;           ///< It is registered for this part of the source topic.
         bool ofOtherPart = false;            ///< It is registered for values, but was met in a key, or vice versa.
         bool ofTopic = false;                ///< Its subject is named after the source topic and a record.
-        bool isProven = false;               ///< The bytes that start like this ID are no numbers or other data.
+        bool isProven = false;               ///< The bytes that start like this ID are known to carry it.
         bool hasMisfit = false;              ///< Some bytes with this ID did not fit the schema.
         qint64 unproven = 0;                 ///< How often it was met before it was proven.
         bool isOnTarget = false;             ///< The source does not know the ID, but the target does.
@@ -148,7 +148,7 @@ public:
     [[nodiscard]] QList<UsedSchema> noted() const {
         QList<UsedSchema> used;
         for (const auto& [key, origin] : m_origins)
-            // Most numbers do not fit a schema, so a sample in which all fit one of the topic's own has none.
+            // Most numbers fail to decode, so the ID counts if its subject is the topic's and every sample decoded.
             if (origin.messages > 0 || (origin.ofTopic && origin.unproven > 0 && !origin.hasMisfit))
                 used.append({key.first, key.second});
         return used;
@@ -186,7 +186,7 @@ private:
             u'\n');
     }
 
-    /// A schema that Samsa cannot parse speaks against nothing.
+    /// Anything counts as fitting a schema that Samsa cannot parse.
     Result<bool> fitsSchema(const serdes::Part& part, const SchemaId& id) {
         if (!m_schemas)
             m_schemas = registry::Registry::of(readingConfig(m_order));
