@@ -26,9 +26,7 @@ public final class WordCount {
         try (KafkaStreams streams = new KafkaStreams(builder.build(), settings)) {
             streams.setUncaughtExceptionHandler(error -> {
                 error.printStackTrace();
-                // Kafka's client can lose its own subscription if it is evicted while it unsubscribes after a failed commit.
-                return String.valueOf(error.getCause()).contains("Consumer is not subscribed")
-                    ? StreamThreadExceptionResponse.REPLACE_THREAD : StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+                return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
             });
             streams.start();
             for (int c; (c = System.in.read()) >= 0;) {
