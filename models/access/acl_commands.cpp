@@ -155,8 +155,12 @@ Result<operations::Change> makeAddAcls(const operations::Arguments& arguments, o
     if (arguments.has(u"grant"_s))
         return AlterAcls{{}, {}, TRY(grantedAcls(arguments))};
     const auto rules = TRY(arguments.has(u"preset"_s) ? presetRules(arguments) : namedRules(arguments));
-    for (const auto& rule : rules)
+    for (const auto& rule : rules) {
         TRY(checkOperation(rule.operation, rule.resource));
+        if (rule.pattern == AclPattern::Prefixed && rule.name == kWildcard)
+            return badAclArguments(Text::tr(
+                "The prefix * matches only names that start with a star. To match all names, use the exact name *."));
+    }
     if (arguments.flag(u"idempotent"_s) && !arguments.text(u"preset"_s).endsWith(u"producer"))
         return badAclArguments(Text::tr("--idempotent belongs to the presets for producers"));
     return AlterAcls{rules, {}};

@@ -104,6 +104,7 @@ private slots:
     void badArgumentsAreRefused() {
         const QList<Given> all{{{"principal", "a"}, {"topic", "orders"}},
                                {{"principal", "a"}, {"operation", "Read"}},
+                               {{"principal", "a"}, {"topic", "*"}, {"prefixed", "true"}, {"operation", "Read"}},
                                {{"principal", "a"}, {"group", "g"}, {"operation", "Write"}},
                                {{"principal", "a"}, {"preset", "consumer"}, {"topic", "orders"}},
                                {{"principal", "a"}, {"preset", "admin"}, {"topic", "orders"}},
