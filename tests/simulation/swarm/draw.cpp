@@ -165,6 +165,22 @@ void narrowToCompaction(Dice& dice, Plan& plan) {
     }
 }
 
+const std::vector<Family> kRetryFamilies{
+    {100, {"error", "error", "lose-response", "hold"}},
+    {50, {"move-leader"}},
+    {30, {"kill", "start"}},
+};
+
+/// Busy producers with several batches in flight, so that a batch can arrive although the one before it was refused.
+void narrowToRetries(Dice& dice, Plan& plan) {
+    plan.clients.clear();
+    for (int count = dice.between(1, 2); count > 0; --count) {
+        Line& line = plan.clients.emplace_back(Line{"client", {}});
+        line.set("kind", "idempotent").set("topic", "log").set("timeout", 1000);
+        line.set("pause", dice.oneOf({40, 150})).set("pipeline", 5);
+    }
+}
+
 std::vector<Line> drawSteps(Dice& dice, const Plan& plan, const std::vector<Family>& families) {
     std::vector<std::string> verbs;
     const auto add = [&](const std::vector<const char*>& family) {
@@ -234,6 +250,9 @@ Plan Plan::draw(std::uint64_t seed) {
         plan.steps.front().verb = "kill";
         plan.steps.front().set("node", "follower").set("after", dice.between(1000, 4000));
         plan.steps.at(1).set("after", dice.between(1000, 5000));
+    } else if (mode >= 98) {
+        narrowToRetries(dice, plan);
+        plan.steps = drawSteps(dice, plan, kRetryFamilies);
     } else {
         plan.steps = drawSteps(dice, plan, kFamilies);
     }

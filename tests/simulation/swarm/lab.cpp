@@ -10,10 +10,16 @@ using broker::lab::Json;
 
 namespace {
 
-/// The simulated supervisor needs no reports, and uses no fault for which a broker has to ask it.
-class SilentLink final : public broker::lab::Link {
+/// The simulated supervisor only counts hits, and uses no fault for which a broker has to ask it.
+class CountingLink final : public broker::lab::Link {
 public:
-    void tell(std::string_view, Json) override {}
+    std::function<void(int rule, std::int64_t hits)> onHits;
+
+    void tell(std::string_view kind, Json body) override {
+        if (kind == "hits")
+            for (const Json& each : body.at("hits"))
+                onHits(each.at(0).get<int>(), each.at(1).get<std::int64_t>());
+    }
     bool offer(std::string_view, Json) override { return true; }
     [[nodiscard]] bool isBehind() const override { return false; }
     void ask(std::string_view, Json, broker::lab::Reply) override {}
@@ -50,7 +56,7 @@ struct Lab::Attached {
         rules.forgetHandlers();
     }
     broker::handlers::BrokerContext& broker;
-    SilentLink link;
+    CountingLink link;
     broker::lab::ActiveRules rules;
     std::vector<std::unique_ptr<broker::lab::Part>> parts;
 };
@@ -73,16 +79,21 @@ void Lab::attach(int node, broker::handlers::BrokerContext* parts) {
         return;
     }
     const auto& attached = m_attached[node] = std::make_unique<Attached>(*parts);
+    attached->link.onHits = [this](int rule, std::int64_t count) { hits[m_verbs.at(rule - 1)] += count; };
     attached->link.dispatch("clock", jumpsOf(clock), ignoreReply);
     attached->link.dispatch("rules", rulesOf(m_rules, m_likeKafka), ignoreReply);
 }
 
 template <class Body>
-void Lab::tellAll(const std::string& kind, const Body& body) {
+void Lab::tellAll(const std::string& kind, const Body& body, const std::string& verb) {
+    const auto countHit = [this, verb](const broker::Result<Json>& reply) {
+        if (!verb.empty() && reply && reply->value("done", false))
+            ++hits[verb];
+    };
     for (const auto& [node, attached] : m_attached)
-        m_nodes.scheduler(node)->post([this, node, kind, body] {
+        m_nodes.scheduler(node)->post([this, node, kind, body, countHit] {
             if (const auto found = m_attached.find(node); found != m_attached.end())
-                found->second->link.dispatch(kind, body, ignoreReply);
+                found->second->link.dispatch(kind, body, countHit);
         });
 }
 
@@ -96,13 +107,16 @@ void Lab::sendRules() {
 }
 
 void Lab::act(const Words& words) {
-    tellAll("act", Json{{"words", words}});
+    hits.try_emplace(words.front());
+    tellAll("act", Json{{"words", words}}, words.front());
 }
 
 void Lab::addRule(const Words& words, broker::Duration duration) {
-    m_rules[++m_lastRule] = words;
+    hits.try_emplace(m_verbs.emplace_back(words.front()));
+    const int id = static_cast<int>(m_verbs.size());
+    m_rules[id] = words;
     sendRules();
-    m_nodes.world().after(duration, [this, id = m_lastRule] {
+    m_nodes.world().after(duration, [this, id] {
         if (m_rules.erase(id) > 0)
             sendRules();
     });

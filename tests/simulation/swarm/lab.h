@@ -27,6 +27,7 @@ public:
     /// Runs the cluster for a few milliseconds, and returns when the jump was made.
     broker::Instant advance(std::int64_t ms);
     void compact(const std::string& topic);
+    std::map<std::string, std::int64_t> hits; ///< How often each kind of fault that was asked for has had an effect.
     broker::DataClock clock; ///< Nodes hear of it when they start.
 
     // Faults look inside the nodes to choose their targets. The checker never does.
@@ -40,13 +41,13 @@ private:
     struct Attached;
     void attach(int node, broker::handlers::BrokerContext* parts);
     template <class Body>
-    void tellAll(const std::string& kind, const Body& body);
+    void tellAll(const std::string& kind, const Body& body, const std::string& verb = {});
     void sendRules();
 
     simulation::SimNodes& m_nodes;
     std::map<int, std::unique_ptr<Attached>> m_attached;
     std::map<int, Words> m_rules;
-    int m_lastRule = 0;
+    Words m_verbs; ///< Of all rules so far, by their IDs.
     bool m_likeKafka = false;
     std::shared_ptr<const broker::metadata::MetadataImage> m_image;
 };

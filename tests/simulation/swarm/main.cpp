@@ -77,10 +77,20 @@ public:
         fmt::print("{} runs, {} failed, {:.2f} simulated hours, {:.1f} runs in each second of processor time\n", m_runs,
                    m_failures, static_cast<double>(broker::toMs(m_simulated)) / 3.6e6,
                    static_cast<double>(m_runs) / (secondsIn(usage.ru_utime) + secondsIn(usage.ru_stime)));
-        return m_failures > 0 ? 1 : 0;
+        return m_failures == 0 && everythingHappened() ? 0 : 1;
     }
 
 private:
+    /// Many seeds prove nothing about a fault that never hits, or about a client that never succeeds.
+    [[nodiscard]] bool everythingHappened() const {
+        constexpr std::uint64_t kEnoughRuns = 600;
+        const auto idle = std::ranges::find(m_counts, 0, [](const auto& each) { return each.second; });
+        if (m_options.seeds.empty() || m_runs < kEnoughRuns || idle == m_counts.end())
+            return true;
+        fmt::print("simulate: these runs had no {}\n", idle->first);
+        return false;
+    }
+
     bool playAndShrink(const Plan& plan, const std::string& name) {
         const auto rule = brokenRule(plan);
         if (!rule) {
@@ -154,7 +164,7 @@ int main(int argc, char** argv) { // NOLINT(bugprone-exception-escape): CLI11_PA
     app.add_flag("--trace", options.trace, "Print the plan, the clients' calls and the brokers' logs");
     app.add_flag("--twice", options.twice, "Run everything twice, and compare all frames and disk writes");
     app.add_flag("--keep-going", options.keepGoing, "Do not stop at the first failure");
-    app.add_flag("--counts", options.counts, "Print how often each step was taken");
+    app.add_flag("--counts", options.counts, "Print how often each step was taken, and how often the lab's faults hit");
     CLI11_PARSE(app, argc, argv);
     for (const int signal : {SIGSEGV, SIGABRT, SIGALRM})
         std::signal(signal, reportCrash);

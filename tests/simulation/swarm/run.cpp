@@ -273,6 +273,8 @@ private:
         m_report.counts["committed transactions"] = done(history.transactions);
         m_report.counts["committed offsets"] = done(history.commits);
         m_report.counts["queue deliveries"] = std::ssize(history.deliveries);
+        for (const auto& [verb, hits] : m_steps.lab.hits)
+            m_report.counts["hits of " + verb] = hits;
     }
 
     simulation::SimNodes m_nodes;

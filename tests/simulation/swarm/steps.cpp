@@ -284,7 +284,7 @@ std::vector<simulation::SimNodeFiles> Steps::nodeFiles() {
     forAllNodes([&](int node) {
         files.push_back({node,
                          m_nodes.isVoter(node),
-                         {{.port = simulation::clientPort(node)}},
+                         {{.port = simulation::clientPort(node)}, {.name = "PEERS", .port = simulation::peerPort(node)}},
                          logDirectories(m_stage.plan.cluster.number("directories", 1)),
                          &m_nodes.disk(node)});
     });

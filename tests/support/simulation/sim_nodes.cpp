@@ -54,11 +54,13 @@ std::string SimNodes::propertiesOf(int node) const {
                                    "broker.rack=rack-{}\n"
                                    "controller.quorum.voters={}\n"
                                    "controller.listener.names=CONTROLLER\n"
-                                   "listeners=PLAINTEXT://127.0.0.1:{}{}\n"
+                                   "inter.broker.listener.name=PEERS\n"
+ "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,PEERS:PLAINTEXT,CONTROLLER:PLAINTEXT\n"
+ "listeners=PLAINTEXT://127.0.0.1:{},PEERS://127.0.0.1:{}{}\n"
                                    "log.dirs={}\n"
                                    "broker.session.timeout.ms=1500\n"
                                    "broker.heartbeat.interval.ms=300\n",
-                                   isVoter(node) ? ",controller" : "", node, node, voters, clientPort(node),
+                                   isVoter(node) ? ",controller" : "", node, node, voters, clientPort(node), peerPort(node),
                                    isVoter(node) ? fmt::format(",CONTROLLER://127.0.0.1:{}", controllerPort(node)) : "",
                                    m_options.logDirs);
     if (!m_options.settings.contains("min.insync.replicas="))

@@ -18,6 +18,10 @@ inline constexpr const char* kSimulatedClusterId = "simulationsimulations1";
 inline std::uint16_t clientPort(int node) {
     return static_cast<std::uint16_t>(9100 + node);
 }
+/// Brokers have a listener of their own. The lab's faults spare whatever arrives there.
+inline std::uint16_t peerPort(int node) {
+    return static_cast<std::uint16_t>(9300 + node);
+}
 inline std::uint16_t controllerPort(int node) {
     return static_cast<std::uint16_t>(9200 + node);
 }
