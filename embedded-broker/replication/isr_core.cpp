@@ -145,6 +145,8 @@ std::optional<IsrProposal> IsrCore::expansion(NodeId replica, Offset highWaterma
     const auto it = m_replicas.find(replica);
     if (m_pending || it == m_replicas.end() || contains(m_facts.isr, replica))
         return std::nullopt;
+    if (m_facts.reassigning && it->second.lastFetch < m_survivorAwaited) // Joining may make it the only replica.
+        return std::nullopt;
     const Offset end = it->second.endOffset;
     if (end < highWatermark || end < m_epochStart || !m_eligible(replica, it->second.brokerEpoch))
         return std::nullopt;
@@ -163,7 +165,8 @@ std::optional<IsrProposal> IsrCore::nextExpansion(Offset highWatermark, Instant 
 
 bool IsrCore::hasAllCommitted(NodeId replica) const {
     const auto* known = progress(replica);
-    return replica == m_self || (known != nullptr && known->endOffset >= std::max(m_highWatermark, m_epochStart));
+    return replica == m_self || (known != nullptr && known->endOffset >= std::max(m_highWatermark, m_epochStart) &&
+                                 (replica != m_facts.soleSurvivor || known->lastFetch >= m_survivorAwaited));
 }
 
 std::optional<IsrProposal> IsrCore::confirmation() {

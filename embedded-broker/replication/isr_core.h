@@ -108,6 +108,8 @@ public:
     [[nodiscard]] std::optional<IsrProposal> nextExpansion(Offset highWatermark, Instant now);
     /// The unchanged in-sync set, once `soleSurvivor` is known to have all committed records.
     [[nodiscard]] std::optional<IsrProposal> confirmation();
+    /// Earlier fetches of `soleSurvivor` prove nothing, because it may have lost its disk since without being fenced.
+    void awaitSurvivor(Instant now) { m_survivorAwaited = now; }
     /// Members that lag for too long may go?
     [[nodiscard]] std::optional<IsrProposal> shrinking(Instant now);
     /// Again, after AlterIsrResult::Retry.
@@ -141,6 +143,7 @@ private:
     Offset m_logEnd = 0;
     Offset m_epochStart = 0;
     Offset m_highWatermark = 0;
+    Instant m_survivorAwaited = {};
 };
 
 } // namespace broker::replication

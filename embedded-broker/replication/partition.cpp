@@ -39,7 +39,13 @@ void Partition::watchLog() {
 void Partition::lead(const PartitionFacts& facts) {
     const bool wasLeader = m_role == Role::Leader;
     if (wasLeader && facts.leaderEpoch == m_isr.facts().leaderEpoch) {
+        const PartitionFacts before = m_isr.facts();
         if (m_isr.update(facts)) {
+            if (facts.soleSurvivor != before.soleSurvivor ||
+                (facts.reassigning && (!before.reassigning || facts.replicas != before.replicas))) {
+                m_isr.awaitSurvivor(m_seams.scheduler.now());
+                watchSurvivor();
+            }
             m_log->keepTombstonesFrom(m_isr.slowestEnd());
             watchLag();
             advance();
@@ -144,12 +150,37 @@ std::expected<storage::AppendInfo, AppendOutcome> Partition::append(const Slice&
     return *appended;
 }
 
-void Partition::appended() {
-    // Who had everything until now need not have named this partition since: his last request counts for it all the
-    // same.
+/// A follower that has everything does not name the partition again, but each request of its session counts for it.
+void Partition::countIdleFollowers() {
     for (const auto* member = m_watchers.next; member; member = member->next)
         if (member->look == FetchMember::kNowhere && member->set->replica >= 0)
             m_isr.stillAtEnd(member->set->replica, member->set->asked);
+}
+
+void Partition::watchSurvivor() {
+    const auto& facts = m_isr.facts();
+    const auto mayJoin = [&](NodeId replica) {
+        const auto* known = m_isr.progress(replica);
+        return known != nullptr && known->endOffset >= m_highWatermark && std::ranges::count(facts.isr, replica) == 0;
+    };
+    const bool waits =
+        facts.soleSurvivor != kNoNode || (facts.reassigning && std::ranges::any_of(facts.replicas, mayJoin));
+    if (!isLeader() || !waits || std::exchange(m_survivorWatched, true))
+        return;
+    m_seams.scheduler.after(milliseconds(100), [weak = weak_from_this()] {
+        if (const auto self = weak.lock()) {
+            self->m_survivorWatched = false;
+            if (!self->isLeader())
+                return;
+            self->countIdleFollowers();
+            self->send(self->m_isr.nextExpansion(self->m_highWatermark, self->m_seams.scheduler.now()));
+            self->watchSurvivor();
+        }
+    });
+}
+
+void Partition::appended() {
+    countIdleFollowers();
     m_isr.setLocalEnd(m_log->syncedEndOffset(), m_log->logEndOffset());
     watchLag();
     tell(Notice::Now, Notice::None); // followers may have it before it is on our disk

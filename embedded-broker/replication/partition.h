@@ -157,6 +157,8 @@ private:
     void tell(Notice followers, Notice consumers);
     void appended();
     void watchLag();
+    void countIdleFollowers();
+    void watchSurvivor();
     void failWaiters(ReplicaError error);
     void send(const std::optional<IsrProposal>& proposal);
     static void enqueue(std::list<Waiter>& queue, Waiter waiter);
@@ -180,6 +182,7 @@ private:
     bool m_refusedTruncation = false;
     bool m_lagWatched = false;
     bool m_expansionDue = false; ///< the controller refused one, and a timer will propose it again
+    bool m_survivorWatched = false;
 };
 
 } // namespace broker::replication

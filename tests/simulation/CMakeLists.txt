@@ -38,6 +38,7 @@ set(cases
   power_cut_after_a_creation
   power_cut_after_retention
   power_cut_while_removing_a_compacted_log
+  reassigned_to_a_lost_disk
   retention_before_the_metadata
   retry_across_a_jump
   snapshot_while_replacing_a_voter

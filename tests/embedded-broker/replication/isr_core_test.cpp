@@ -44,6 +44,21 @@ private slots:
         QCOMPARE(leader.advance(), Offset{12});
     }
 
+    void aReplicaJoinsAReassignmentOnlyAfterAFreshFetch() {
+        Leader leader({1, 2}, 1, 10);
+        leader.fetch(3, 10, 100); // It may lose its disk after this.
+        leader.core.update({.leader = 1,
+                            .leaderEpoch = 5,
+                            .partitionEpoch = 11,
+                            .replicas = {3, 1, 2},
+                            .isr = {1, 2},
+                            .reassigning = true});
+        leader.core.awaitSurvivor(at(200));
+        QVERIFY(!leader.core.expansion(3, 10));
+        leader.fetch(3, 10, 300);
+        QVERIFY(leader.core.expansion(3, 10));
+    }
+
     void highWatermarkNeverFallsWithinAnEpoch() {
         Leader leader;
         leader.core.setLocalEnd(10, 10);

@@ -28,7 +28,7 @@ public:
     broker::Instant advance(std::int64_t ms);
     void compact(const std::string& topic);
     std::map<std::string, std::int64_t> hits; ///< How often each kind of fault that was asked for has had an effect.
-    broker::DataClock clock; ///< Nodes hear of it when they start.
+    broker::DataClock clock;                  ///< Nodes hear of it when they start.
 
     // Faults look inside the nodes to choose their targets. The checker never does.
     /// The latest metadata that any node has had.

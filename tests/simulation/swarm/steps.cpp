@@ -282,11 +282,12 @@ Steps::Taken Steps::onAssignments(const Target& target) {
 std::vector<simulation::SimNodeFiles> Steps::nodeFiles() {
     std::vector<simulation::SimNodeFiles> files;
     forAllNodes([&](int node) {
-        files.push_back({node,
-                         m_nodes.isVoter(node),
-                         {{.port = simulation::clientPort(node)}, {.name = "PEERS", .port = simulation::peerPort(node)}},
-                         logDirectories(m_stage.plan.cluster.number("directories", 1)),
-                         &m_nodes.disk(node)});
+        files.push_back(
+            {node,
+             m_nodes.isVoter(node),
+             {{.port = simulation::clientPort(node)}, {.name = "PEERS", .port = simulation::peerPort(node)}},
+             logDirectories(m_stage.plan.cluster.number("directories", 1)),
+             &m_nodes.disk(node)});
     });
     return files;
 }
