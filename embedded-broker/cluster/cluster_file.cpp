@@ -6,6 +6,7 @@
 #include "embedded-broker/cluster/listeners.h"
 #include "embedded-broker/cluster/path_values.h"
 #include "embedded-broker/cluster/registry_process.h"
+#include "embedded-broker/control/json_numbers.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -66,7 +67,7 @@ Result<ClusterFile> loadCluster(const ClusterPaths& paths, const std::string& na
                                     name, name));
         return std::unexpected(text.error());
     }
-    const json root = json::parse(*text, nullptr, false);
+    const json root = control::withSafeNumbers(json::parse(*text, nullptr, false));
     if (!root.is_object())
         return std::unexpected(corrupt(paths, "it is not a JSON object"));
     try {

@@ -8,6 +8,7 @@
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/snapshot_copy.h"
 #include "embedded-broker/control/channel.h"
+#include "embedded-broker/control/json_numbers.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -36,8 +37,8 @@ std::vector<std::string> namesIn(const std::string& directory) {
 Snapshot readSnapshotFile(const ClusterPaths& cluster, const std::string& tag) {
     Snapshot snapshot{.tag = tag, .paths = snapshotPaths(cluster, tag)};
     try {
-        const Json file =
-            Json::parse(readFile(snapshot.paths.directory + "/snapshot.json", kSmallJsonBytesMax).value_or(""));
+        const Json file = control::withSafeNumbers(
+            Json::parse(readFile(snapshot.paths.directory + "/snapshot.json", kSmallJsonBytesMax).value_or("")));
         snapshot.atMs = file.at("atMs").get<WallMs>();
         snapshot.bytes = file.at("bytes").get<std::uint64_t>();
         snapshot.dynamicQuorum = file.value("dynamicQuorum", false);

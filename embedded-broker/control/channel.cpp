@@ -1,6 +1,7 @@
 #include "embedded-broker/control/channel.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/control/json_numbers.h"
 
 #include <cerrno>
 #include <fcntl.h>
@@ -137,7 +138,7 @@ Reply Channel::replyTo(std::int64_t question) const {
 void Channel::handle(std::string_view line) {
     Reply reply = replyTo(0);
     try {
-        Json message = Json::parse(line);
+        Json message = withSafeNumbers(Json::parse(line));
         if (!message.contains("answer")) {
             reply = replyTo(message.value("question", std::int64_t{0}));
             const Json& body = message["body"];

@@ -248,7 +248,16 @@ public:
                 return 0;
             ZSTD_outBuffer output{into.data(), into.size(), 0};
             const auto before = m_input.pos;
+            if (m_hint == 0 || before == 0)
+                m_left =
+                    ZSTD_getFrameContentSize(static_cast<const char*>(m_input.src) + before, m_input.size - before);
             m_hint = ZSTD_decompressStream(m_context.get(), &output, &m_input);
+            // libzstd's streams do not check the declared size if the last block is empty, but its other readers do.
+            if (m_left < ZSTD_CONTENTSIZE_ERROR) {
+                if (m_hint == 0 ? m_left != output.pos : m_left < output.pos)
+                    return damaged("zstd");
+                m_left -= output.pos;
+            }
             if (ZSTD_isError(m_hint) != 0 || (output.pos == 0 && m_input.pos == before))
                 return damaged("zstd");
             if (output.pos > 0)
@@ -259,7 +268,8 @@ public:
 private:
     ZstdContext m_context;
     ZSTD_inBuffer m_input;
-    std::size_t m_hint = 1; ///< 0: a frame has ended
+    std::size_t m_hint = 1;                               ///< 0: a frame has ended
+    unsigned long long m_left = ZSTD_CONTENTSIZE_UNKNOWN; ///< Of the size that the frame declares.
 };
 
 } // namespace
